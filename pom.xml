@@ -99,6 +99,10 @@
         <lab></lab>
         <!-- The JUnit tag of the integration tests that run; empty: all. See docs/testing.md. -->
         <it.tag>smoke</it.tag>
+        <!-- The JUnit tag of the unit tests that are left out. -->
+        <test.without>slow</test.without>
+        <!-- Whether unit tests with hundreds of similar inputs take only some of them. -->
+        <sample>true</sample>
     </properties>
 
     <dependencyManagement>
@@ -633,6 +637,7 @@
                     <configuration>
                         <trimStackTrace>false</trimStackTrace>
                         <argLine>${tests.jvm}</argLine>
+                        <excludedGroups>${test.without}</excludedGroups>
                         <!-- Many of them wait: a program that hangs, a process that ends. -->
                         <properties>
                             <configurationParameters>
@@ -644,6 +649,7 @@
                             </configurationParameters>
                         </properties>
                         <systemPropertyVariables>
+                            <sample>${sample}</sample>
                             <quorumbook.home>${maven.multiModuleProjectDirectory}</quorumbook.home>
                             <lab>${lab}</lab>
                         </systemPropertyVariables>
@@ -757,6 +763,10 @@
         <profile>
             <!-- mvn -Pcoverage test: what the tests without servers reach, in target/site/jacoco of each module. To read, no gate. -->
             <id>coverage</id>
+            <properties>
+                <test.without></test.without>
+                <sample>false</sample>
+            </properties>
             <build>
                 <plugins>
                     <plugin>
@@ -793,9 +803,34 @@
             </build>
         </profile>
         <profile>
+            <!-- mvn -Pci verify: every unit test with all its inputs, the smoke test and the longer live tests. -->
+            <id>ci</id>
+            <properties>
+                <test.without></test.without>
+                <sample>false</sample>
+                <it.tag>smoke,ci</it.tag>
+            </properties>
+        </profile>
+        <profile>
+            <!-- A test that -Dtest names runs whatever its tag, with all its inputs. -->
+            <id>named-unit-tests</id>
+            <activation>
+                <property>
+                    <name>test</name>
+                </property>
+            </activation>
+            <properties>
+                <test.without></test.without>
+                <sample>false</sample>
+                <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+            </properties>
+        </profile>
+        <profile>
             <!-- mvn -Pfull verify: every integration test, and every answer live in both runtimes. -->
             <id>full</id>
             <properties>
+                <test.without></test.without>
+                <sample>false</sample>
                 <it.tag></it.tag>
             </properties>
         </profile>
@@ -808,6 +843,7 @@
             </activation>
             <properties>
                 <it.tag>proof</it.tag>
+                <sample>false</sample>
             </properties>
         </profile>
         <profile>

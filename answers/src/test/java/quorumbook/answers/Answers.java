@@ -2,14 +2,19 @@ package quorumbook.answers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import quorumbook.labs.Lab;
+import quorumbook.labs.LabId;
 import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.prove.Answer;
 import quorumbook.repl.grading.prove.AnswerFolder;
+import quorumbook.repl.grading.prove.Recording;
 import quorumbook.repl.grading.prove.Recordings;
 
 /** The project's answers, and those that {@code -Dlab} and {@code -Danswers} select. */
@@ -17,13 +22,27 @@ final class Answers {
     static final Path HOME =
             Path.of(System.getProperty("quorumbook.home")).toAbsolutePath().normalize();
     static final Path FOLDER = HOME.resolve("answers");
+    static final boolean SAMPLE = Boolean.getBoolean("sample");
     static final Book BOOK = Book.in(HOME);
     static final Recordings RECORDINGS = Recordings.of(Optional.empty());
+
+    // Many tests need all answers or all recordings, and reading them takes longer than judging them.
+    private static final Map<LabId, List<Answer>> ANSWERS = new ConcurrentHashMap<>();
+    private static final Map<Path, Recording> RECORDED = new ConcurrentHashMap<>();
 
     private Answers() {}
 
     static List<Answer> of(Lab lab) {
-        return new AnswerFolder(FOLDER, BOOK).answers(lab);
+        return ANSWERS.computeIfAbsent(lab.id(), id -> List.copyOf(new AnswerFolder(FOLDER, BOOK).answers(lab)));
+    }
+
+    static Recording recording(Answer answer) throws IOException {
+        Recording recording = RECORDED.get(answer.recordingFile());
+        if (recording == null) {
+            recording = Recordings.read(answer);
+            RECORDED.put(answer.recordingFile(), recording);
+        }
+        return recording;
     }
 
     static List<Answer> right(Lab lab) {
@@ -36,6 +55,14 @@ final class Answers {
 
     static List<Answer> all() {
         return Catalogue.labs().stream().flatMap(lab -> of(lab).stream()).toList();
+    }
+
+    /** Of the selected answers, {@code -Dsample=true} leaves one for each exercise: its last, which is a wrong one. */
+    static List<Answer> sample() {
+        return selectedLabs().stream()
+                .map(Answers::selected)
+                .flatMap(answers -> answers.stream().skip(SAMPLE ? Math.max(0, answers.size() - 1) : 0))
+                .toList();
     }
 
     /** @param ids such as {@code zookeeper/tree/answer} */

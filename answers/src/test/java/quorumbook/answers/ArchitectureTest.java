@@ -13,14 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("slow")
 class ArchitectureTest {
-    private static final JavaClasses HOUSE = new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages("quorumbook");
 
     private static final JavaClasses BROKEN = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.ONLY_INCLUDE_TESTS)
@@ -29,7 +28,7 @@ class ArchitectureTest {
     @ParameterizedTest
     @EnumSource
     void theHouseKeeps(Rule rule) {
-        rule.rule().check(HOUSE);
+        rule.rule().check(MainClasses.ALL);
     }
 
     /** A rule that nothing can break guards nothing. */
@@ -61,7 +60,7 @@ class ArchitectureTest {
 
     @Test
     void looksAtAllModules() {
-        assertThat(HOUSE)
+        assertThat(MainClasses.ALL)
                 .extracting(type -> type.getPackageName())
                 .contains("quorumbook.lessons", "quorumbook.labs", "quorumbook.repl.page");
     }

@@ -1,23 +1,23 @@
 package quorumbook.answers;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.Lab;
 import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.labs.kit.Exercise;
 
 /** Our exercises are the models for new ones, so they use only the three forms that the docs teach. */
+@Tag("slow")
 class ExerciseFormsTest {
-    private static final JavaClasses EXERCISES = new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages("quorumbook.labs.zookeeper", "quorumbook.labs.kafka");
+    private static final JavaClasses EXERCISES =
+            MainClasses.ALL.that(resideInAnyPackage("quorumbook.labs.zookeeper..", "quorumbook.labs.kafka.."));
 
     private static final Set<String> FORMS = Set.of("inspect", "inspectTree", "experiment", "program");
 

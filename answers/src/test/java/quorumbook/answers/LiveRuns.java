@@ -25,6 +25,9 @@ import quorumbook.repl.runtime.ToolsArchive;
 
 /** Runs answers for a test, as {@code ./quorumbook prove} does. {@code -Dbenches=N} sets the number of jobs. */
 final class LiveRuns {
+    /** For fewer, building the class-data archives takes longer than it saves. */
+    private static final int ANSWERS_WORTH_ARCHIVES = 10;
+
     private static boolean haveArchives;
 
     private LiveRuns() {}
@@ -58,7 +61,9 @@ final class LiveRuns {
 
     static void run(String runtime, List<Answer> answers, Consumer<ProofResult> listener)
             throws IOException, InterruptedException {
-        buildLearnerArchives();
+        if (answers.size() >= ANSWERS_WORTH_ARCHIVES) {
+            buildLearnerArchives();
+        }
         try (Program program = Program.begin(Places.ofThisUser(), RuntimeChoice.of(runtime))) {
             new LiveProof(program, Answers.BOOK, Integer.getInteger("benches", Jobs.here()), 0).run(answers, live -> {
                 ProofResult result = Answers.RECORDINGS.compare(live);

@@ -1,11 +1,10 @@
 package quorumbook.answers;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaConstructorCall;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -14,11 +13,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import quorumbook.answers.LiveTest.Kind;
 import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.labs.fault.Fault;
 
+@Tag("slow")
 class LiveSampleTest {
     private static final List<LiveTest> ALL = new ArrayList<>();
     private static final Map<String, List<String>> BY_FAULT = LiveSampleMain.answersByFault();
@@ -54,14 +55,13 @@ class LiveSampleTest {
 
     @Test
     void everyKindOfFaultThatAnExerciseInjectsHasAWrongAnswerThatNeedsIt() {
-        List<String> injected = new ClassFileImporter()
-                .withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("quorumbook.labs").stream()
-                        .filter(type -> !type.getPackageName().equals(Fault.class.getPackageName()))
-                        .flatMap(type -> type.getConstructorCallsFromSelf().stream())
-                        .map(JavaConstructorCall::getTargetOwner)
-                        .filter(type -> type.isAssignableTo(Fault.class))
-                        .map(JavaClass::getSimpleName)
-                        .toList();
+        List<String> injected = MainClasses.ALL.that(resideInAnyPackage("quorumbook.labs..")).stream()
+                .filter(type -> !type.getPackageName().equals(Fault.class.getPackageName()))
+                .flatMap(type -> type.getConstructorCallsFromSelf().stream())
+                .map(JavaConstructorCall::getTargetOwner)
+                .filter(type -> type.isAssignableTo(Fault.class))
+                .map(JavaClass::getSimpleName)
+                .toList();
 
         assertThat(injected).isNotEmpty();
         assertThat(BY_FAULT.keySet())

@@ -14,17 +14,16 @@ import quorumbook.answers.LiveTest.Kind;
 import quorumbook.labs.Lab;
 import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.repl.grading.prove.Answer;
-import quorumbook.repl.grading.prove.Recordings;
 
 /** Finds everything that runs on real servers and that CI does not run every time, with its estimated time. */
 final class LiveTests {
     private static final Path SECONDS = Answers.FOLDER.resolve("src/test/resources/live-test-seconds.properties");
     private static final List<String> MODULES = List.of("lessons", "labs", "repl", "answers");
 
-    /** These classes are told what to run, and their parts are listed one by one. */
-    private static final Set<String> LISTED_IN_PARTS = Set.of("ProofIT", "AttackIT", "SandboxIT");
+    /** The parts of these classes are listed one by one. */
+    private static final Set<String> LISTED_IN_PARTS = Set.of("SmokeIT", "ProofIT", "AttackIT", "SandboxIT");
 
-    /** CI runs a class with one of these tags in a step of its own. */
+    /** CI runs a class with one of these tags every time. */
     private static final Set<String> ALWAYS_RUN = Set.of("@Tag(\"smoke\")", "@Tag(\"ci\")");
 
     /** Answers run in two jobs. The estimates must not depend on the machine, or a choice could not be repeated. */
@@ -77,7 +76,7 @@ final class LiveTests {
     /** An unreadable recording counts as nothing: {@link ReplayTest} fails for it, and says how to renew it. */
     private static double recordedSeconds(Answer answer) {
         try {
-            return Recordings.read(answer).run().took().toMillis() / 1e3;
+            return Answers.recording(answer).run().took().toMillis() / 1e3;
         } catch (IOException e) {
             return 0;
         }

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.TestFactory;
 import quorumbook.labs.Report;
 import quorumbook.labs.history.Event;
 import quorumbook.repl.grading.prove.Answer;
-import quorumbook.repl.grading.prove.Recordings;
 import quorumbook.repl.page.failure.FailurePage;
 import quorumbook.repl.page.failure.Row;
 import quorumbook.repl.page.failure.SourceFile;
@@ -24,14 +23,13 @@ class RecordedFailurePagesTest {
 
     @TestFactory
     Stream<DynamicTest> everyFailedSearchHasAPage() {
-        return Answers.selectedLabs().stream()
-                .flatMap(lab -> Answers.selected(lab).stream())
+        return Answers.sample().stream()
                 .filter(answer -> answer.caughtBy().isPresent() && Files.exists(answer.recordingFile()))
                 .map(answer -> dynamicTest(answer.id(), () -> check(answer)));
     }
 
     private static void check(Answer answer) throws IOException {
-        Report report = Report.of(answer.lab(), Recordings.read(answer).run().history());
+        Report report = Report.of(answer.lab(), Answers.recording(answer).run().history());
         Optional<FailurePage> page = FailurePage.of(report, SourceFile.of("", answer.text()));
         if (report.history().all(Event.Searched.class).stream().anyMatch(Event.Searched::endedEarly)) {
             assertThat(page).isPresent();

@@ -31,7 +31,6 @@ import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.gradebook.Scoring;
 import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.prove.Answer;
-import quorumbook.repl.grading.prove.Recordings;
 import quorumbook.repl.grading.report.ClassInfo;
 import quorumbook.repl.grading.report.ReportPages;
 import quorumbook.repl.grading.report.Stored;
@@ -60,6 +59,7 @@ class RecordedGradesTest {
     @TestFactory
     Stream<DynamicTest> aPassHasFullPointsAndAFailADefiniteLowerNumber(@TempDir Path temp) {
         return Answers.selectedLabs().stream()
+                .limit(Answers.SAMPLE ? 5 : Long.MAX_VALUE)
                 .map(lab -> dynamicTest(lab.id().toString(), () -> {
                     Path out = Files.createDirectories(temp.resolve(lab.id().toString()));
                     ClassGrades grades = grade(lab, out);
@@ -104,7 +104,7 @@ class RecordedGradesTest {
     }
 
     private static AttemptResult storedResult(Answer answer) throws IOException {
-        Report report = Report.of(answer.lab(), Recordings.read(answer).run().history());
+        Report report = Report.of(answer.lab(), Answers.recording(answer).run().history());
         AttemptResult result = RESULTS.judged(
                 Paper.of(answer.name(), answer.exercise(), answer.text(), answer.seed()),
                 new Examined(report, "", new TreeMap<>(), List.of(), Duration.ZERO, Spent.nothing(), Map.of()),

@@ -31,6 +31,12 @@ class ReleasedHistoriesTest {
         return tests("a9e9ec1a");
     }
 
+    /** These are the first with random walks. */
+    @TestFactory
+    Stream<DynamicTest> everyCheckJudgesAHistoryOfTheFifthReleaseAsItDid() throws IOException {
+        return tests("510487aa");
+    }
+
     private static Stream<DynamicTest> tests(String release) throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
         try (ZipFile zip = new ZipFile(Answers.FOLDER
@@ -39,6 +45,7 @@ class ReleasedHistoriesTest {
             for (Lab lab : Answers.selectedLabs()) {
                 for (ZipEntry entry : zip.stream()
                         .filter(each -> each.getName().startsWith(lab.id() + "/"))
+                        .limit(Answers.SAMPLE ? 1 : Long.MAX_VALUE)
                         .toList()) {
                     String[] parts = new String(zip.getInputStream(entry).readAllBytes(), UTF_8).split("\n", 2);
                     tests.add(dynamicTest(

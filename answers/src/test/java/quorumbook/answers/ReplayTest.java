@@ -35,7 +35,9 @@ class ReplayTest {
                 try (InputStream gzip = new GZIPInputStream(Files.newInputStream(answer.recordingFile()))) {
                     assertThat(new String(gzip.readAllBytes(), UTF_8))
                             .as(answer.id())
-                            .doesNotContainPattern("/home/(?!learner)|/Users/|\"/root/|/tmp/quorumbook-(?!learner)");
+                            .doesNotContain("/Users/", "\"/root/")
+                            .doesNotContainPattern("/home/(?!learner)")
+                            .doesNotContainPattern("/tmp/quorumbook-(?!learner)");
                 }
             }
         }

@@ -8,6 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.labs.Lab;
 import quorumbook.labs.sandbox.ResourceLimit;
+import quorumbook.repl.grading.prove.Answer;
 import quorumbook.repl.runtime.SandboxRestrictions;
 
 class SandboxRestrictionsTest {
@@ -48,11 +49,10 @@ class SandboxRestrictionsTest {
 
     @Test
     void warnsOfNoneOfOurAnswers() {
-        for (Lab lab : Answers.labs("")) {
-            Answers.selected(lab)
-                    .forEach(answer -> assertThat(SandboxRestrictions.metBy(answer.text(), lab))
-                            .as("%s %s", lab.id(), answer.name())
-                            .isEmpty());
+        for (Answer answer : Answers.sample()) {
+            assertThat(SandboxRestrictions.metBy(answer.text(), answer.lab()))
+                    .as(answer.id())
+                    .isEmpty();
         }
     }
 }

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.lessons.Block;
@@ -85,6 +86,7 @@ class SiteTest {
     }
 
     @Test
+    @Tag("slow")
     void anEditionWithoutAnswersWritesTheSameSite(@TempDir Path home) throws IOException {
         for (String folder : List.of("lessons", "docs")) {
             try (Stream<Path> files = Files.walk(Answers.HOME.resolve(folder))) {

@@ -11,27 +11,32 @@ import org.junit.jupiter.api.TestFactory;
 import quorumbook.repl.grading.prove.Answer;
 import quorumbook.repl.grading.prove.Expectation;
 
-/** A few answers on real servers, chosen to cover each shape of cluster and each way in which a trial works. */
-@Tag("smoke")
+/** A few answers on real servers. The live sample of CI adds the model answer of every exercise. */
 class SmokeIT {
     private static final String TREE = "zookeeper/tree/answer";
 
     @TestFactory
+    @Tag("smoke")
     Stream<DynamicTest> withServersAsProcesses() throws IOException, InterruptedException {
-        List<Answer> answers = new ArrayList<>(Answers.withIds(List.of(
-                TREE,
-                "zookeeper/tree/forgets-a-leaf",
-                "zookeeper/compare-and-set/answer",
-                "zookeeper/compare-and-set/tries-again-after-every-loss",
-                "zookeeper/first-start/answer",
-                "zookeeper/install/answer",
-                "kafka/topics-and-order/answer",
-                "kafka/controller-election/answer")));
-        answers.addAll(attemptsThatTestTheEngine());
+        return LiveRuns.tests(
+                Runtimes.PROCESSES,
+                Answers.withIds(List.of(
+                        TREE,
+                        "zookeeper/tree/forgets-a-leaf",
+                        "zookeeper/compare-and-set/answer",
+                        "kafka/retention/answer")));
+    }
+
+    @TestFactory
+    @Tag("ci")
+    Stream<DynamicTest> programsThatFail() throws IOException, InterruptedException {
+        List<Answer> answers = new ArrayList<>(attemptsThatTestTheEngine());
+        answers.addAll(Answers.withIds(List.of("zookeeper/compare-and-set/tries-again-after-every-loss")));
         return LiveRuns.tests(Runtimes.PROCESSES, answers);
     }
 
     @TestFactory
+    @Tag("smoke")
     Stream<DynamicTest> withServersInContainers() throws IOException, InterruptedException {
         return LiveRuns.tests(Runtimes.CONTAINERS, Answers.withIds(List.of("zookeeper/first-start/answer")));
     }

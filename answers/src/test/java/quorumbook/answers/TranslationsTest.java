@@ -30,7 +30,6 @@ import quorumbook.repl.course.translation.CatalogueUpdate.Kind;
 import quorumbook.repl.course.translation.Extractor;
 import quorumbook.repl.course.translation.SourceText;
 import quorumbook.repl.grading.prove.Answer;
-import quorumbook.repl.grading.prove.Recordings;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.rubric.Declared;
@@ -99,9 +98,9 @@ class TranslationsTest {
     @Test
     void everyRecordingHasTheSameResultsAndPointsInEveryLanguage() throws IOException {
         Map<String, List<String>> left = new HashMap<>();
-        List<Answer> answers = Answers.all();
+        List<Answer> answers = Answers.sample();
         for (Answer answer : answers) {
-            History history = Recordings.read(answer).run().history();
+            History history = Answers.recording(answer).run().history();
             Scored expected = score(answer, Report.of(answer.lab(), history));
             for (Translator translator : translators) {
                 try (Translator.Scope ignored = translator.selectForThread()) {

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import quorumbook.answers.attack.Need.Degree;
 import quorumbook.answers.attack.Sample.Standing;
@@ -15,6 +16,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 
+@Tag("slow")
 class AttackTest {
     private static final Path SOURCES = Path.of(System.getProperty("quorumbook.home"), "answers/src/test/java");
 

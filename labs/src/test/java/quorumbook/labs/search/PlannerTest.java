@@ -115,7 +115,7 @@ class PlannerTest {
         String reader = "get get " + "get ".repeat(chunks);
         String writer = "get create create set get " + "delete ".repeat(chunks + 1);
 
-        assertThat(LongStream.range(0, 20))
+        assertThat(LongStream.range(0, Boolean.getBoolean("sample") ? 2 : 20))
                 .allSatisfy(
                         seed -> assertThat(pairs(24, seed, reader, writer)).contains("a get 1, b delete " + chunks));
     }

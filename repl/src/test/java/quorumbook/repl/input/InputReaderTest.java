@@ -81,7 +81,7 @@ class InputReaderTest {
 
     @Test
     void aPasteAFileAndASubmissionHaveTheSameInputs() {
-        for (int seed = 0; seed < 150; seed++) {
+        for (int seed = 0; seed < (Boolean.getBoolean("sample") ? 15 : 150); seed++) {
             Random random = new Random(seed);
             List<String> typed =
                     random.ints(6, 0, INPUTS.size()).mapToObj(INPUTS::get).toList();

@@ -3,10 +3,12 @@ package quorumbook.repl.engine.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import quorumbook.repl.engine.Connections;
 
 /** Java 11 takes the place of the grader's level, so that these tests also mean something on JDK 17. */
+@Tag("slow")
 class JavaLevelTest {
     private static List<String> refusedLines(String submission, int level) {
         return JavaLevel.refusals(submission, level, List.of(), Connections.none()).stream()

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
@@ -120,6 +121,7 @@ class DeclarationOrderTest {
                 "interface A { sealed interface In extends A permits B {} } ~ non-sealed class B implements A.In {}",
                 "sealed interface A permits B { static A of() { return new B(); } } ~ non-sealed class B implements A {}"
             })
+    @Tag("slow")
     void aSealedHierarchyMayBeTypedInEitherOrder(String hierarchy) {
         List<String> declarations = new ArrayList<>(List.of(hierarchy.split(" ~ ")));
         for (int order = 0; order < 2; order++) {

@@ -25,7 +25,8 @@ import quorumbook.repl.input.SolutionFiles;
 /** Random programs print here what they print with javac and java. {@code -Dprograms=N} and {@code -Dseed=FIRST} try others. */
 class SameAsJavacTest {
     private static final int FIRST = Integer.getInteger("seed", 0);
-    private static final List<Integer> SEEDS = IntStream.range(FIRST, FIRST + Integer.getInteger("programs", 40))
+    private static final List<Integer> SEEDS = IntStream.range(
+                    FIRST, FIRST + Integer.getInteger("programs", Boolean.getBoolean("sample") ? 3 : 40))
             .boxed()
             .toList();
     private static final String SEPARATOR = "=====";

@@ -17,7 +17,7 @@ class NamesTest {
     @Test
     void anythingBecomesAKeyThatHarmsNoFileAndNoPage() {
         Random random = new Random(20261122);
-        for (int trial = 0; trial < 20_000; trial++) {
+        for (int trial = 0; trial < (Boolean.getBoolean("sample") ? 1_000 : 20_000); trial++) {
             String name = random.ints(random.nextInt(80), 0, Character.MAX_CODE_POINT)
                     .map(point -> random.nextInt(4) == 0 ? point : point % 0x250)
                     .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)

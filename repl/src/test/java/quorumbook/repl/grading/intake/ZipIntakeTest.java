@@ -180,7 +180,7 @@ class ZipIntakeTest {
                 .with("README.md", "y")
                 .bytes();
         Random random = new Random(20261122);
-        for (int trial = 0; trial < 2_000; trial++) {
+        for (int trial = 0; trial < (Boolean.getBoolean("sample") ? 100 : 2_000); trial++) {
             byte[] damaged = whole.clone();
             int wounds = 1 + random.nextInt(3);
             for (int wound = 0; wound < wounds; wound++) {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -118,6 +119,7 @@ class FigureRowsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"en", "zh"})
+    @Tag("slow")
     void everyFigureOfTheCourseIsDrawnWithin80ColumnsAndStaysWithinANarrowerWindow(String language) {
         Book book = Book.in(Path.of(System.getProperty("quorumbook.home")));
         try (Translator.Scope ignored = book.languages().load(language).selectForThread()) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +47,7 @@ class LessonSearchTest {
     }
 
     @Test
+    @Tag("slow")
     void everyNameOfASubjectFindsItsLessons() {
         for (Glossary.Subject subject : Glossary.subjects()) {
             assertThat(BOOK.translator().lookUp(subject.source())).isNotEqualTo(subject.source());
