@@ -21,7 +21,6 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.history.Note;
 import quorumbook.repl.attempt.command.Measurements;
 import quorumbook.repl.grading.prove.Answer;
-import quorumbook.repl.grading.prove.Recordings;
 
 /** The rules for predictions, for every question of every exercise, on the recorded histories. */
 class PredictionsTest {
@@ -98,7 +97,7 @@ class PredictionsTest {
     }
 
     private static History recorded(Answer answer) throws IOException {
-        return Recordings.read(answer).run().history().withoutOutput();
+        return Answers.recording(answer).run().history().withoutOutput();
     }
 
     /** As the prompt finds out, which knows only the events up to the answer. */

@@ -18,7 +18,7 @@ import quorumbook.repl.workbook.Journal;
 import quorumbook.repl.workbook.Workbook;
 
 /** Which Java belongs to a lesson: for {@code /edit}, for a submission, and after a restart. */
-@Tag("smoke")
+@Tag("ci")
 class DefinitionsIT extends AtThePrompt {
     private static final LessonId TREE = LessonId.of("zookeeper/tree");
     private static final LessonId KINDS = LessonId.of("zookeeper/node-kinds");

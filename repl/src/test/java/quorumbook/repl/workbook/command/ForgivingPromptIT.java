@@ -9,7 +9,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.command.HelpCommand;
 
 /** What people bring along from tutorials, at a prompt with a real ZooKeeper server. */
-@Tag("smoke")
+@Tag("ci")
 class ForgivingPromptIT extends AtThePrompt {
     @BeforeEach
     void openAnExercise() {

@@ -23,7 +23,7 @@ import quorumbook.repl.workbook.Starter;
 import quorumbook.repl.workbook.Workbook;
 
 /** A learner works through the project that docs/courses.md shows. Its Java is read from that page. */
-@Tag("smoke")
+@Tag("ci")
 class ProjectIT extends AtThePrompt {
     private static final LessonId FIRST = LessonId.of("shop/sign-write");
     private static final LessonId SECOND = LessonId.of("shop/sign-retry");

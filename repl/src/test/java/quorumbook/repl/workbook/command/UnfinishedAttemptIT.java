@@ -17,7 +17,7 @@ import quorumbook.repl.workbook.Journal;
 import quorumbook.repl.workbook.Workbook;
 
 /** Reading another lesson, starting it, or restarting the workbook loses no work. */
-@Tag("smoke")
+@Tag("ci")
 class UnfinishedAttemptIT extends AtThePrompt {
     private CapturingScreen terminal = screen;
 
