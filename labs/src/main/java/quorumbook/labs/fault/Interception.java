@@ -39,7 +39,7 @@ final class Interception {
     }
 
     boolean requestPasses(int id, ClientRequest request, Function<byte[], Reply> replyDecoder) {
-        Optional<ReplyHandler> handler = lost ? Optional.empty() : interceptor.request(request);
+        Optional<ReplyHandler> handler = lost ? Optional.empty() : interceptor.request(request, id);
         if (handler.isPresent() && pending.size() < MAX_PENDING) {
             CountDownLatch handled = new CountDownLatch(1);
             pending.put(id, new Pending(handler.get(), replyDecoder, handled));

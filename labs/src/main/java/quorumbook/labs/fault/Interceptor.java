@@ -7,8 +7,16 @@ import java.util.Optional;
  * methods run on the proxy's threads, and the frame waits until they return.
  */
 public interface Interceptor {
+    /** For a request whose number is not known. */
+    int NO_ID = -1;
+
     /** Called before the server gets the request. Empty loses the request, and the connection with it. */
     Optional<ReplyHandler> request(ClientRequest request);
+
+    /** The same with the request's number on its connection, which is ZooKeeper's xid or Kafka's correlation id. */
+    default Optional<ReplyHandler> request(ClientRequest request, int id) {
+        return request(request);
+    }
 
     /** Called instead for a write with {@code acks=0}, which a broker never answers. False loses the request and the connection. */
     default boolean requestWithoutReply(ClientRequest request) {

@@ -3,6 +3,7 @@ package quorumbook.labs.fault;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +24,7 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.proto.CheckVersionRequest;
 import org.apache.zookeeper.proto.CreateRequest;
+import org.apache.zookeeper.proto.DeleteRequest;
 import org.apache.zookeeper.proto.ExistsResponse;
 import org.apache.zookeeper.proto.GetChildrenResponse;
 import org.apache.zookeeper.proto.GetDataResponse;
@@ -90,14 +92,13 @@ final class ZooKeeperDecoder {
 
     private static ClientRequest decode(String operation, Set<RequestKind> kinds, byte[] frame) throws IOException {
         if (operation.equals("multi")) {
-            String parts = StreamSupport.stream(
-                            read(new MultiOperationRecord(), frame, REQUEST_BODY)
-                                    .spliterator(),
-                            false)
-                    .map(ZooKeeperDecoder::describe)
-                    .collect(Collectors.joining(", ", "[", "]"));
+            String parts = describe(read(new MultiOperationRecord(), frame, REQUEST_BODY));
             return new ClientRequest(
-                    operation, limited(RequestedPaths.of(frame).findFirst().orElse("")), limited(parts), false, kinds);
+                    operation,
+                    limited(RequestedPaths.of(frame).findFirst().orElse("")),
+                    limited(parts, MAX_REPLY),
+                    false,
+                    kinds);
         }
         BinaryInputArchive in = archive(frame, REQUEST_BODY);
         String path = limited(String.valueOf(in.readString("path")));
@@ -117,7 +118,10 @@ final class ZooKeeperDecoder {
             // Reading its data would throw, and the request would then be missing from the steps.
             return Texts.of("({0} bytes)", frame.length);
         }
-        CreateRequest request = read(new CreateRequest(), frame, REQUEST_BODY);
+        return created(read(new CreateRequest(), frame, REQUEST_BODY));
+    }
+
+    private static String created(CreateRequest request) {
         boolean hasData = request.getData() != null && request.getData().length > 0;
         boolean ephemeral =
                 CreateMode.fromFlag(request.getFlags(), CreateMode.PERSISTENT).isEphemeral();
@@ -132,12 +136,37 @@ final class ZooKeeperDecoder {
         return frame.length >= REQUEST_BODY && ByteBuffer.wrap(frame).getInt(TYPE) == OpCode.closeSession;
     }
 
-    private static String describe(Op part) {
-        String text = OPERATIONS.get(part.getType()) + " " + name(String.valueOf(part.getPath()));
+    /** The paths lose their first znode if they all have the same, which is then the root of the case. */
+    private static String describe(MultiOperationRecord multi) {
+        List<Op> parts = StreamSupport.stream(multi.spliterator(), false).toList();
+        List<String> roots = parts.stream()
+                .map(part -> String.valueOf(part.getPath()))
+                .map(path -> path.substring(0, path.indexOf('/', 1) + 1))
+                .filter(root -> !root.isEmpty())
+                .distinct()
+                .toList();
+        return parts.stream()
+                .map(part -> describe(part, roots.size() == 1 ? roots.get(0) : ""))
+                .collect(Collectors.joining(", ", "[", "]"));
+    }
+
+    private static String describe(Op part, String root) {
+        String path = String.valueOf(part.getPath());
         Record request = part.toRequestRecord();
+        String data = request instanceof SetDataRequest write
+                ? data(write.getData())
+                : request instanceof CreateRequest create ? created(create) : "";
+        String text = String.join(
+                        " ",
+                        OPERATIONS.get(part.getType()),
+                        path.substring(path.startsWith(root) ? root.length() : 0),
+                        data)
+                .strip();
         int version = request instanceof CheckVersionRequest check
                 ? check.getVersion()
-                : request instanceof SetDataRequest write ? write.getVersion() : -1;
+                : request instanceof SetDataRequest write
+                        ? write.getVersion()
+                        : request instanceof DeleteRequest delete ? delete.getVersion() : -1;
         return version == -1 ? text : text + " v" + version;
     }
 
@@ -182,7 +211,7 @@ final class ZooKeeperDecoder {
         };
     }
 
-    /** The header of a transaction that failed has no error. One that succeeded is shown with the versions that it wrote. */
+    /** The header of a transaction that failed has no error. One that succeeded is shown with the versions that it wrote, or the data that it read. */
     private static Reply ofMulti(byte[] frame) throws IOException {
         StringBuilder text = new StringBuilder(Reply.OK.text());
         for (OpResult result : read(new MultiResponse(), frame, REPLY_BODY)) {
@@ -191,6 +220,8 @@ final class ZooKeeperDecoder {
             }
             if (result instanceof OpResult.SetDataResult written) {
                 text.append(" v").append(written.getStat().getVersion());
+            } else if (result instanceof OpResult.GetDataResult read) {
+                text.append(' ').append(data(read.getData()));
             }
         }
         return new Reply(true, limited(text.toString()));

@@ -17,6 +17,7 @@ import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.Write;
 import quorumbook.labs.observe.Zxid;
+import quorumbook.labs.output.Caller;
 import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.output.ClientSettings;
 import quorumbook.labs.output.OutputEntry;
@@ -268,6 +269,7 @@ public sealed interface Event {
      *
      * @param reply the error or a short form of the result; empty if the request was lost
      * @param source the line that sent it, if that is certain; only in the case that failed
+     * @param caller under the same conditions
      */
     record Requested(
             Instant at,
@@ -278,10 +280,28 @@ public sealed interface Event {
             boolean watch,
             boolean ok,
             String reply,
-            Optional<SourceLine> source)
+            Optional<SourceLine> source,
+            Optional<Caller> caller)
             implements Event {
+        public Requested(
+                Instant at,
+                String worker,
+                String operation,
+                String path,
+                String details,
+                boolean watch,
+                boolean ok,
+                String reply,
+                Optional<SourceLine> source) {
+            this(at, worker, operation, path, details, watch, ok, reply, source, Optional.empty());
+        }
+
         public Requested sentFrom(SourceLine line) {
-            return new Requested(at, worker, operation, path, details, watch, ok, reply, Optional.of(line));
+            return sentFrom(Optional.of(line), caller);
+        }
+
+        public Requested sentFrom(Optional<SourceLine> line, Optional<Caller> sender) {
+            return new Requested(at, worker, operation, path, details, watch, ok, reply, line, sender);
         }
 
         /** The details of a transaction name all of its znodes. */

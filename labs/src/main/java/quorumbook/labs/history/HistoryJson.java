@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.observe.Zxid;
+import quorumbook.labs.output.ClientCall;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
@@ -81,6 +82,7 @@ final class HistoryJson {
             .addMixIn(Outcome.class, OutcomeWords.class)
             .addMixIn(Event.Noted.class, WithoutWhatIsAbsent.class)
             .addMixIn(Event.Requested.class, WithoutWhatIsAbsent.class)
+            .addMixIn(ClientCall.class, WithoutWhatIsAbsent.class)
             // A component that is missing makes the event unread, unless it is Optional.
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .build();

@@ -42,7 +42,8 @@ final class CallLog {
                         ClientCall.State.PENDING,
                         "",
                         List.of(),
-                        call.source()));
+                        call.source(),
+                        call.thread()));
     }
 
     /** A report gets its line from its own call, so merged ones are of no use. */

@@ -56,11 +56,16 @@ final class CaseTraffic implements Interceptor {
 
     @Override
     public Optional<ReplyHandler> request(ClientRequest request) {
+        return request(request, NO_ID);
+    }
+
+    @Override
+    public Optional<ReplyHandler> request(ClientRequest request, int id) {
         Runnable answered = gate.enter(worker, this::markActive);
         reconnecting = false;
         Optional<Disturbance> planned =
                 injector.visit(worker, request, EnumSet.of(Timing.BEFORE_REQUEST, Timing.BEFORE_REPLY));
-        if (planned.filter(each -> each.timing == Timing.BEFORE_REQUEST && disconnects(each, request))
+        if (planned.filter(each -> each.timing == Timing.BEFORE_REQUEST && disconnects(each, request, id))
                 .isPresent()) {
             answered.run();
             return Optional.empty();
@@ -69,9 +74,9 @@ final class CaseTraffic implements Interceptor {
         return Optional.of(new ReplyHandler() {
             @Override
             public boolean passes(Reply reply) {
-                record(request, reply);
+                record(request, id, reply);
                 boolean passes =
-                        atReply.filter(each -> disconnects(each, request)).isEmpty();
+                        atReply.filter(each -> disconnects(each, request, id)).isEmpty();
                 answered.run();
                 return passes;
             }
@@ -88,10 +93,10 @@ final class CaseTraffic implements Interceptor {
         gate.enter(worker, this::markActive).run();
         reconnecting = false;
         boolean passes = injector.visit(worker, request, EnumSet.of(Timing.BEFORE_REQUEST))
-                .filter(planned -> disconnects(planned, request))
+                .filter(planned -> disconnects(planned, request, NO_ID))
                 .isEmpty();
         if (passes) {
-            record(request, new Reply(false, Message.of("(no reply)")));
+            record(request, NO_ID, new Reply(false, Message.of("(no reply)")));
         }
         return passes;
     }
@@ -102,21 +107,22 @@ final class CaseTraffic implements Interceptor {
         }
         ClientRequest point =
                 new ClientRequest("report " + report.what(), report.what(), report.value(), false, Set.of());
-        injector.visit(worker, point, EnumSet.of(Timing.DURING_REPORT)).ifPresent(planned -> apply(planned, point));
+        injector.visit(worker, point, EnumSet.of(Timing.DURING_REPORT))
+                .ifPresent(planned -> apply(planned, point, NO_ID));
     }
 
-    private boolean disconnects(Disturbance disturbance, ClientRequest request) {
-        return apply(disturbance, request) && disturbance.effect.disconnects();
+    private boolean disconnects(Disturbance disturbance, ClientRequest request, int id) {
+        return apply(disturbance, request, id) && disturbance.effect.disconnects();
     }
 
-    private boolean apply(Disturbance disturbance, ClientRequest request) {
+    private boolean apply(Disturbance disturbance, ClientRequest request, int id) {
         if (!injector.begin(worker, disturbance)) {
             return false;
         }
         Disturbance.Effect effect = disturbance.effect;
         try {
             if (effect.disconnects() && disturbance.timing == Timing.BEFORE_REQUEST) {
-                record(request, new Reply(false, ""));
+                record(request, id, new Reply(false, ""));
             }
             Event.Intervention cause =
                     effect.disconnects() ? Event.Intervention.DISCONNECTION : Event.Intervention.DISTURBANCE;
@@ -131,17 +137,21 @@ final class CaseTraffic implements Interceptor {
         return true;
     }
 
-    private void record(ClientRequest request, Reply reply) {
-        record(at -> new Event.Requested(
-                at,
-                worker,
-                request.operation(),
-                request.path(),
-                request.details(),
-                request.watch(),
-                reply.ok(),
-                reply.text(),
-                Optional.empty()));
+    private void record(ClientRequest request, int id, Reply reply) {
+        record(at -> {
+            Event.Requested event = new Event.Requested(
+                    at,
+                    worker,
+                    request.operation(),
+                    request.path(),
+                    request.details(),
+                    request.watch(),
+                    reply.ok(),
+                    reply.text(),
+                    Optional.empty());
+            run.output().rememberId(event, id);
+            return event;
+        });
     }
 
     @Override

@@ -1,5 +1,7 @@
 package quorumbook.labs.kit;
 
+import quorumbook.labs.search.ThreadRaces;
+
 /** Finds a program whose threads report an older and a newer state at the same time, so that either could come last. */
 public final class ReportOrder {
     private ReportOrder() {}
@@ -21,7 +23,7 @@ public final class ReportOrder {
         String other = worker.overlappedReport(what).orElse(last);
         run.expect(
                 other.equals(last),
-                "an older report cannot come after a newer one",
+                ThreadRaces.ORDERED_REPORTS,
                 "two threads reported {0} and {1} at once; let one thread at a time read and report",
                 other,
                 last);

@@ -5,53 +5,65 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import quorumbook.labs.fault.ClientRequest;
+import quorumbook.labs.fault.Interceptor;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.output.ProgramLog;
-import quorumbook.labs.output.SourceLine;
 
 /**
- * Finds the line that sent each request of a worker. Its clients have queued every request that the proxy saw, and perhaps more,
- * which a lost connection dropped. So a request may be one of several queued ones, and it gets a line only if all of those agree.
+ * Finds the line and the thread that sent each request of a worker. The xid identifies a request of one client. A worker's clients
+ * use the same xids, and a lost connection drops requests, so there may be several candidates. They must then all agree.
  */
 final class RequestSources {
     private RequestSources() {}
 
-    private record Key(String operation, String path) {}
+    private record Key(String operation, String path, int xid) {}
 
-    static List<Event> addTo(List<Event> events, String worker, List<ProgramLog.Request> queued) {
+    static List<Event> addTo(
+            List<Event> events, Map<Event, Integer> xids, String worker, List<ProgramLog.Request> queued) {
         Map<Key, List<ProgramLog.Request>> queuedByKey = queued.stream()
-                .collect(Collectors.groupingBy(request ->
-                        new Key(ClientRequest.zooKeeperOperation(request.type()).orElse(""), request.path())));
+                .collect(Collectors.groupingBy(request -> new Key(
+                        ClientRequest.zooKeeperOperation(request.type()).orElse(""), request.path(), request.xid())));
         List<Event> located = new ArrayList<>(events);
-        indicesOfRequests(events, worker).forEach((key, seen) -> {
+        indicesOfRequests(events, xids, worker).forEach((key, seen) -> {
             List<ProgramLog.Request> sent = queuedByKey.getOrDefault(key, List.of());
             int dropped = sent.size() - seen.size();
             boolean inOrder = sent.stream().noneMatch(ProgramLog.Request::overlaps);
             for (int nth = 0; dropped >= 0 && nth < seen.size(); nth++) {
                 int index = seen.get(nth);
-                commonSource(inOrder ? sent.subList(nth, nth + dropped + 1) : sent)
-                        .ifPresent(line -> located.set(index, ((Event.Requested) events.get(index)).sentFrom(line)));
+                List<ProgramLog.Request> candidates = inOrder ? sent.subList(nth, nth + dropped + 1) : sent;
+                located.set(
+                        index,
+                        ((Event.Requested) events.get(index))
+                                .sentFrom(
+                                        common(candidates, ProgramLog.Request::source),
+                                        common(candidates, each -> Optional.of(each.caller()))));
             }
         });
         return located;
     }
 
-    private static Map<Key, List<Integer>> indicesOfRequests(List<Event> events, String worker) {
+    private static Map<Key, List<Integer>> indicesOfRequests(
+            List<Event> events, Map<Event, Integer> xids, String worker) {
         Map<Key, List<Integer>> indices = new HashMap<>();
         for (int index = 0; index < events.size(); index++) {
             if (events.get(index) instanceof Event.Requested request
                     && request.worker().equals(worker)) {
-                Key key = new Key(request.operation(), request.operation().equals("multi") ? "" : request.path());
+                Key key = new Key(
+                        request.operation(),
+                        request.operation().equals("multi") ? "" : request.path(),
+                        xids.getOrDefault(request, Interceptor.NO_ID));
                 indices.computeIfAbsent(key, any -> new ArrayList<>()).add(index);
             }
         }
         return indices;
     }
 
-    private static Optional<SourceLine> commonSource(List<ProgramLog.Request> candidates) {
-        Optional<SourceLine> first = candidates.get(0).source();
-        return candidates.stream().allMatch(each -> each.source().equals(first)) ? first : Optional.empty();
+    private static <T> Optional<T> common(
+            List<ProgramLog.Request> candidates, Function<ProgramLog.Request, Optional<T>> fact) {
+        Optional<T> first = fact.apply(candidates.get(0));
+        return candidates.stream().map(fact).allMatch(first::equals) ? first : Optional.empty();
     }
 }

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.output.ProgramLog;
@@ -15,6 +16,7 @@ import quorumbook.labs.output.ProgramLog;
 /** Collects the logs of the workers of a trial or case. They stay out of its journal, so that no scenario or check sees them. */
 final class TrialOutput {
     private final Clock clock;
+    private final Map<Event, Integer> requestIds = new ConcurrentHashMap<>();
 
     // Guarded by this.
     private final Map<String, Instant> killed = new HashMap<>();
@@ -49,6 +51,11 @@ final class TrialOutput {
         requests.put(worker, log.requests());
     }
 
+    /** Remembers the request's number on the wire, by which it is found in its worker's log. */
+    void rememberId(Event.Requested request, int id) {
+        requestIds.put(request, id);
+    }
+
     /** A trial keeps the output of one case, since the workers of all cases have the same names. */
     synchronized void replaceCase(List<Event.Diagnostic> output) {
         ofCase = output;
@@ -64,7 +71,7 @@ final class TrialOutput {
     synchronized List<Event> withSources(List<Event> history) {
         List<Event> located = history;
         for (Map.Entry<String, List<ProgramLog.Request>> worker : requests.entrySet()) {
-            located = RequestSources.addTo(located, worker.getKey(), worker.getValue());
+            located = RequestSources.addTo(located, requestIds, worker.getKey(), worker.getValue());
         }
         return located;
     }

@@ -35,7 +35,13 @@ final class WatchTracker implements Interceptor {
 
     @Override
     public Optional<ReplyHandler> request(ClientRequest request) {
-        Optional<ReplyHandler> handler = next.isPresent() ? next.get().request(request) : Optional.of(reply -> true);
+        return request(request, NO_ID);
+    }
+
+    @Override
+    public Optional<ReplyHandler> request(ClientRequest request, int id) {
+        Optional<ReplyHandler> handler =
+                next.isPresent() ? next.get().request(request, id) : Optional.of(reply -> true);
         return handler.map(inner -> new ReplyHandler() {
             @Override
             public boolean passes(Reply reply) {

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * @param micros until it returned, or until its callback ran
  * @param error the exception that it threw or that its callback got; empty unless it failed
  * @param records those that it sent or received, up to 40
+ * @param thread the name of the one that made it; empty in older histories
  */
 public record ClientCall(
         String operation,
@@ -23,13 +24,26 @@ public record ClientCall(
         State state,
         String error,
         List<Item> records,
-        Optional<SourceLine> source) {
+        Optional<SourceLine> source,
+        Optional<String> thread) {
     public static final String EMPTY_POLL = "empty poll";
 
     private static final int MAX_RECORDS = 40;
 
     public ClientCall {
         records = List.copyOf(records);
+    }
+
+    public ClientCall(
+            String operation,
+            String details,
+            int times,
+            long micros,
+            State state,
+            String error,
+            List<Item> records,
+            Optional<SourceLine> source) {
+        this(operation, details, times, micros, state, error, records, source, Optional.empty());
     }
 
     /** The names are stored in histories. */
@@ -62,7 +76,8 @@ public record ClientCall(
                 Stream.concat(records.stream(), next.records.stream())
                         .limit(MAX_RECORDS)
                         .toList(),
-                source);
+                source,
+                thread.equals(next.thread) ? thread : Optional.empty());
     }
 
     /** The simple name of the exception. */

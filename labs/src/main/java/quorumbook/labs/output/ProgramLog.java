@@ -33,8 +33,10 @@ public record ProgramLog(List<Timed> output, List<Request> requests, Activity ac
     /**
      * @param type one of ZooKeeper's {@code OpCode}s
      * @param path empty for a transaction
+     * @param xid its number among the requests of its client; 0 if it was never sent
      * @param overlaps whether an earlier request for that path was still unanswered
      * @param source empty if none of the learner's code was on the stack
      */
-    public record Request(int type, String path, boolean overlaps, Optional<SourceLine> source) {}
+    public record Request(
+            int type, String path, int xid, boolean overlaps, Optional<SourceLine> source, Caller caller) {}
 }

@@ -1,6 +1,7 @@
 package quorumbook.labs.search;
 
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -14,11 +15,13 @@ import quorumbook.labs.output.SourceLine;
 final class ClientCalls {
     private final List<Event.ClientCalled> calls;
     private final List<Event.ClientCreated> clients;
+    private final List<Event.Requested> requests;
 
     ClientCalls(History history, Instant from, Instant to) {
         this.calls = history.all(Event.ClientCalled.class).stream()
                 .filter(each -> !each.at().isBefore(from) && !each.at().isAfter(to))
                 .toList();
+        this.requests = history.all(Event.Requested.class);
         this.clients = history.all(Event.ClientCreated.class).stream()
                 .filter(each -> !each.at().isBefore(from))
                 .toList();
@@ -38,12 +41,50 @@ final class ClientCalls {
                 .flatMap(each -> each.client().value(name).stream());
     }
 
-    /** The call that was under way when the reply came. Empty if there was none, or if several from different lines were. */
+    /** The call that was under way when the reply came. Empty if there was none, or if it could be one of several lines. */
     Optional<ClientCall> senderOf(Event.Requested request) {
-        List<ClientCall> candidates = candidates(request);
-        return candidates.stream().map(ClientCall::source).distinct().count() == 1
-                ? Optional.of(candidates.get(0))
-                : Optional.empty();
+        List<Event.ClientCalled> candidates = candidates(request);
+        Optional<Event.ClientCalled> sender =
+                candidates.stream().map(each -> each.call().source()).distinct().count() == 1
+                        ? Optional.of(candidates.get(0))
+                        : firstCommit(request, candidates);
+        return sender.map(Event.ClientCalled::call);
+    }
+
+    /** A consumer sends its commits in order. So the request belongs to the first that can have these offsets, and has no reply yet. */
+    private Optional<Event.ClientCalled> firstCommit(Event.Requested request, List<Event.ClientCalled> candidates) {
+        List<String> offsets = List.of(request.details().split(" ", -1));
+        Optional<Instant> polled = calls.stream()
+                .filter(each -> each.worker().equals(request.worker())
+                        && each.call().is("poll")
+                        && each.endedAt().isBefore(request.at()))
+                .filter(each -> each.call().records().stream()
+                        .anyMatch(item -> offsets.contains("p" + item.partition() + "=" + (item.offset() + 1))))
+                .map(Event::at)
+                .max(Comparator.naturalOrder());
+        return polled.flatMap(since -> candidates.stream()
+                .filter(each -> isCommit(each.call()) && each.at().isAfter(since))
+                .filter(each -> each.call().is("commitSync") || !wasSentSince(each.at(), request))
+                .findFirst());
+    }
+
+    private boolean wasSentSince(Instant since, Event.Requested request) {
+        return requests.stream()
+                .anyMatch(other -> other.worker().equals(request.worker())
+                        && other.describe().equals(request.describe())
+                        && other.at().isAfter(since)
+                        && other.at().isBefore(request.at()));
+    }
+
+    /** The line that created the worker's consumers with automatic commits, if there is only one. */
+    Optional<SourceLine> autoCommitSource(String worker) {
+        List<Optional<SourceLine>> lines = clients.stream()
+                .filter(each -> each.worker().equals(worker)
+                        && each.client().value("enable.auto.commit").equals(Optional.of("true")))
+                .map(each -> each.client().source())
+                .distinct()
+                .toList();
+        return lines.size() == 1 ? lines.get(0) : Optional.empty();
     }
 
     /** Whether the consumer has sent this commit by itself. */
@@ -57,10 +98,9 @@ final class ClientCalls {
         return settings(worker, "enable.auto.commit").anyMatch("true"::equals);
     }
 
-    private List<ClientCall> candidates(Event.Requested request) {
-        List<ClientCall> running = calls.stream()
+    private List<Event.ClientCalled> candidates(Event.Requested request) {
+        List<Event.ClientCalled> running = calls.stream()
                 .filter(each -> each.worker().equals(request.worker()) && isRunning(each, request.at()))
-                .map(Event.ClientCalled::call)
                 .toList();
         Stream<Predicate<ClientCall>> preferences = switch (request.operation()) {
             case "produce" -> Stream.of(call -> call.is("send"));
@@ -68,17 +108,30 @@ final class ClientCalls {
                 Stream.of(
                         call -> isCommit(call) && call.details().equals(request.details()),
                         call -> isCommit(call) && call.details().isEmpty(),
-                        // A commit that wakeup() has interrupted may also get its reply during close().
                         call -> call.is("consumer.close") && commitsAutomatically(request.worker()));
             case "sendOffsetsToTransaction", "commitTransaction", "abortTransaction" ->
                 Stream.of(call -> call.is(request.operation()));
             default -> Stream.of(call -> call.is("sql"));
         };
         return preferences
-                .map(preference -> running.stream().filter(preference).toList())
+                .map(preference -> running.stream()
+                        .filter(each -> preference.test(each.call()))
+                        .toList())
                 .filter(found -> !found.isEmpty())
                 .findFirst()
-                .orElse(List.of());
+                .orElseGet(() -> interrupted(request));
+    }
+
+    /** A commit that {@code wakeup()} has interrupted may still get its reply, also during {@code close()}. */
+    private List<Event.ClientCalled> interrupted(Event.Requested request) {
+        if (!request.operation().equals("commit") || commitsAutomatically(request.worker())) {
+            return List.of();
+        }
+        return calls.stream()
+                .filter(each ->
+                        each.worker().equals(request.worker()) && each.at().isBefore(request.at()))
+                .filter(each -> isCommit(each.call()) && each.call().errorType().equals("WakeupException"))
+                .toList();
     }
 
     private static boolean isCommit(ClientCall call) {
@@ -91,7 +144,7 @@ final class ClientCalls {
                         || !event.endedAt().isBefore(at));
     }
 
-    Optional<SourceLine> sourceOf(Event.Reported report) {
+    Optional<ClientCall> callOf(Event.Reported report) {
         String text = report.what() + " " + report.value();
         return calls.stream()
                 .filter(each -> each.worker().equals(report.worker())
@@ -99,6 +152,6 @@ final class ClientCalls {
                         && each.call().is("report")
                         && each.call().details().equals(text))
                 .reduce((earlier, later) -> later)
-                .flatMap(each -> each.call().source());
+                .map(Event.ClientCalled::call);
     }
 }

@@ -3,10 +3,12 @@ package quorumbook.labs.search;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.output.SourceLine;
+import quorumbook.labs.text.Texts;
 
 /**
  * The steps of the case in which a search found a failure: numbered requests with their replies, calls of Kafka clients, and what
@@ -43,6 +45,7 @@ public record Counterexample(List<Step> steps) {
 
     /**
      * @param number counts the requests; 0 for other steps
+     * @param thread its name, if the worker's threads race in this case; else empty
      * @param event the one in the history that it shows
      * @param note what is wrong with the {@link Role#CAUSE}; empty for other steps
      */
@@ -50,6 +53,7 @@ public record Counterexample(List<Step> steps) {
             Kind kind,
             int number,
             String worker,
+            String thread,
             String text,
             String reply,
             Optional<SourceLine> source,
@@ -58,7 +62,12 @@ public record Counterexample(List<Step> steps) {
             Role role,
             String note) {
         static Step of(Kind kind, Event event, String worker, String text) {
-            return new Step(kind, 0, worker, text, "", Optional.empty(), event, event.at(), Role.NONE, "");
+            return new Step(kind, 0, worker, "", text, "", Optional.empty(), event, event.at(), Role.NONE, "");
+        }
+
+        /** The text, after the thread's name if it has one. */
+        public String label() {
+            return thread.isEmpty() ? text : Texts.of("[{0}] {1}", thread, text);
         }
 
         boolean isCallOf(String operation) {
@@ -76,23 +85,27 @@ public record Counterexample(List<Step> steps) {
         }
 
         Step answered(int nth, String answer) {
-            return new Step(kind, nth, worker, text, answer, source, event, at, role, note);
+            return new Step(kind, nth, worker, thread, text, answer, source, event, at, role, note);
         }
 
         Step saying(String other) {
-            return new Step(kind, number, worker, other, reply, source, event, at, role, note);
+            return new Step(kind, number, worker, thread, other, reply, source, event, at, role, note);
         }
 
         Step from(Optional<SourceLine> line) {
-            return new Step(kind, number, worker, text, reply, line, event, at, role, note);
+            return new Step(kind, number, worker, thread, text, reply, line, event, at, role, note);
+        }
+
+        Step on(String name) {
+            return new Step(kind, number, worker, name, text, reply, source, event, at, role, note);
         }
 
         Step at(Instant moment) {
-            return new Step(kind, number, worker, text, reply, source, event, moment, role, note);
+            return new Step(kind, number, worker, thread, text, reply, source, event, moment, role, note);
         }
 
         Step as(Role other, String why) {
-            return new Step(kind, number, worker, text, reply, source, event, at, other, why);
+            return new Step(kind, number, worker, thread, text, reply, source, event, at, other, why);
         }
     }
 
@@ -110,7 +123,8 @@ public record Counterexample(List<Step> steps) {
                 Event end = events.get(last);
                 ClientCalls calls = new ClientCalls(history, search.at(), end.at());
                 List<Step> steps = Steps.of(events.subList(index + 1, last + 1), calls);
-                return Optional.of(new Counterexample(Findings.addTo(steps, end, calls)))
+                return Optional.of(new Counterexample(
+                                Findings.addTo(ThreadRaces.addTo(DefaultWatcher.addTo(steps), end, calls), end, calls)))
                         .filter(example -> !example.steps.isEmpty());
             }
         }
@@ -119,6 +133,16 @@ public record Counterexample(List<Step> steps) {
 
     public Optional<Step> cause() {
         return steps.stream().filter(step -> step.role() == Role.CAUSE).findFirst();
+    }
+
+    /** The lines of the learner's code that the steps name. That of the cause comes first, and then the nearest to the failure. */
+    public List<SourceLine> lines() {
+        return Stream.concat(
+                        cause().stream(),
+                        Relevance.nearest(steps, steps.size()).stream().map(steps::get))
+                .flatMap(step -> step.source().stream())
+                .distinct()
+                .toList();
     }
 
     /**

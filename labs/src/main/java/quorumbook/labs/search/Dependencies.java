@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
@@ -119,7 +120,10 @@ final class Dependencies {
 
     private static boolean shares(Step step, Step other, String name) {
         return isMulti(step) || isMulti(other)
-                ? znodes(other).contains(name) && !other.text().contains("check " + name)
+                ? znodes(other).contains(name)
+                        && !Pattern.compile("check (\\S*/)?" + Pattern.quote(name))
+                                .matcher(other.text())
+                                .find()
                 : path(step).equals(path(other));
     }
 
@@ -134,11 +138,12 @@ final class Dependencies {
                 : step.event() instanceof Event.Notified watch ? watch.path() : "";
     }
 
-    /** Without their parents, as the details of a multi have them. */
+    /** Without their parents, since the details of a multi have only the ends of the paths. */
     private static List<String> znodes(Step step) {
         if (step.event() instanceof Event.Requested request && isMulti(step)) {
             return Stream.of(request.details().split(", ", -1))
                     .flatMap(part -> Stream.of(part.split("[ \\]]", -1)).skip(1).limit(1))
+                    .map(path -> path.substring(path.lastIndexOf('/') + 1))
                     .toList();
         }
         String path = path(step);

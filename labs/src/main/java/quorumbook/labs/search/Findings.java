@@ -39,7 +39,7 @@ final class Findings {
                 && violation.expected().equals(ConflictingCalls.EXPECTED);
         return findings.refusedSetting(failure)
                 .map(List::of)
-                .orElseGet(() -> findings.marked(hasNoOrder ? Optional.empty() : findings.cause()));
+                .orElseGet(() -> findings.marked(hasNoOrder ? Optional.empty() : findings.cause(failure)));
     }
 
     /** A failure that has found only numbers, the first of which is the value of a setting that it names, is about that setting. */
@@ -65,9 +65,10 @@ final class Findings {
                 .findFirst();
     }
 
-    private Optional<Cause> cause() {
+    private Optional<Cause> cause(Event failure) {
         return new CommitFindings(steps, values, calls)
                 .cause()
+                .or(() -> ThreadRaces.cause(steps, failure))
                 .or(this::repeatedSend)
                 .or(this::missingRead);
     }
@@ -78,9 +79,16 @@ final class Findings {
                 cause.map(found -> lastRead(steps.get(found.index()))).filter(index -> index >= 0);
         Stream.concat(Suspects.among(steps, values).stream(), read.stream())
                 .forEach(index -> marked.set(index, steps.get(index).as(Role.RELATED, "")));
-        cause.ifPresent(
-                found -> marked.set(found.index(), steps.get(found.index()).as(Role.CAUSE, found.note())));
+        cause.ifPresent(found ->
+                marked.set(found.index(), withLine(steps.get(found.index())).as(Role.CAUSE, found.note())));
         return marked;
+    }
+
+    /** No line sends an automatic commit. The one to change has created the consumer. */
+    private Step withLine(Step cause) {
+        return cause.event() instanceof Event.Requested request && calls.isAutomatic(request)
+                ? cause.from(calls.autoCommitSource(cause.worker()))
+                : cause;
     }
 
     /** In a transaction, sending again is how a program recovers. */
@@ -116,9 +124,11 @@ final class Findings {
                                     || sign.event() instanceof Event.Notified)) {
                 return Optional.of(new Cause(
                         index,
-                        Texts.of(
-                                "no getData follows, so the result keeps the data of request {0}",
-                                steps.get(read).number())));
+                        DefaultWatcher.got(sign)
+                                ? Texts.of("watch=true selects the client's default watcher, and no getData follows")
+                                : Texts.of(
+                                        "no getData follows, so the result keeps the data of request {0}",
+                                        steps.get(read).number())));
             }
         }
         return Optional.empty();

@@ -61,6 +61,7 @@ final class Shortening {
         return first.role() == Role.NONE
                 && next.role() == Role.NONE
                 && first.worker().equals(next.worker())
+                && first.thread().equals(next.thread())
                 && first.source().equals(next.source())
                 && series(first).isPresent()
                 && series(first).equals(series(next));

@@ -64,7 +64,7 @@ public final class Steps {
 
     private static Step located(Step step, ClientCalls calls) {
         if (step.event() instanceof Event.Reported report) {
-            return step.from(calls.sourceOf(report));
+            return step.from(calls.callOf(report).flatMap(ClientCall::source));
         }
         if (!(step.event() instanceof Event.Requested request)) {
             return step;

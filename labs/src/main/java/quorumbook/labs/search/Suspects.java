@@ -23,11 +23,12 @@ final class Suspects {
         this.values = values;
     }
 
-    /** The indices of the writes and the calls that the failure names, and of the last error. */
+    /** The indices of the writes and the calls that the failure names, of the last error, and of a default watcher's last event. */
     static Set<Integer> among(List<Step> steps, FailureValues values) {
         Suspects all = new Suspects(steps, values);
         return Stream.of(
                         all.writes(),
+                        all.last(1, index -> DefaultWatcher.got(steps.get(index))),
                         all.last(2, index -> values.differsIn(Dependencies.callIn(steps.get(index)))),
                         all.last(1, index -> isError(steps.get(index))))
                 .flatMap(List::stream)

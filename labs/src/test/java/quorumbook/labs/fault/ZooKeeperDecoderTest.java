@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.List;
 import org.apache.jute.BinaryOutputArchive;
 import org.apache.jute.Record;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.MultiOperationRecord;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.proto.CreateRequest;
@@ -32,6 +35,18 @@ class ZooKeeperDecoderTest {
         return ZooKeeperDecoder.request(frame(OpCode.create, request))
                 .orElseThrow()
                 .details();
+    }
+
+    @Test
+    void aMultiShowsItsDataAndTellsZnodesOfOneNameApart() throws IOException {
+        Record multi = new MultiOperationRecord(List.of(
+                Op.setData("/jobs/count", "7".getBytes(UTF_8), 2),
+                Op.create("/jobs/assign/t1", "w1".getBytes(UTF_8), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
+                Op.delete("/jobs/tasks/t1", 0)));
+
+        assertThat(ZooKeeperDecoder.request(frame(OpCode.multi, multi)))
+                .map(ClientRequest::details)
+                .contains("[setData count \"7\" v2, create assign/t1 \"w1\", delete tasks/t1 v0]");
     }
 
     @Test

@@ -11,6 +11,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Sentence;
+import quorumbook.labs.output.Caller;
 import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.output.ClientSettings;
 import quorumbook.labs.output.SourceLine;
@@ -85,6 +86,69 @@ class CounterexampleTest {
         for (int each = 0; each < 30; each++) {
             request("a", "exists", "/other" + each, "", "NoNode");
         }
+    }
+
+    private void watch(String operation, String thread, boolean usesDefaultWatcher) {
+        events.add(new Event.Requested(
+                next(),
+                "a",
+                operation,
+                "/a",
+                "",
+                true,
+                true,
+                "ok",
+                Optional.empty(),
+                Optional.of(new Caller(thread, usesDefaultWatcher))));
+    }
+
+    private void dataChanges() {
+        events.add(new Event.Notified(next(), "a", "NodeDataChanged", "/a"));
+    }
+
+    @Test
+    void anEventNamesTheDefaultWatcherOnlyIfNoOtherWatcherGetsIt() {
+        watch("getData", "main", true);
+        watch("exists", "main", false);
+        dataChanges();
+        watch("getData", "main", true);
+        watch("getChildren", "main", false);
+        dataChanges();
+
+        assertThat(failWith("x", "y").steps())
+                .filteredOn(step -> step.event() instanceof Event.Notified)
+                .extracting(Step::text)
+                .containsExactly("watch event NodeDataChanged /a", "the default watcher gets NodeDataChanged /a");
+    }
+
+    @Test
+    void threadsAreNamedOnlyIfOneActsBetweenTheStepsOfAnother() {
+        watch("getData", "main", false);
+        watch("getData", "EventThread", false);
+        assertThat(failWith("x", "y").steps()).extracting(Step::thread).containsOnly("");
+
+        watch("getData", "main", false);
+        assertThat(failWith("x", "y").steps()).extracting(Step::thread).containsExactly("main", "EventThread", "main");
+    }
+
+    private void pendingCommit(String operation, int line) {
+        Optional<SourceLine> source = Optional.of(new SourceLine("consume", "a.jsh", line, ""));
+        diagnostics.add(new Event.ClientCalled(
+                next(), "a", new ClientCall(operation, "", 1, 0, ClientCall.State.PENDING, "", List.of(), source)));
+    }
+
+    @Test
+    void commitsWhoseCallbacksHaveNotRunGetTheirOwnLines() {
+        pendingCommit("commitAsync", 3);
+        poll("a", 0, "r0");
+        pendingCommit("commitAsync", 7);
+        pendingCommit("commitSync", 9);
+        commit("a", "p0=1");
+        commit("a", "p0=1");
+
+        assertThat(failWith("x", "y").steps())
+                .extracting(step -> step.source().orElseThrow().line())
+                .containsExactly(5, 7, 9);
     }
 
     @Test

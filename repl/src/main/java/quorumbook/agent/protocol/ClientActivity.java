@@ -63,7 +63,8 @@ public record ClientActivity(List<Config> configs, List<Call> calls, List<Thread
             State state,
             String result,
             List<Item> records,
-            List<StackTraceElement> callers) {}
+            List<StackTraceElement> callers,
+            String thread) {}
 
     /** @param method the library's method that the learner's innermost frame has called; empty if there is none */
     public record ThreadSample(String method, List<StackTraceElement> frames) {}
@@ -130,6 +131,7 @@ public record ClientActivity(List<Config> configs, List<Call> calls, List<Thread
             writeText(out, item.value);
         });
         writeFrames(out, call.callers);
+        writeText(out, call.thread);
     }
 
     private static Call readCall(DataInput in) throws IOException {
@@ -146,7 +148,8 @@ public record ClientActivity(List<Config> configs, List<Call> calls, List<Thread
                         in,
                         MAX_RECORDS,
                         same -> new Item(readText(in), in.readInt(), in.readLong(), cut(readText(in), MAX_VALUE))),
-                readFrames(in));
+                readFrames(in),
+                readText(in));
     }
 
     private static <T> List<T> readAll(DataInput in, int limit, Wire.Reader<T> reader) throws IOException {
@@ -157,11 +160,11 @@ public record ClientActivity(List<Config> configs, List<Call> calls, List<Thread
         return Wire.readElements(in, count, reader);
     }
 
-    private static void writeText(DataOutput out, String text) throws IOException {
+    static void writeText(DataOutput out, String text) throws IOException {
         Wire.writeText(out, cut(text, MAX_TEXT));
     }
 
-    private static String readText(DataInput in) throws IOException {
+    static String readText(DataInput in) throws IOException {
         return cut(Wire.readText(in), MAX_TEXT);
     }
 

@@ -9,24 +9,39 @@ import java.util.stream.Stream;
 /**
  * A request that a ZooKeeper client has queued.
  *
+ * @param xid its number on the wire; 0 if it was never sent
  * @param overlaps whether an earlier request for that path was still unanswered
  * @param caller the innermost frame of the learner's code
+ * @param usesDefaultWatcher whether it sets a watch for the client's default watcher
  */
-public record SentRequest(int type, String path, boolean overlaps, Optional<StackTraceElement> caller) {
+public record SentRequest(
+        int type,
+        String path,
+        int xid,
+        boolean overlaps,
+        Optional<StackTraceElement> caller,
+        String thread,
+        boolean usesDefaultWatcher) {
     public static final int MAX_COUNT = 2_000;
 
     void write(DataOutput out) throws IOException {
         out.writeInt(type);
         Wire.writeText(out, path);
+        out.writeInt(xid);
         out.writeBoolean(overlaps);
         RemoteThrowable.write(out, caller.stream().toArray(StackTraceElement[]::new));
+        ClientActivity.writeText(out, thread);
+        out.writeBoolean(usesDefaultWatcher);
     }
 
     static SentRequest read(DataInput in) throws IOException {
         return new SentRequest(
                 in.readInt(),
                 Wire.readText(in),
+                in.readInt(),
                 in.readBoolean(),
-                Stream.of(RemoteThrowable.readStack(in)).findFirst());
+                Stream.of(RemoteThrowable.readStack(in)).findFirst(),
+                ClientActivity.readText(in),
+                in.readBoolean());
     }
 }

@@ -90,11 +90,13 @@ public final class ClientTrace {
     private synchronized int add(String operation, String details, List<StackTraceElement> callers) {
         long now = System.nanoTime();
         int id = calls.size();
+        String thread = LearnerFrames.threadName();
         Call last = id == 0 ? null : calls.get(id - 1);
         if (last != null
                 && last.operation().equals(operation)
                 && last.details().equals(details)
                 && last.callers().equals(callers)
+                && last.thread().equals(thread)
                 && last.state() != State.FAILED
                 && !operation.equals("send")
                 && !operation.equals("poll")) {
@@ -103,7 +105,7 @@ public final class ClientTrace {
         stopped |= id == ClientActivity.MAX_CALLS;
         return stopped
                 ? NOT_TRACED
-                : put(new Call(id, now, now, 1, operation, details, State.PENDING, "", List.of(), callers));
+                : put(new Call(id, now, now, 1, operation, details, State.PENDING, "", List.of(), callers, thread));
     }
 
     /** Begins the call with that id once more, and returns the id. */
@@ -119,7 +121,8 @@ public final class ClientTrace {
                 State.PENDING,
                 "",
                 List.of(),
-                call.callers()));
+                call.callers(),
+                call.thread()));
     }
 
     private int put(Call call) {
@@ -155,7 +158,8 @@ public final class ClientTrace {
                     failure == null ? State.OK : State.FAILED,
                     result,
                     itemCount > MAX_ITEMS ? List.of() : items,
-                    call.callers()));
+                    call.callers(),
+                    call.thread()));
         }
     }
 

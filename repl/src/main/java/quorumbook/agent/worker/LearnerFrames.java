@@ -10,11 +10,29 @@ import quorumbook.agent.protocol.RemoteThrowable;
 public final class LearnerFrames {
     private static final StackWalker STACK = StackWalker.getInstance();
 
+    /** The threads of a pool differ at the end of their names. */
+    private static final int MAX_THREAD_NAME = 19;
+
     private LearnerFrames() {}
 
     public static boolean isOwn(StackTraceElement frame) {
         return "learner".equals(frame.getClassLoaderName())
                 && !frame.getClassName().equals("quorumbook.Workbook");
+    }
+
+    /** The current thread's name as it would be in a program of its own, and short enough for a column. */
+    static String threadName() {
+        String name = Thread.currentThread().getName();
+        if (name.endsWith("-EventThread")) {
+            return "EventThread";
+        }
+        if (name.isEmpty()) {
+            // A virtual thread has no name.
+            return "#" + Integer.toHexString(System.identityHashCode(Thread.currentThread()) & 0xffff);
+        }
+        return name.equals(WorkerInstance.CALL_THREAD)
+                ? "main"
+                : name.substring(Math.max(0, name.length() - MAX_THREAD_NAME));
     }
 
     static Optional<StackTraceElement> innermost() {

@@ -7,8 +7,11 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.proto.GetEphemeralsRequest;
 import org.apache.zookeeper.proto.RequestHeader;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +25,8 @@ final class RequestTrace {
     /** The proxy cuts longer paths, so they match no request anyway. */
     private static final int MAX_PATH = 201;
 
-    // Guarded by this.
-    private final List<SentRequest> sent = new ArrayList<>();
+    // Guarded by this. A request gets its xid only when it is sent.
+    private final List<Supplier<SentRequest>> sent = new ArrayList<>();
     /** Weak, since a packet holds its data. One that was collected has been answered. */
     private final Map<String, WeakReference<Object>> lastPackets = new HashMap<>();
 
@@ -38,7 +41,10 @@ final class RequestTrace {
         Collection<?> original = (Collection<?>) queue.get(client);
         // ClientCnxn.queuePacket holds this lock, and reads the field again inside it.
         synchronized (original) {
-            TracingQueue tracing = new TracingQueue(onQueued);
+            TracingQueue tracing = new TracingQueue(packet -> {
+                queued(client, packet);
+                onQueued.accept(packet);
+            });
             original.forEach(tracing::add);
             queueOfSocket.set(socket, tracing);
             queue.set(client, tracing);
@@ -47,10 +53,10 @@ final class RequestTrace {
 
     /** None unless all are known, because requests are matched by their position. */
     synchronized List<SentRequest> all() {
-        return incomplete ? List.of() : List.copyOf(sent);
+        return incomplete ? List.of() : sent.stream().map(Supplier::get).toList();
     }
 
-    private synchronized void queued(Object packet) {
+    private synchronized void queued(Object client, Object packet) {
         incomplete |= sent.size() == SentRequest.MAX_COUNT;
         if (incomplete) {
             return;
@@ -62,11 +68,25 @@ final class RequestTrace {
                 WeakReference<Object> last = lastPackets.put(path, new WeakReference<>(packet));
                 Object earlier = last == null ? null : last.get();
                 boolean overlaps = earlier != null && Boolean.FALSE.equals(read(earlier, "finished"));
-                sent.add(new SentRequest(header.getType(), path, overlaps, LearnerFrames.innermost()));
+                Optional<StackTraceElement> caller = LearnerFrames.innermost();
+                String thread = caller.isPresent() ? LearnerFrames.threadName() : "";
+                boolean usesDefault = usesDefaultWatcher(client, packet);
+                sent.add(() -> new SentRequest(
+                        header.getType(), path, header.getXid(), overlaps, caller, thread, usesDefault));
             }
         } catch (ReflectiveOperationException e) {
             incomplete = true;
         }
+    }
+
+    private static boolean usesDefaultWatcher(Object client, Object packet) throws ReflectiveOperationException {
+        Object registration = read(packet, "watchRegistration");
+        Object watches = read(client, "watchManager");
+        return registration != null
+                && watches != null
+                && QuickReconnect.field(ZooKeeper.WatchRegistration.class, "watcher")
+                                .get(registration)
+                        == read(watches, "defaultWatcher");
     }
 
     private static String path(Object request) throws ReflectiveOperationException {
@@ -83,7 +103,7 @@ final class RequestTrace {
         return QuickReconnect.field(owner.getClass(), field).get(owner);
     }
 
-    private final class TracingQueue extends LinkedBlockingDeque<Object> {
+    private static final class TracingQueue extends LinkedBlockingDeque<Object> {
         private static final long serialVersionUID = 1L;
 
         private final transient Consumer<Object> onQueued;
@@ -94,7 +114,6 @@ final class RequestTrace {
 
         @Override
         public boolean add(Object packet) {
-            queued(packet);
             onQueued.accept(packet);
             return super.add(packet);
         }

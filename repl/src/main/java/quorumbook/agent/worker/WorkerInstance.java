@@ -15,6 +15,8 @@ import quorumbook.agent.thread.Daemons;
  * threads, addresses and reports. The fault search uses one for each worker of a case, since a JVM for each would be too slow.
  */
 public final class WorkerInstance {
+    static final String CALL_THREAD = "quorumbook-instance";
+
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
     private static final int INTERRUPTS = 5;
     private static final long INTERRUPT_INTERVAL_MILLIS = 100;
@@ -138,7 +140,7 @@ public final class WorkerInstance {
     /** Runs the call on a new thread of this instance. */
     public void start(List<String> callArguments, Runnable call) {
         arguments = callArguments;
-        new Thread(threads, call, "quorumbook-instance").start();
+        new Thread(threads, call, CALL_THREAD).start();
     }
 
     /** Returns at once. {@code Thread.stop} is not used: it could break a class's initialization for all other instances. */

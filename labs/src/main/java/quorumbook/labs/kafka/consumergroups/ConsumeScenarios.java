@@ -274,7 +274,7 @@ final class ConsumeScenarios {
 
     private static String describe(List<Share> shares) {
         return shares.stream()
-                .sorted(Comparator.comparing(Share::partitions))
+                .sorted(Comparator.comparing(Share::member))
                 .map(share -> Message.of("{0} ({1})", share.partitions(), share.member()))
                 .collect(Texts.joining(" and "));
     }

@@ -2,6 +2,7 @@ package quorumbook.labs.kafka.firstclient;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -96,12 +97,20 @@ final class SendAllScenarios {
     }
 
     private void expectRecords(List<String> found) {
+        List<String> values = expected.stream().map(SendAllScenarios::value).toList();
         run.expect(
                 found.equals(expected),
                 "after sendAll the topic has {0}",
                 "it has {1}",
                 expected,
-                found.stream().limit(10).toList());
+                found.stream()
+                        .sorted(Comparator.comparing(each -> values.indexOf(value(each))))
+                        .limit(10)
+                        .toList());
+    }
+
+    private static String value(String keyAndValue) {
+        return keyAndValue.substring(keyAndValue.indexOf('=') + 1);
     }
 
     private List<String> records() throws Exception {

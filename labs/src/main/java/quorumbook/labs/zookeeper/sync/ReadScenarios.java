@@ -176,7 +176,7 @@ record ReadScenarios(NodeId follower, ZooKeeper writer, ZooKeeper witness) {
 
     private static boolean isWrite(Event.Requested request) {
         return request.operation().equals("multi")
-                ? request.details().matches(".*\\b(create|delete|setData) .*")
+                ? request.details().matches("(?s).*\\b(create|delete|setData) .*")
                 : List.of("create", "delete", "setData", "setACL").contains(request.operation());
     }
 

@@ -89,6 +89,7 @@ final class ReceivedActivity {
                 call.records().stream()
                         .map(item -> new ClientCall.Item(item.topic(), item.partition(), item.offset(), item.value()))
                         .toList(),
-                lines(call.callers(), map).findFirst());
+                lines(call.callers(), map).findFirst(),
+                Optional.of(call.thread()));
     }
 }

@@ -12,6 +12,7 @@ import quorumbook.agent.protocol.LogEntry;
 import quorumbook.agent.protocol.LogTail;
 import quorumbook.agent.protocol.SentRequest;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.output.Caller;
 import quorumbook.labs.output.ClientSettings;
 import quorumbook.labs.output.OutputEntry;
 import quorumbook.labs.output.ProgramLog;
@@ -119,8 +120,10 @@ final class ReceivedLog {
                         .map(sent -> new ProgramLog.Request(
                                 sent.type(),
                                 sent.path(),
+                                sent.xid(),
                                 sent.overlaps(),
-                                sent.caller().flatMap(map::locate)))
+                                sent.caller().flatMap(map::locate),
+                                new Caller(sent.thread(), sent.usesDefaultWatcher())))
                         .toList(),
                 activity.located(origin, map));
     }

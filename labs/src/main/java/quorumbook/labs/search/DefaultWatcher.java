@@ -1,0 +1,62 @@
+package quorumbook.labs.search;
+
+import java.util.ArrayList;
+import java.util.List;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.output.Caller;
+import quorumbook.labs.search.Counterexample.Step;
+import quorumbook.labs.text.Texts;
+
+/** Finds the watch events that only a client's default watcher got. */
+final class DefaultWatcher {
+    private DefaultWatcher() {}
+
+    /** The step of such an event says so, and has the line that set the watch. */
+    static List<Step> addTo(List<Step> steps) {
+        List<Event.Requested> watches = new ArrayList<>();
+        List<Step> result = new ArrayList<>();
+        for (Step step : steps) {
+            if (step.event() instanceof Event.Requested request
+                    && request.watch()
+                    && (request.ok() || request.operation().equals("exists"))) {
+                watches.add(request);
+            } else if (step.isExpiry()) {
+                watches.removeIf(watch -> watch.worker().equals(step.worker()));
+            }
+            result.add(step.event() instanceof Event.Notified event ? deliver(step, event, watches) : step);
+        }
+        return result;
+    }
+
+    /** Whether {@link #addTo} has traced this event to a line. No other watch event has one. */
+    static boolean got(Step step) {
+        return step.event() instanceof Event.Notified && step.source().isPresent();
+    }
+
+    private static Step deliver(Step step, Event.Notified event, List<Event.Requested> watches) {
+        List<Event.Requested> fired =
+                watches.stream().filter(watch -> fires(watch, event)).toList();
+        watches.removeIf(watch -> fires(watch, event) && !watch.operation().equals("addWatch"));
+        if (fired.isEmpty()
+                || !fired.stream()
+                        .allMatch(watch -> watch.caller()
+                                .filter(Caller::usesDefaultWatcher)
+                                .isPresent())) {
+            return step;
+        }
+        return step.saying(Texts.of("the default watcher gets {0} {1}", event.type(), event.path()))
+                .from(fired.get(fired.size() - 1).source());
+    }
+
+    private static boolean fires(Event.Requested watch, Event.Notified event) {
+        boolean isSamePath = watch.path().equals(event.path());
+        boolean isOfChildren = event.type().equals("NodeChildrenChanged");
+        return watch.worker().equals(event.worker())
+                && switch (watch.operation()) {
+                    case "addWatch" -> isSamePath || event.path().startsWith(watch.path() + "/");
+                    case "getChildren" ->
+                        isSamePath && (isOfChildren || event.type().equals("NodeDeleted"));
+                    default -> isSamePath && !isOfChildren;
+                };
+    }
+}
