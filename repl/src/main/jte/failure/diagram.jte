@@ -5,12 +5,13 @@
 @import quorumbook.repl.page.failure.Mark
 @import quorumbook.repl.page.failure.Row
 @param FailurePage page
+!{var names = page.names();}
 !{Diagram diagram = page.diagram();}
 <div class="box sequence">
     <div class="scroll" tabindex="0" role="group" aria-label="${Texts.of("Sequence diagram")}">
         <div class="lanes" aria-hidden="true">
             @for(Lane lane : diagram.lanes())
-                <span class="${FailurePage.cssClass(lane.role())}" style="--x:${diagram.position(lane)}%;--width:${diagram.width(lane)}%">${FailurePage.brief(lane.name())}</span>
+                <span class="${FailurePage.cssClass(lane.role())}" style="--x:${diagram.position(lane)}%;--width:${diagram.width(lane)}%">${names.apply(lane.name())}</span>
             @endfor
         </div>
         <ol>
@@ -23,11 +24,11 @@
                     @for(Mark mark : row.marks())
                         !{int from = diagram.position(mark.from()); int to = diagram.position(mark.to());}
                         <p class="${mark.isArrow() ? from < to ? "arrow rightward" : "arrow leftward" : "label"} ${FailurePage.cssClass(mark.shape())} from-${FailurePage.cssClass(mark.from().role())}" style="--left:${Math.min(from, to)}%;--right:${Math.max(from, to)}%">
-                            <span class="spoken">${FailurePage.brief(mark.spoken())}</span>
-                            <span class="words">${FailurePage.brief(mark.text())}</span>
+                            <span class="spoken">${names.apply(mark.spoken())}</span>
+                            <span class="words">${names.apply(mark.text())}</span>
                         </p>
                     @endfor
-                    @if(row.isCause())<p class="blame"><span>${FailurePage.brief(row.cause())}</span></p>@endif
+                    @if(row.isCause())<p class="blame"><span>${names.apply(row.cause())}</span></p>@endif
                     @if(step == diagram.rows().size() - 1 && !page.details().isEmpty())
                         <dl>
                             @for(var detail : page.details())

@@ -2,6 +2,7 @@
 @import quorumbook.repl.page.failure.FailurePage
 @import quorumbook.repl.page.failure.StatePanel
 @param FailurePage page
+!{var names = page.names();}
 @if(!page.state().isEmpty())
     <div class="box data">
         <h3>${Texts.of("The state after this step")}</h3>
@@ -9,7 +10,7 @@
             @for(StatePanel.Shown shown : page.state())
                 !{var item = shown.item();}
                 <li class="${FailurePage.cssClass(item.kind())}" style="--depth:${item.depth()}" data-from="${shown.from()}" data-until="${shown.until()}" data-removed="${shown.isRemoved()}" hidden="${!shown.isAt(page.diagram().rows().size() - 1)}">
-                    <b>${FailurePage.brief(item.name())}</b>
+                    <b>${names.apply(item.name())}</b>
                     @if(!item.value().isEmpty())<code>${item.value()}</code>@endif
                     @for(var tag : item.tags())<small class="${tag.style()}">${tag.text()}</small>@endfor
                 </li>

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.TestFactory;
 import quorumbook.labs.Report;
 import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.history.Event;
-import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.grading.prove.Answer;
 import quorumbook.repl.grading.prove.Recordings;
 import quorumbook.repl.page.Page;
@@ -27,11 +26,10 @@ import quorumbook.repl.page.look.PageWriter;
 import quorumbook.repl.page.timeline.Break;
 import quorumbook.repl.page.timeline.HtmlPage;
 import quorumbook.repl.page.timeline.Moment;
-import quorumbook.repl.page.timeline.OutputText;
 import quorumbook.repl.page.timeline.SummaryPage;
 import quorumbook.repl.page.timeline.Timeline;
 
-/** What {@code /timeline} shows for every recorded run of every exercise, and that a program's {@code /check} fits one screen. */
+/** What {@code /timeline} shows for every recorded run of every exercise. */
 class RecordedTimelinesTest {
     /** Of 24; the typed command, the next prompt and the status line take the others. */
     private static final int ROWS = 21;
@@ -56,12 +54,6 @@ class RecordedTimelinesTest {
                 .map(each -> new Break(each.check().claim(), report.evidence(each)))
                 .filter(each -> !each.events().isEmpty())
                 .toList();
-        if (!report.history().all(Event.Searched.class).isEmpty()
-                || !OutputText.workers(report.history()).isEmpty()) {
-            assertThat(new PageWriter(Look.plain()).rows(Verdicts.brief(report, any -> List.of(100)), 80))
-                    .as("the page of /check")
-                    .hasSizeLessThanOrEqualTo(ROWS + 1);
-        }
         Timeline timeline = Timeline.of(report.history(), breaks);
         Page page = SummaryPage.of(timeline);
 

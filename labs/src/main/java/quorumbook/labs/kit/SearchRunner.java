@@ -173,6 +173,7 @@ final class SearchRunner implements AutoCloseable {
                 task.plan().id(),
                 search.phase,
                 first.lastEvent().map(Object::toString).orElse(first.error().toString()));
+        trial.bench().phase(Message.of("repeating a case, when {0}", search.phase));
         if (first.failure().isPresent()) {
             listener.confirming(() -> log.provisional(first));
         }
@@ -185,6 +186,7 @@ final class SearchRunner implements AutoCloseable {
             endTrial(search, second, log, second.check());
         }
         listener.notReproduced();
+        showProgress(task.search());
         log.casePassed(second, CaseOutcome.NOT_REPRODUCED);
         task.trace().complete(second.trace());
         pool.dismiss(task);
@@ -192,7 +194,7 @@ final class SearchRunner implements AutoCloseable {
 
     /** Ends the trial if a shorter walk fails too. That may depend on timing, so the whole walk is repeated if it does not. */
     private void confirmShrunk(Search search, CaseResult first, SearchLog log) throws Exception {
-        trial.bench().phase(Message.of("looking for a shorter case that fails, when {0}", search.phase));
+
         int divisor = first.timedOut() ? SHRINKING_TIMEOUT_DIVISOR : timeoutDivisor();
         Plan shrunk = WalkReruns.shrink(
                 search,
@@ -208,7 +210,6 @@ final class SearchRunner implements AutoCloseable {
     }
 
     private CaseResult repeat(Search search, Plan plan) throws Exception {
-        trial.bench().phase(Message.of("repeating a case, when {0}", search.phase));
         try (CaseJvms own = new CaseJvms(trial.bench().programs())) {
             return runAlone(search, plan, own);
         }

@@ -78,6 +78,10 @@ public final class AttemptSession {
         return started;
     }
 
+    public CheckListener checkListener() {
+        return host.checkListener();
+    }
+
     public Screen screen() {
         return host.screen();
     }

@@ -9,4 +9,7 @@ public interface CheckListener {
 
     /** Is called however the check or {@link #beforeCheck} ended. */
     default void afterCheck() {}
+
+    /** The searches of that claim have passed. A later one may still charge a failure to it. */
+    default void claimPassed(String claim) {}
 }

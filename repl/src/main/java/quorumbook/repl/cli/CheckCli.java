@@ -127,6 +127,8 @@ final class CheckCli implements Callable<Integer> {
                         new FailedCaseCache(file.flatMap(IdeProject::around).orElseThrow(), id);
                 runner.followSearches(new SearchFeedback(
                         news -> screen.stream(Screen.Stream.ERR, news.translatedText() + "\n"),
+                        screen::busy,
+                        claim -> {},
                         cache.read(),
                         cache::write));
             }

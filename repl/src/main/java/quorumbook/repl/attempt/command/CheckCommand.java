@@ -23,16 +23,26 @@ public final class CheckCommand implements CommandHandler<AttemptSession> {
             Report latest = session.latestReport().orElseThrow();
             return Reply.done(Verdicts.page(latest, moments(session, latest)));
         }
-        SearchFeedback feedback =
-                new SearchFeedback(session.screen()::show, session.lastFailedCase(), session::setLastFailedCase);
+        Page.Writing news = Page.writing();
+        SearchFeedback feedback = new SearchFeedback(
+                line -> {
+                    news.page(line);
+                    session.screen().show(line);
+                },
+                session.screen()::busy,
+                session.checkListener()::claimPassed,
+                session.lastFailedCase(),
+                session::setLastFailedCase);
         session.attempt().bench().followSearches(session.screen().isAttended() ? feedback : SearchListener.NONE);
         Report report = session.check();
-        Page page = details || !session.screen().isAttended()
-                ? Verdicts.page(report, moments(session, report))
-                : Verdicts.brief(
-                        report.outcome() == Verdict.Outcome.PASS ? feedback.rest(report) : report,
-                        moments(session, report));
-        page = Measurements.of(session.lab(), report).then(page);
+        Page measured = Measurements.of(session.lab(), report);
+        Page page = measured.then(
+                details || !session.screen().isAttended()
+                        ? Verdicts.page(report, moments(session, report))
+                        : ScreenVerdict.of(
+                                report,
+                                moments(session, report),
+                                news.page(measured).done()));
         return report.outcome() == Verdict.Outcome.PASS ? Reply.done(page.then(debrief(session))) : Reply.failed(page);
     }
 

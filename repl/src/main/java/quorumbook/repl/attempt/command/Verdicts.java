@@ -21,8 +21,6 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
 import quorumbook.repl.page.look.Columns;
-import quorumbook.repl.page.look.Look;
-import quorumbook.repl.page.look.PageWriter;
 import quorumbook.repl.page.timeline.ExampleText;
 import quorumbook.repl.page.timeline.FailureDetails;
 
@@ -30,14 +28,6 @@ import quorumbook.repl.page.timeline.FailureDetails;
 public final class Verdicts {
     private static final int INDENT = 12;
     private static final String TIMELINE = "/timeline";
-    private static final int COLUMNS = 80;
-
-    /** Of 24; the next prompt and the status line take the others. */
-    private static final int SCREEN_ROWS = 22;
-
-    private static final int MIN_EXAMPLE_ROWS = 4;
-    private static final int MAX_DETAIL_ROWS = 12;
-    private static final int MIN_DETAIL_ROWS = 1;
 
     private Verdicts() {}
 
@@ -54,71 +44,7 @@ public final class Verdicts {
                 .done();
     }
 
-    /**
-     * For the prompt, where it must fit on the screen: the first problem in full, and every other check on one line. Checks that
-     * were skipped are only counted.
-     */
-    public static Page brief(Report report, Function<Judged, List<Integer>> moments) {
-        int exampleRows = ExampleText.SCREEN_ROWS;
-        int detailRows = MAX_DETAIL_ROWS;
-        Page page = brief(report, moments, exampleRows, detailRows);
-        while (new PageWriter(Look.plain()).rows(page, COLUMNS).size() > SCREEN_ROWS && detailRows > MIN_DETAIL_ROWS) {
-            if (exampleRows > MIN_EXAMPLE_ROWS) {
-                exampleRows--;
-            } else {
-                detailRows--;
-            }
-            page = brief(report, moments, exampleRows, detailRows);
-        }
-        return page;
-    }
-
-    private static Page brief(Report report, Function<Judged, List<Integer>> moments, int exampleRows, int detailRows) {
-        Page.Writing page = Page.writing();
-        Optional<Judged> first = report.judged().stream()
-                .filter(each ->
-                        each.verdict().outcome() == report.outcome() && report.outcome() != Verdict.Outcome.PASS)
-                .findFirst();
-        int skipped = 0;
-        boolean shortened = false;
-        ExampleText example =
-                first.map(judged -> example(report, judged, exampleRows)).orElse(new ExampleText(List.of()));
-        List<Judged> passed = report.judged().stream()
-                .filter(each -> each.verdict() instanceof Verdict.Pass && !report.passesLate(each))
-                .toList();
-        List<Judged> listed = new ArrayList<>(report.judged());
-        if (!example.lines().isEmpty() && passed.size() > 1) {
-            page.line(Span.good("✓"), Span.plain(Message.of(" {0} checks pass", passed.size())));
-            listed.removeAll(passed);
-        }
-        for (Judged judged : listed) {
-            if (first.equals(Optional.of(judged))) {
-                FailureDetails details =
-                        details(report, judged, FailureDetails.Size.SCREEN).first(detailRows);
-                claim(page, report, judged);
-                expected(page, report, judged);
-                reasons(page, seeAtPrompt(judged, details, moments.apply(judged)), details);
-                show(page, example);
-                shortened |= !example.equals(example(report, judged, ExampleText.PAGE_ROWS))
-                        || details.rows().size()
-                                < details(report, judged, FailureDetails.Size.PAGE)
-                                        .rows()
-                                        .size();
-            } else if (judged.verdict() instanceof Verdict.Skipped) {
-                skipped++;
-            } else {
-                page.indented(2, mark(report, judged), Span.plain(Message.of(" {0}", heading(report, judged))));
-                shortened |= !(judged.verdict() instanceof Verdict.Pass);
-            }
-        }
-        page.page(skipped(skipped));
-        if (shortened) {
-            page.line(Span.code("/check details"), Span.faint(" shows every reason, without checking again."));
-        }
-        return page.page(caseCount(report)).gap().page(closing(report)).done();
-    }
-
-    private static Page skipped(int count) {
+    static Page skipped(int count) {
         return count == 0
                 ? Page.empty()
                 : Page.of(Span.faint(Message.of(
@@ -169,7 +95,7 @@ public final class Verdicts {
     }
 
     /** Adds the moment of the failure and the worker's log to the commands that show it. */
-    private static Verdict seeAtPrompt(Judged judged, FailureDetails details, List<Integer> moments) {
+    static Verdict seeAtPrompt(Judged judged, FailureDetails details, List<Integer> moments) {
         if (!(judged.verdict() instanceof Verdict.Fail fail)) {
             return judged.verdict();
         }
@@ -196,18 +122,18 @@ public final class Verdicts {
                 : verdict;
     }
 
-    private static FailureDetails details(Report report, Judged judged, FailureDetails.Size size) {
+    static FailureDetails details(Report report, Judged judged, FailureDetails.Size size) {
         return judged.verdict() instanceof Verdict.Fail fail
                 ? FailureDetails.of(report.history(), fail.events(), size)
                 : FailureDetails.NONE;
     }
 
-    private static ExampleText example(Report report, Judged judged, int rows) {
+    static ExampleText example(Report report, Judged judged, int rows) {
         return ExampleText.of(
                 report.history(), judged.verdict() instanceof Verdict.Fail fail ? fail.events() : List.of(), rows);
     }
 
-    private static void show(Page.Writing page, ExampleText example) {
+    static void show(Page.Writing page, ExampleText example) {
         for (ExampleText.Line line : example.lines()) {
             page.verbatim(
                     line.role() == Counterexample.Role.CAUSE
@@ -221,14 +147,14 @@ public final class Verdicts {
         }
     }
 
-    private static Page caseCount(Report report) {
+    static Page caseCount(Report report) {
         long cases = Checks.casesPassed(Evidence.of(report.history()).lastTrial());
         return report.outcome() == Verdict.Outcome.PASS && cases > 1
                 ? Page.of(Span.faint(Message.of("Your program passed all {0} cases that the check tried.", cases)))
                 : Page.empty();
     }
 
-    private static void claim(Page.Writing page, Report report, Judged judged) {
+    static void claim(Page.Writing page, Report report, Judged judged) {
         page.indented(
                 2,
                 mark(report, judged),
@@ -244,14 +170,14 @@ public final class Verdicts {
                 .map(Event.Called.class::cast);
     }
 
-    private static void expected(Page.Writing page, Report report, Judged judged) {
+    static void expected(Page.Writing page, Report report, Judged judged) {
         if (judged.verdict() instanceof Verdict.Fail fail
                 && Headline.of(report, judged).showsExpected()) {
             row(page, Message.of("expected"), Span.plain(fail.expected()));
         }
     }
 
-    private static void reasons(Page.Writing page, Verdict verdict, FailureDetails details) {
+    static void reasons(Page.Writing page, Verdict verdict, FailureDetails details) {
         if (verdict instanceof Verdict.Fail fail) {
             row(page, Message.of("actual"), Span.bad(fail.actual()));
             details.rows().forEach(each -> row(page, each.label(), Span.plain(each.text())));
@@ -271,7 +197,7 @@ public final class Verdicts {
         return "  " + label + " ".repeat(Math.max(1, INDENT - 2 - Columns.of(label)));
     }
 
-    private static void row(Page.Writing page, String name, Span words) {
+    static void row(Page.Writing page, String name, Span words) {
         page.indented(INDENT, Span.faint(padded(name)), words);
     }
 
@@ -287,7 +213,7 @@ public final class Verdicts {
                 : judged.check().claim();
     }
 
-    private static Span mark(Report report, Judged judged) {
+    static Span mark(Report report, Judged judged) {
         switch (judged.verdict().outcome()) {
             case PASS:
                 return report.passesLate(judged) ? Span.warning("~") : Span.good("✓");
@@ -300,7 +226,7 @@ public final class Verdicts {
         }
     }
 
-    private static Page closing(Report report) {
+    static Page closing(Report report) {
         switch (report.outcome()) {
             case PASS:
                 return Page.of(outcome(report), Span.plain(" Type /next to continue."));
@@ -321,16 +247,6 @@ public final class Verdicts {
                 return Span.plain(
                         "The check could not reach a result. That is not your fault, and it does not count against you.");
         }
-    }
-
-    /** A failure that is not confirmed yet. */
-    static Page provisional(Report report, Judged judged) {
-        Verdict.Fail fail = (Verdict.Fail) judged.verdict();
-        Page.Writing page =
-                Page.writing().indented(2, Span.warning("?"), Span.plain(Message.of(" {0}", heading(report, judged))));
-        row(page, Message.of("expected"), Span.plain(fail.expected()));
-        row(page, Message.of("actual"), Span.warning(fail.actual()));
-        return page.done();
     }
 
     /** The ids of the checks that failed. */

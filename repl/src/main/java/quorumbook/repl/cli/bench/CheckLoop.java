@@ -34,7 +34,9 @@ final class CheckLoop implements Contest {
     private static final String SOLVED = "Solved\\.";
     private static final String FAILED = "Not yet\\.";
     private static final String VERDICT = SOLVED + "|" + FAILED + "|could not reach a result";
-    private static final String FAILURE_SHOWN = "A case has failed|" + VERDICT;
+
+    /** The second form is that of an older checkout, with which this one is compared. */
+    private static final String FAILURE_SHOWN = "confirming: |A case has failed|" + VERDICT;
 
     private final Program program;
     private final Book book;

@@ -103,18 +103,18 @@ final class DiagramRows {
             return exchange(step, request.ok(), episode.isLost(request));
         }
         if (step.event() instanceof Event.Notified) {
-            return List.of(new Mark(Shape.WATCH_EVENT, server, worker, step.text()));
+            return List.of(new Mark(Shape.WATCH_EVENT, server, worker, step.label()));
         }
         if (step.event() instanceof Event.ClientCalled called
                 && called.call().is("poll")
                 && called.call().state() == ClientCall.State.OK) {
-            return List.of(new Mark(Shape.REPLY, server, worker, step.text()));
+            return List.of(new Mark(Shape.REPLY, server, worker, step.label()));
         }
         return List.of(
                 switch (step.kind()) {
-                    case SCENARIO -> Mark.note(Shape.SCENARIO, Lane.LAB, step.text());
-                    case DISTURBANCE -> Mark.note(Shape.DISTURBANCE, Lane.LAB, step.text());
-                    default -> Mark.note(Shape.NOTE, worker, step.text());
+                    case SCENARIO -> Mark.note(Shape.SCENARIO, Lane.LAB, step.label());
+                    case DISTURBANCE -> Mark.note(Shape.DISTURBANCE, Lane.LAB, step.label());
+                    default -> Mark.note(Shape.NOTE, worker, step.label());
                 });
     }
 
@@ -122,11 +122,11 @@ final class DiagramRows {
         Lane worker = Lane.program(step.worker());
         if (step.reply().isEmpty()) {
             // A producer with acks=0 gets no reply.
-            return List.of(new Mark(lost ? Shape.LOST_REQUEST : Shape.REQUEST, worker, server, step.text()));
+            return List.of(new Mark(lost ? Shape.LOST_REQUEST : Shape.REQUEST, worker, server, step.label()));
         }
         Shape reply = lost ? Shape.LOST_REPLY : ok ? Shape.REPLY : Shape.ERROR_REPLY;
         return List.of(
-                new Mark(Shape.REQUEST, worker, server, step.text()), new Mark(reply, server, worker, step.reply()));
+                new Mark(Shape.REQUEST, worker, server, step.label()), new Mark(reply, server, worker, step.reply()));
     }
 
     private Optional<Mark> ofOther(Event event) {

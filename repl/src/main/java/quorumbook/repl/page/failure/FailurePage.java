@@ -17,15 +17,16 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import quorumbook.labs.Report;
 import quorumbook.labs.history.History;
 import quorumbook.labs.output.SourceLine;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.net.http.Templates;
 import quorumbook.repl.page.timeline.CallBars;
-import quorumbook.repl.page.timeline.ExampleText;
 import quorumbook.repl.page.timeline.FailureDetails;
 import quorumbook.repl.page.timeline.Markup;
+import quorumbook.repl.page.timeline.ShortNames;
 
 /**
  * The page of one failed check. Render it in the language that is wanted.
@@ -103,10 +104,11 @@ public record FailurePage(
                 file.toAbsolutePath().normalize().toUri());
     }
 
-    /** Translated, and without the parts of names that only make them unique. */
-    public static String brief(String text) {
-        // A verdict may have shortened the name already.
-        return ExampleText.brief(text).replace("……", "…");
+    /** Shortens the names of the whole page in one way, so that those which differ still differ. */
+    public ShortNames names() {
+        return new ShortNames(Stream.concat(
+                diagram.rows().stream().flatMap(row -> row.marks().stream()).map(Mark::text),
+                state.stream().map(shown -> shown.item().name())));
     }
 
     public static String cssClass(Enum<?> constant) {

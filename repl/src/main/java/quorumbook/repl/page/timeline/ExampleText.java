@@ -4,15 +4,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import quorumbook.labs.history.History;
+import quorumbook.labs.output.SourceLine;
 import quorumbook.labs.search.Counterexample;
 import quorumbook.labs.search.Counterexample.Kind;
 import quorumbook.labs.search.Counterexample.Role;
 import quorumbook.labs.text.Texts;
 
-/** A search's failing case as lines of text. */
-public record ExampleText(List<Line> lines) {
-    /** With the verdict around them, so many fit on a screen of 24 rows. */
-    public static final int SCREEN_ROWS = 14;
+/**
+ * A search's failing case as lines of text.
+ *
+ * @param quotes the learner's code at the lines that the steps name, the nearest to the failure first
+ */
+public record ExampleText(List<Line> lines, List<Quote> quotes) {
 
     public static final int PAGE_ROWS = 24;
 
@@ -20,22 +23,29 @@ public record ExampleText(List<Line> lines) {
 
     public record Line(Kind kind, Role role, String text) {}
 
+    /** A line of code under the name that the steps give it, cut to fit one row. */
+    public record Quote(SourceLine source, String place, String text) {}
+
     /** Has no lines unless the failure is that of a search's case, or of calls that are not linearizable. */
     public static ExampleText of(History history, List<Integer> failure, int rows) {
         List<Line> bars = CallBars.at(history, failure).map(CallBars::lines).orElse(List.of());
         int left = rows - bars.size();
-        List<Line> steps = bars.isEmpty() || left >= MIN_ROWS_ABOVE_BARS ? steps(history, failure, left) : List.of();
-        return new ExampleText(Stream.concat(steps.stream(), bars.stream()).toList());
+        Optional<StepColumns> steps = Counterexample.at(history, failure)
+                .filter(example -> bars.isEmpty() || left >= MIN_ROWS_ABOVE_BARS)
+                .map(example -> fitted(example, left));
+        return new ExampleText(
+                Stream.concat(steps.stream().flatMap(columns -> columns.lines().stream()), bars.stream())
+                        .toList(),
+                steps.map(StepColumns::quotes).orElse(List.of()));
     }
 
-    private static List<Line> steps(History history, List<Integer> failure, int rows) {
-        List<Line> lines = List.of();
-        Optional<Counterexample> example = Counterexample.at(history, failure);
-        // A step may take several lines.
-        for (int steps = rows; example.isPresent() && steps > 0 && (steps == rows || lines.size() > rows); steps--) {
-            lines = new StepColumns(example.get(), steps).lines();
+    /** A step may take several lines. */
+    private static StepColumns fitted(Counterexample example, int rows) {
+        StepColumns columns = new StepColumns(example, rows);
+        for (int steps = rows - 1; steps > 0 && columns.lines().size() > rows; steps--) {
+            columns = new StepColumns(example, steps);
         }
-        return lines;
+        return columns;
     }
 
     /** A text by itself, translated and with its ids shortened. */

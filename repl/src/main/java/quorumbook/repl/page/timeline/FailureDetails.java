@@ -46,6 +46,11 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
             this.frames = frames;
             this.lines = lines;
         }
+
+        /** A method and a file's name can take half of a row, so the deciding line of code may take two. */
+        private int codeWidth() {
+            return Math.max(width, 120);
+        }
     }
 
     public FailureDetails first(int count) {
@@ -117,7 +122,7 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
     /** An example has the calls among its steps. It also tells whose threads matter. */
     private static void addClients(List<Row> rows, ClientDetails clients, Optional<Counterexample> example, Size size) {
         clients.secondsWaited().ifPresent(seconds -> {
-            List<String> threads = first(clients.threads(example, size.width), size.frames);
+            List<String> threads = first(clients.threads(example, size.codeWidth()), size.frames);
             rows.add(new Row(
                     Message.of("waited"),
                     Message.of(threads.isEmpty() ? "{0} s" : "{0} s; then your threads were here:", seconds)));
@@ -194,7 +199,8 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
                 Message.of("at"),
                 origin.frames().stream()
                         .limit(size.frames)
-                        .map(frame -> OutputText.frame(frame, size.width))
+                        .map(frame -> OutputText.frame(
+                                frame, frame.equals(origin.frames().get(0)) ? size.codeWidth() : size.width))
                         .toList());
     }
 

@@ -1,37 +1,56 @@
 package quorumbook.repl.page.timeline;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.repl.i18n.Translator;
 
 /** Shortens the ids in some texts, so that names which differ still differ, and sequence numbers stay. */
-final class ShortNames {
+public final class ShortNames {
     private static final int MIN_KEPT = 2;
+    private static final String SUFFIX = "-[0-9a-f]{4}-\\d{1,3}-\\d{1,4}\\b";
+    private static final Pattern ZNODE = Pattern.compile("(?<![\\w-])/[\\w-]+");
 
     /** One pattern, because a part of a UUID can look like the suffix that makes a path unique: {@code /orders-4f2a-1-17}. */
     private static final Pattern PART = Pattern.compile("(?<uuid>[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})"
             + "|(?<id>[0-9a-f]{14,}+)(?![a-z])"
             + "|…?(?=\\d{10}\\b)0{5,8}(?<number>\\d{2,5})\\b"
-            + "|-[0-9a-f]{4}-\\d{1,3}-\\d{1,4}\\b");
+            + "|" + SUFFIX);
 
     private final Set<String> ids = new HashSet<>();
 
-    ShortNames(Stream<String> texts) {
-        texts.flatMap(text -> PART.matcher(text).results())
+    /** The znodes' names that keep their suffix, because another name differs in nothing else. */
+    private final Set<String> keptWhole = new HashSet<>();
+
+    public ShortNames(Stream<String> texts) {
+        List<String> all = texts.toList();
+        all.stream()
+                .flatMap(text -> ZNODE.matcher(text).results())
+                .map(MatchResult::group)
+                .distinct()
+                .collect(Collectors.groupingBy(name -> name.replaceAll(SUFFIX, "")))
+                .values()
+                .stream()
+                .filter(alike -> alike.size() > 1)
+                .forEach(keptWhole::addAll);
+        all.stream()
+                .flatMap(text -> PART.matcher(text).results())
                 .map(MatchResult::group)
                 .filter(part -> part.length() >= 14 && !part.startsWith("-"))
                 .forEach(ids::add);
     }
 
     /** Also translates the text, and replaces its control characters. */
-    String apply(String text) {
+    public String apply(String text) {
         Matcher part = PART.matcher(Translator.current().value(text));
-        return part.replaceAll(found -> shortened(part)).replaceAll("[\\p{Cc}\\p{Cf}]", " ");
+        // A verdict may have shortened the name already.
+        return part.replaceAll(found -> shortened(part)).replace("……", "…").replaceAll("[\\p{Cc}\\p{Cf}]", " ");
     }
 
     /** UUIDs differ at their beginning, by which they also sort, and session ids at their end. */
@@ -42,7 +61,10 @@ final class ShortNames {
         if (part.group("id") != null) {
             return "…" + unique(part.group(), (id, length) -> id.substring(id.length() - length));
         }
-        return part.group("number") == null ? "" : "…" + part.group("number");
+        if (part.group("number") != null) {
+            return "…" + part.group("number");
+        }
+        return keptWhole.stream().anyMatch(name -> name.contains(part.group())) ? part.group() : "";
     }
 
     private String unique(String id, BiFunction<String, Integer, String> piece) {

@@ -23,6 +23,8 @@ final class StepColumns {
     private static final int REPLY_WIDTH = 18;
     private static final int SHORT_REPLY_WIDTH = 6;
     private static final int MAX_SOURCE_WIDTH = 20;
+    private static final int QUOTE_LABEL_WIDTH = 9;
+    private static final int MAX_LINES_OF_A_STEP = 3;
 
     private final List<Step> steps;
     private final ShortNames names;
@@ -48,7 +50,7 @@ final class StepColumns {
         int sourceWidth = widest(steps.stream().map(this::source));
         this.width = WIDTH - NUMBER_WIDTH - workerWidth - (sourceWidth == 0 ? 0 : sourceWidth + 2);
         this.requestWidth = Math.min(
-                widest(requests().map(Step::text)) + 2,
+                widest(requests().map(Step::label)) + 2,
                 width - Math.min(REPLY_WIDTH, widest(requests().map(Step::reply))));
     }
 
@@ -85,6 +87,18 @@ final class StepColumns {
         return lines;
     }
 
+    List<ExampleText.Quote> quotes() {
+        return new Counterexample(steps)
+                .lines().stream()
+                        .filter(line -> line.text().chars().anyMatch(Character::isLetter))
+                        .map(line -> {
+                            String place = place(line);
+                            int room = WIDTH - 2 - Math.max(QUOTE_LABEL_WIDTH, Columns.of(place));
+                            return new ExampleText.Quote(line, place, OutputText.cut(line.text(), room));
+                        })
+                        .toList();
+    }
+
     private String lead(Step step) {
         boolean isCause = step.role() == Role.CAUSE;
         String worker = workerWidth == 0 ? "" : padded(worker(step), workerWidth);
@@ -97,18 +111,46 @@ final class StepColumns {
         };
     }
 
+    /** A step is cut to one line, unless that hides how it differs from another. */
     private List<String> body(Step step) {
-        String text = names.apply(step.text());
+        List<String> body = cutBody(step);
+        boolean isAmbiguous = body.get(0).contains("…")
+                && steps.stream()
+                        .anyMatch(other -> !names.apply(other.label()).equals(names.apply(step.label()))
+                                && request(cutBody(other)).equals(request(body)));
+        return isAmbiguous ? wrapped(step, " ") : body;
+    }
+
+    private static String request(List<String> body) {
+        return body.get(0).split(" {2}", 2)[0];
+    }
+
+    /** Breaks a line at the last separator that fits, whose space is dropped. */
+    private List<String> wrapped(Step step, String separator) {
+        List<String> lines = new ArrayList<>();
+        String rest = (names.apply(step.label()) + "  " + names.apply(step.reply())).strip();
+        int room = Math.min(width, WIDTH - Columns.of(lead(step)));
+        while (Columns.of(rest) > room && lines.size() + 1 < MAX_LINES_OF_A_STEP) {
+            String head = Columns.cut(rest, room, "");
+            int end = head.lastIndexOf(separator) > 0 ? head.lastIndexOf(separator) + 1 : head.length();
+            lines.add(rest.substring(0, end).stripTrailing());
+            rest = rest.substring(end).strip();
+            room = WIDTH - NUMBER_WIDTH - workerWidth - 2;
+        }
+        lines.add(withoutItsMiddle(rest, room));
+        return lines;
+    }
+
+    private List<String> cutBody(Step step) {
+        String text = names.apply(step.label());
         if (step.kind() != Kind.REQUEST) {
             return List.of(cut(text, source(step).isEmpty() ? WIDTH - Columns.of(lead(step)) : width));
         }
         String reply = names.apply(step.reply());
-        int lineBreak = cut(text, width).lastIndexOf(text.startsWith("multi ") ? ", " : " \"");
-        if (Columns.of(text) > width && lineBreak > 0) {
+        String separator = step.text().startsWith("multi ") ? ", " : " \"";
+        if (Columns.of(text) > width && text.contains(separator)) {
             // Without its middle, a multi would seem to check another version, and a write would lose its path.
-            String rest = text.substring(lineBreak + 1).strip() + "  " + reply;
-            return List.of(
-                    text.substring(0, lineBreak + 1), withoutItsMiddle(rest, WIDTH - NUMBER_WIDTH - workerWidth - 2));
+            return wrapped(step, separator);
         }
         String request = fitted(text, reply);
         return Stream.of(padded(request + "  ", requestWidth), request + "  ")
@@ -141,11 +183,13 @@ final class StepColumns {
         return head + request.substring(tail);
     }
 
-    /** A class may be one of several files, even if all of these steps come from it, so it is always named. */
     private String source(Step step) {
-        return step.source()
-                .map(line -> hasSeveralFiles || line.file().endsWith(".java") ? sourceWithFile(line) : source(line))
-                .orElse("");
+        return step.source().map(this::place).orElse("");
+    }
+
+    /** A class may be one of several files, even if all of these steps come from it, so it is always named. */
+    private String place(SourceLine line) {
+        return hasSeveralFiles || line.file().endsWith(".java") ? sourceWithFile(line) : source(line);
     }
 
     /** Typed code has no line numbers. The timeline has room for the line's text. */
@@ -160,7 +204,10 @@ final class StepColumns {
         String number = ":" + line.line();
         return line.file().isEmpty() || line.line() == 0
                 ? source(line)
-                : OutputText.cut(line.file().replaceFirst("\\.java$", ""), MAX_SOURCE_WIDTH - number.length()) + number;
+                : withoutItsMiddle(
+                                OutputText.cut(line.file().replaceFirst("\\.(java|jsh)$", ""), WIDTH),
+                                MAX_SOURCE_WIDTH - number.length())
+                        + number;
     }
 
     private static String padded(String text, int columns) {

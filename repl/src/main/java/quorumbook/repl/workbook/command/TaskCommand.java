@@ -6,7 +6,7 @@ import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.PredictCommand;
 import quorumbook.repl.attempt.command.Reply;
-import quorumbook.repl.attempt.command.Verdicts;
+import quorumbook.repl.attempt.command.ScreenVerdict;
 import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -28,8 +28,8 @@ final class TaskCommand implements CommandHandler<Workbook> {
         page.gap();
         session.latestReport()
                 .ifPresentOrElse(
-                        report ->
-                                page.line(Span.title("Your last check")).page(Verdicts.brief(report, any -> List.of())),
+                        report -> page.line(Span.title("Your last check"))
+                                .page(ScreenVerdict.of(report, any -> List.of(), Page.empty())),
                         () -> page.line(Span.plain("You have not checked this attempt yet.")));
         return Reply.done(page.page(workbook.lesson().programSummary()).done());
     }

@@ -21,6 +21,7 @@ import quorumbook.repl.page.failure.FailurePage;
 import quorumbook.repl.page.look.Columns;
 
 class CallBarsTest {
+    private static final int ROWS = 14;
     private static final Instant AT = Instant.EPOCH;
     private static final List<Integer> FAILURE = List.of(2);
     private static final ConflictingCalls STALE = ConflictingCalls.of(new Violation<>(
@@ -38,10 +39,7 @@ class CallBarsTest {
     }
 
     private static List<String> lines(Event note) {
-        return ExampleText.of(history(note), FAILURE, ExampleText.SCREEN_ROWS)
-                .text()
-                .lines()
-                .toList();
+        return ExampleText.of(history(note), FAILURE, ROWS).text().lines().toList();
     }
 
     @Test

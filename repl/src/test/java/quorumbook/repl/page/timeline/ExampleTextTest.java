@@ -18,6 +18,7 @@ import quorumbook.labs.history.Sentence;
 import quorumbook.labs.output.SourceLine;
 
 class ExampleTextTest {
+    private static final int ROWS = 14;
     private static final Instant AT = Instant.EPOCH;
     private static final Optional<SourceLine> LINE = Optional.of(new SourceLine("work", "lock.jsh", 39, ""));
     private static final Event CRASH =
@@ -32,8 +33,7 @@ class ExampleTextTest {
                 new ArrayList<>(List.of(new Event.Searched(AT, List.of(new Event.SearchedCase("s1", outcome)))));
         events.addAll(steps);
         events.add(new Event.Called(AT, "client", "lookup", Event.CallEnd.THREW, "NoNodeException", Optional.empty()));
-        return ExampleText.of(
-                new History(Given.from(1).done(), events), List.of(events.size() - 1), ExampleText.SCREEN_ROWS);
+        return ExampleText.of(new History(Given.from(1).done(), events), List.of(events.size() - 1), ROWS);
     }
 
     @Test
@@ -58,10 +58,23 @@ class ExampleTextTest {
         steps.add(100, CRASH);
 
         assertThat(example(Event.CaseOutcome.FAILED, steps).text().lines())
-                .hasSizeLessThanOrEqualTo(ExampleText.SCREEN_ROWS)
+                .hasSizeLessThanOrEqualTo(ROWS)
                 .allSatisfy(line -> assertThat(line).hasSizeLessThan(80).doesNotContain("\033"))
                 .contains("  !  ... server 1 crashes")
                 .endsWith("     lookup threw NoNodeException");
+    }
+
+    @Test
+    void namesThatDifferOnlyInTheirSuffixOrInTheirMiddleKeepThatPart() {
+        String deep = "/deep".repeat(12);
+        List<Event> steps = List.of(
+                request("exists", "/price-4f2a-1-17", "ok"),
+                request("exists", "/price", "NoNode"),
+                request("exists", deep + "/left" + deep, "ok"),
+                request("exists", deep + "/right" + deep, "ok"));
+
+        assertThat(example(Event.CaseOutcome.FAILED, steps).text())
+                .contains("/price-4f2a-1-17 ", "/price ", "/left", "/right");
     }
 
     @Test

@@ -1,0 +1,90 @@
+package quorumbook.answers;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Test;
+import quorumbook.labs.Lab;
+import quorumbook.labs.Report;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.history.HistoryFile;
+import quorumbook.labs.search.Counterexample;
+import quorumbook.repl.attempt.command.Measurements;
+import quorumbook.repl.attempt.command.ScreenVerdict;
+import quorumbook.repl.attempt.command.Verdicts;
+import quorumbook.repl.grading.prove.Answer;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.PageWriter;
+
+/** What {@code /check} shows at the prompt for each recorded wrong answer. */
+class OneScreenTest {
+    private static final int ROWS = 22;
+
+    /** The name of the checked file, and the address of the failure's page, which may wrap. */
+    private static final int ROWS_AROUND = 3;
+
+    @Test
+    void failuresFitOneScreenAndKeepTheirCauseWithItsLine() throws IOException {
+        List<String> tooLong = new ArrayList<>();
+        int failures = 0;
+        for (Lab lab : Answers.selectedLabs()) {
+            for (Answer answer : Answers.wrong(lab)) {
+                Report report = withFileNames(answer);
+                Page measured = Measurements.of(lab, report);
+                Page page = measured.then(ScreenVerdict.of(report, any -> List.of(100), measured));
+                failures++;
+                if (new PageWriter(Look.plain()).rows(page, 80).size() + ROWS_AROUND > ROWS) {
+                    tooLong.add(answer.id());
+                }
+                assertShowsCause(answer, report, page.plainText());
+            }
+        }
+        assertThat(tooLong).hasSizeLessThanOrEqualTo(failures / 10);
+    }
+
+    private static void assertShowsCause(Answer answer, Report report, String text) {
+        for (Report.Judged judged : report.judged()) {
+            if (judged.verdict() instanceof Verdict.Fail fail) {
+                assertThat(text)
+                        .as(answer.id())
+                        .contains(Verdicts.heading(report, judged))
+                        .containsOnlyOnce("\n  actual ");
+                Counterexample.at(report.history(), fail.events())
+                        .flatMap(Counterexample::cause)
+                        .ifPresent(cause -> {
+                            assertThat(text).as(answer.id()).containsOnlyOnce("\n>");
+                            cause.source()
+                                    .filter(line -> !line.text().equals("}"))
+                                    .ifPresent(line -> assertThat(text)
+                                            .as(answer.id())
+                                            .contains(line.text()
+                                                    .substring(
+                                                            0,
+                                                            Math.min(
+                                                                    40,
+                                                                    line.text().length()))));
+                        });
+                return;
+            }
+        }
+    }
+
+    /** A recorded answer has no file's name, but a learner's program has. */
+    private static Report withFileNames(Answer answer) throws IOException {
+        try (InputStream gzip = new GZIPInputStream(Files.newInputStream(answer.recordingFile()))) {
+            String history = new String(gzip.readAllBytes(), UTF_8)
+                    .split("\n", 2)[1].replace(
+                            "\"file\":\"\"",
+                            "\"file\":\"%s.jsh\"".formatted(answer.exercise().name()));
+            return Report.of(
+                    answer.lab(), HistoryFile.parse(answer.id(), history).history());
+        }
+    }
+}

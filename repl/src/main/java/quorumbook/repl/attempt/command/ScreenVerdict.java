@@ -1,0 +1,175 @@
+package quorumbook.repl.attempt.command;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import quorumbook.labs.Report;
+import quorumbook.labs.Report.Judged;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.search.Counterexample;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.PageWriter;
+import quorumbook.repl.page.timeline.ExampleText;
+import quorumbook.repl.page.timeline.FailureDetails;
+
+/** A report for the prompt, where it must fit on a screen of 80 by 24. Only the first problem is explained. */
+public final class ScreenVerdict {
+    private static final int COLUMNS = 80;
+
+    /** The prompt, the status line and the name of the checked file take one row each, and the address of the failure's page two. */
+    private static final int ROWS = 19;
+
+    private static final int MIN_STEP_ROWS = 5;
+    private static final int MAX_QUOTED_LINES = 3;
+
+    private final Report report;
+    private final Optional<Judged> first;
+    private final FailureDetails details;
+    private final Function<Judged, List<Integer>> moments;
+
+    private ScreenVerdict(Report report, Function<Judged, List<Integer>> moments) {
+        this.report = report;
+        this.moments = moments;
+        this.first = report.judged().stream()
+                .filter(each ->
+                        each.verdict().outcome() == report.outcome() && report.outcome() != Verdict.Outcome.PASS)
+                .findFirst();
+        this.details = first.map(judged -> Verdicts.details(report, judged, FailureDetails.Size.SCREEN))
+                .orElse(FailureDetails.NONE);
+    }
+
+    /**
+     * @param moments the numbers of the moments of the timeline in which a claim broke
+     * @param above what else this check shows
+     */
+    public static Page of(Report report, Function<Judged, List<Integer>> moments, Page above) {
+        ScreenVerdict verdict = new ScreenVerdict(report, moments);
+        int room = ROWS - rows(above);
+        Page list = verdict.everyCheck();
+        return verdict.first
+                .filter(judged -> judged.verdict() instanceof Verdict.Fail)
+                .filter(failed -> rows(list) > room
+                        || !Verdicts.example(report, failed, MIN_STEP_ROWS)
+                                .lines()
+                                .isEmpty())
+                .map(failed -> verdict.onlyFailure(failed, room))
+                .orElse(list);
+    }
+
+    private static int rows(Page page) {
+        return new PageWriter(Look.plain()).rows(page, COLUMNS).size();
+    }
+
+    /** The other checks have one line each, except that those which were skipped are only counted. */
+    private Page everyCheck() {
+        Page.Writing page = Page.writing();
+        int skipped = 0;
+        boolean shortened = false;
+        for (Judged judged : report.judged()) {
+            if (first.equals(Optional.of(judged))) {
+                Verdicts.claim(page, report, judged);
+                explain(page, judged, details);
+                shortened |= details.rows().size()
+                        < Verdicts.details(report, judged, FailureDetails.Size.PAGE)
+                                .rows()
+                                .size();
+            } else if (judged.verdict() instanceof Verdict.Skipped) {
+                skipped++;
+            } else {
+                heading(page, judged);
+                shortened |= !(judged.verdict() instanceof Verdict.Pass);
+            }
+        }
+        page.page(Verdicts.skipped(skipped));
+        if (shortened) {
+            page.line(Span.code("/check details"), Span.faint(" shows every reason, without checking again."));
+        }
+        return page.page(Verdicts.caseCount(report))
+                .gap()
+                .page(Verdicts.closing(report))
+                .done();
+    }
+
+    /** The steps get the rows that the reasons and the cause's line of code leave. Further lines of code get the rest. */
+    private Page onlyFailure(Judged failed, int room) {
+        Page closing = closing(failed);
+        ExampleText shortest = Verdicts.example(report, failed, MIN_STEP_ROWS);
+        int quoted = shortest.lines().stream().anyMatch(line -> line.role() == Counterexample.Role.CAUSE)
+                ? Math.min(1, quotes(shortest).size())
+                : 0;
+        int available = room - rows(closing) - quoted;
+        int detailRows = details.rows().size();
+        while (detailRows > 1
+                && rows(reasons(failed, detailRows)) + shortest.lines().size() > available) {
+            detailRows--;
+        }
+        Page reasons = reasons(failed, detailRows);
+        int left = available - rows(reasons);
+        ExampleText example = Verdicts.example(report, failed, Math.max(MIN_STEP_ROWS, left));
+
+        Page.Writing page = Page.writing().page(reasons);
+        Verdicts.show(page, example);
+        quotes(example).stream()
+                .limit(Math.min(
+                        MAX_QUOTED_LINES,
+                        quoted + Math.max(0, left - example.lines().size())))
+                .sorted(Comparator.comparingInt(quote -> quote.source().line()))
+                .forEach(line -> Verdicts.row(page, line.place(), Span.code(line.text())));
+        return page.page(closing).done();
+    }
+
+    /** Ends at a line that an exception or a waiting thread has quoted already, since the later ones matter less. */
+    private List<ExampleText.Quote> quotes(ExampleText example) {
+        return example.quotes().stream()
+                .takeWhile(quote -> details.rows().stream()
+                        .noneMatch(row -> row.text().contains(quote.source().text())))
+                .toList();
+    }
+
+    private Page reasons(Judged failed, int detailRows) {
+        Page.Writing page = Page.writing();
+        heading(page, failed);
+        explain(page, failed, details.first(detailRows));
+        return page.done();
+    }
+
+    private void heading(Page.Writing page, Judged judged) {
+        page.indented(
+                2, Verdicts.mark(report, judged), Span.plain(Message.of(" {0}", Verdicts.heading(report, judged))));
+    }
+
+    private void explain(Page.Writing page, Judged judged, FailureDetails shown) {
+        Verdicts.expected(page, report, judged);
+        Verdicts.reasons(page, Verdicts.seeAtPrompt(judged, shown, moments.apply(judged)), shown);
+    }
+
+    /** The other failures by their headlines, and the number of passes. */
+    private Page closing(Judged failed) {
+        Page.Writing page = Page.writing();
+        report.judged().stream()
+                .filter(each -> each.verdict() instanceof Verdict.Fail
+                        && !Verdicts.heading(report, each).equals(Verdicts.heading(report, failed)))
+                .forEach(each -> heading(page, each));
+        long passed = report.judged().stream()
+                .filter(each -> each.verdict() instanceof Verdict.Pass)
+                .count();
+        String more = passed == 0
+                ? Message.of(" shows more.")
+                : Message.of(
+                        " shows more. Checks passed: {0} of {1}.",
+                        passed, report.judged().size());
+        return page.line(
+                        Span.plain("Not yet."),
+                        Span.plain(" "),
+                        Span.code("/hint"),
+                        Span.plain(" helps."),
+                        Span.plain(" "),
+                        Span.code("/check details"),
+                        Span.plain(more))
+                .done();
+    }
+}
