@@ -1,10 +1,8 @@
 package quorumbook.labs.machine;
 
-import java.io.BufferedInputStream;
-import java.io.FileInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
@@ -16,9 +14,8 @@ record SystemFiles(Path root) {
 
     String text(String name) {
         // Files.readString begins with one byte, and some of these files answer only the first read.
-        try (InputStream in =
-                new BufferedInputStream(new FileInputStream(root.resolve(name).toFile()))) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        try {
+            return String.join("\n", Files.readAllLines(root.resolve(name), StandardCharsets.ISO_8859_1));
         } catch (IOException e) {
             return "";
         }

@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class ResourcesTest {
@@ -69,5 +71,13 @@ class ResourcesTest {
         assertThat(DiskSpace.megabytesInQuota(report, "files.example:/export/home"))
                 .isEqualTo(10);
         assertThat(DiskSpace.megabytesInQuota(report, "/dev/sda1")).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void theKernelsFilesAreReadWhole() {
+        assertThat(SystemFiles.number(SystemFiles.OF_THIS_MACHINE.text("proc/self/limits"), "Max open files"))
+                .isPresent();
+        assertThat(SystemFiles.OF_THIS_MACHINE.text("proc/sys/kernel/ostype")).isEqualTo("Linux");
     }
 }
