@@ -1,4 +1,4 @@
-// The last answer before the start counts, and nobody has to wait; clients may work meanwhile.
+// An answer can be changed, also after the start, and nobody has to wait; clients may work meanwhile.
 /predict after-1 zk1
 /await
 /predict after-1 nobody
@@ -12,10 +12,11 @@
 /start zk3
 /await
 zk create /written-by-three
-/predict after-4 server 3
+/predict after-4 zk4
 /start zk4
 /await
 zk create /written-by-four
 /predict after-5 zk4
 /predict after-5 ZK3
 /start zk5
+/predict after-4 server 3

@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.await.Pace;
+import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.history.Waited;
 
 /**
@@ -85,6 +86,22 @@ public final class Patience {
             pace.sample();
         }
         return noise ? measured() : silence(least);
+    }
+
+    /**
+     * {@link #quiet} for a silence that counts in the program's favour. Returns whether nothing happened.
+     *
+     * @throws ClusterException if the program was starved all that time, so that its silence proves nothing
+     */
+    public boolean staysQuiet(Duration least, Callable<Boolean> broken) throws InterruptedException {
+        Waited waited = quiet(least, broken);
+        if (holds(Duration.ZERO, broken)) {
+            return false;
+        }
+        waited.doubt().ifPresent(doubt -> {
+            throw new ClusterException(doubt);
+        });
+        return true;
     }
 
     /** As {@link Eventually#pause}, but a cancelled case ends it. */

@@ -1,6 +1,7 @@
 package quorumbook.labs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.Iterator;
@@ -59,6 +60,17 @@ class PatienceTest {
         Waited waited = on(new Fair(), used(0, 0)).quiet(Duration.ofMinutes(1), () -> true);
 
         assertThat(waited.millis()).isLessThan(30_000);
+    }
+
+    @Test
+    void aStarvedProgramGetsNoCreditForItsSilence() throws InterruptedException {
+        Duration instant = Duration.ofMillis(16);
+
+        assertThatThrownBy(() -> on(new Starved(), used(0, 0)).staysQuiet(instant, () -> false))
+                .hasMessageContaining("too busy");
+        assertThat(on(new Starved(), used(0, 0)).staysQuiet(instant, () -> true))
+                .isFalse();
+        assertThat(on(new Fair(), used(0, 0)).staysQuiet(instant, () -> false)).isTrue();
     }
 
     /** So many seconds at first, and so many ever after. */

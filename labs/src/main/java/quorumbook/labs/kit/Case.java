@@ -40,8 +40,6 @@ public final class Case extends Trial {
     /** A program that polls is never quiet. */
     static final Duration MAX_SETTLING = Duration.ofSeconds(1);
 
-    private static final int MAX_RELAPSES = 5;
-
     private final Setting setting;
     private final CaseEnd end;
     private final Injector injector;
@@ -176,28 +174,17 @@ public final class Case extends Trial {
                         .allMatch(worker -> worker.quietFor().compareTo(quiet) >= 0);
     }
 
-    /** Waits until the last {@code report(what, …)} has the expected value, which disturbances may change, and the workers are idle. */
+    /**
+     * Waits until the last {@code report(what, …)} has the expected value, which disturbances may change, and the workers are idle. The
+     * case fails if that value does not come, or does not stay.
+     */
     public void converge(Worker worker, String what, Callable<?> expected) throws Exception {
-        converge(
-                () -> worker.awaitReportOf(what, expected),
-                () -> worker.lastReport(what).equals(Optional.of(expected.call().toString())));
+        new Convergence(this, injector::applied).ofReport(worker, what, expected);
     }
 
     /** The same for anything else that the worker causes. */
     public void converge(Worker worker, String subject, Callable<?> expected, Callable<?> actual) throws Exception {
-        converge(
-                () -> worker.awaitEqual(subject, expected, actual, Worker.REACTION_TIMEOUT),
-                () -> actual.call().toString().equals(expected.call().toString()));
-    }
-
-    private void converge(Action await, Callable<Boolean> stillHolds) throws Exception {
-        for (int relapses = 0; relapses < MAX_RELAPSES + injector.applied(); relapses++) {
-            await.run();
-            settle();
-            if (stillHolds.call()) {
-                return;
-            }
-        }
+        new Convergence(this, injector::applied).of(worker, subject, expected, actual);
     }
 
     /**

@@ -31,6 +31,7 @@ public record Headline(String text, boolean showsExpected) {
             Map.entry(
                     "an older report cannot come after a newer one",
                     "Two threads of your code reported at the same time."),
+            Map.entry(Convergence.STAYS, "Your code replaced a right result with a wrong one."),
             Map.entry("the calls are linearizable", "Your code returned results that are not linearizable."),
             Map.entry("the list of processed values", "Your code did not process exactly the expected records."),
             Map.entry("the committed offset of each partition", "Your code did not commit the expected offsets."),

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import quorumbook.labs.Patience;
 import quorumbook.labs.Verdict;
-import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.fault.ClientLink;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
@@ -84,11 +83,7 @@ public final class Polling {
         run.describe("nothing changes from now on");
         for (int attempt = 0; attempt < 2; attempt++) {
             long before = worker.requestCount();
-            Waited quiet = run.bench().patience().quiet(LONG_SILENCE, () -> worker.requestCount() != before);
-            if (worker.requestCount() == before) {
-                quiet.doubt().ifPresent(doubt -> {
-                    throw new ClusterException(doubt);
-                });
+            if (run.bench().patience().staysQuiet(LONG_SILENCE, () -> worker.requestCount() != before)) {
                 return;
             }
             run.pauseForProgram(attempt == 0 ? SILENCE : Idle.MOMENT, "late requests end");
@@ -97,6 +92,19 @@ public final class Polling {
                 Sentence.of("your program sends no requests"),
                 Sentence.of("it keeps sending requests; wait for a watch instead"),
                 Optional.empty());
+    }
+
+    /**
+     * The same after {@link Case#converge}, which watches a report only for a moment. The claim fails unless {@code report(what, …)}
+     * keeps its value all that time. Late work may change it once, and back.
+     */
+    public static void expectNone(Case run, Worker worker, String what, Claim claim) throws Exception {
+        Optional<String> value = worker.lastReport(what);
+        int changes = worker.reportChanges(what);
+        expectNone(run, worker);
+        if (worker.reportChanges(what) > changes + 2 || !worker.lastReport(what).equals(value)) {
+            run.charge(claim, () -> Convergence.fail(run, value.orElse(""), Optional.empty()));
+        }
     }
 
     /** Fails the case unless the worker has set a watch. Call it early, because a program that polls makes every case slow. */

@@ -142,6 +142,10 @@ public final class Worker implements AutoCloseable {
         return reports.overlappedByLast(what);
     }
 
+    int reportChanges(String what) {
+        return reports.changes(what);
+    }
+
     /** Starts the program and opens its {@code zk}, so that its first call begins without delay. */
     public Worker prepare() throws NotRunnableException, InterruptedException {
         if (program.isEmpty()) {

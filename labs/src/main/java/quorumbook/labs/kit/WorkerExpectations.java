@@ -83,7 +83,7 @@ final class WorkerExpectations {
                                 || worker.end().isPresent());
         trial.bench()
                 .patience()
-                .quiet(Idle.MOMENT.multipliedBy(2), () -> worker.end().isPresent());
+                .staysQuiet(Idle.MOMENT.multipliedBy(2), () -> worker.end().isPresent());
         if (worker.end().isPresent()) {
             worker.awaitReturn();
         }

@@ -16,6 +16,7 @@ final class WorkerReports {
     private final Trial trial;
     private final Map<String, String> last = new ConcurrentHashMap<>();
     private final Map<String, String> overlapped = new ConcurrentHashMap<>();
+    private final Map<String, Integer> changes = new ConcurrentHashMap<>();
     private final AtomicInteger count = new AtomicInteger();
     private volatile Consumer<Report> listener = this::record;
     private volatile Predicate<Report> holdAt = report -> false;
@@ -69,6 +70,9 @@ final class WorkerReports {
     }
 
     private void record(Report report) {
+        if (!last.getOrDefault(report.what(), report.value()).equals(report.value())) {
+            changes.merge(report.what(), 1, Integer::sum);
+        }
         if (count.incrementAndGet() <= Worker.MAX_REPORTS) {
             trial.record(at -> new Event.Reported(at, report.client(), report.what(), report.value()));
             overlapped.compute(report.what(), (what, earlier) -> report.overlaps() > 0 ? last.get(what) : null);
@@ -85,6 +89,11 @@ final class WorkerReports {
     /** The value before the last one, if another thread's call of {@code report} had not returned when the last one began. */
     Optional<String> overlappedByLast(String what) {
         return Optional.ofNullable(overlapped.get(what));
+    }
+
+    /** How many reports had another value than the one before. */
+    int changes(String what) {
+        return changes.getOrDefault(what, 0);
     }
 
     boolean isEmpty() {

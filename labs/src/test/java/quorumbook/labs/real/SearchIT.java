@@ -71,6 +71,18 @@ class SearchIT {
     }
 
     @Test
+    void aValueThatIsRightOnlyAtEverySecondLookDoesNotConverge() throws Exception {
+        AtomicInteger looks = new AtomicInteger();
+        Report report = search(
+                run -> run.converge(run.worker("a"), "the value", () -> 0, () -> looks.getAndIncrement() % 2),
+                (zk, path, log) -> {});
+
+        assertThat(report.outcome()).isIn(Outcome.FAIL, Outcome.UNKNOWN);
+        assertThat(report.history().last(Event.Violated.class).orElseThrow().timeout())
+                .isPresent();
+    }
+
+    @Test
     void theFirstFailureEndsTheSearch() throws Exception {
         Report report = search(SearchIT::rivalWrites, (zk, path, log) -> overwrite(zk, path));
 

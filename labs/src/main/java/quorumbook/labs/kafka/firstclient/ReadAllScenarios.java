@@ -86,7 +86,7 @@ final class ReadAllScenarios {
         run.during(new Fault.ClientsHeld(link), () -> {
             start();
             run.bench().patience().holds(Worker.CALL_TIMEOUT, () -> link.requests() > 0 || hasEnded());
-            run.bench().patience().quiet(SLOW_JOIN, this::hasEnded);
+            run.bench().patience().staysQuiet(SLOW_JOIN, this::hasEnded);
         });
     }
 
@@ -95,7 +95,7 @@ final class ReadAllScenarios {
     }
 
     private List<String> awaitValues() throws Exception {
-        run.bench().patience().quiet(LATE_AFTER, this::hasEnded);
+        run.bench().patience().staysQuiet(LATE_AFTER, this::hasEnded);
         if (!hasEnded()) {
             // A consumer that began at the end would wait for ever. With these it returns, and shows where it began.
             run.step(

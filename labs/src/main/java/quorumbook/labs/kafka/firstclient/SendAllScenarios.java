@@ -68,7 +68,7 @@ final class SendAllScenarios {
         run.disturb(
                 producer,
                 Disturbance.change("the next produce request is delayed for some seconds", () -> {
-                            run.bench().patience().quiet(delay, ended::get);
+                            run.bench().patience().staysQuiet(delay, ended::get);
                             if (ended.get()) {
                                 producer.kill();
                             }
@@ -90,7 +90,7 @@ final class SendAllScenarios {
     private List<String> awaitRecords() throws Exception {
         run.bench()
                 .patience()
-                .quiet(
+                .staysQuiet(
                         Worker.REACTION_TIMEOUT,
                         () -> run.wasDisturbed() || records().size() >= COUNT);
         return records();

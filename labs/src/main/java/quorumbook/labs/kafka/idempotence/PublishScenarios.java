@@ -54,7 +54,7 @@ final class PublishScenarios {
                                 "this reply is held back for {0} s",
                                 () -> {
                                     long before = acknowledgements();
-                                    run.bench().patience().quiet(LATENESS, returned::get);
+                                    run.bench().patience().staysQuiet(LATENESS, returned::get);
                                     // After request.timeout.ms, the producer gets its acknowledgement on a new
                                     // connection.
                                     expectAcknowledged(!returned.get() || acknowledgements() > before);
@@ -123,7 +123,9 @@ final class PublishScenarios {
 
     /** Only a held reply shows reliably that a program does not wait, so its records get time to arrive. */
     private PublishScenarios awaitRecords() throws InterruptedException {
-        run.bench().patience().quiet(Worker.REACTION_TIMEOUT, () -> records().size() >= values.size());
+        run.bench()
+                .patience()
+                .staysQuiet(Worker.REACTION_TIMEOUT, () -> records().size() >= values.size());
         return this;
     }
 

@@ -169,7 +169,7 @@ final class ConfigScenarios {
     void nothingChanges() throws Exception {
         start();
         then(this::publish);
-        Polling.expectNone(run, follower);
+        Polling.expectNone(run, follower, CONFIG, Configuration.REACHES_ALL);
         run.charge(Configuration.REACHES_ALL, () -> then(this::publish));
     }
 

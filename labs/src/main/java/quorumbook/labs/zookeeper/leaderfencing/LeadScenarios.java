@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import quorumbook.labs.history.Event;
-import quorumbook.labs.history.Waited;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
@@ -178,10 +177,9 @@ final class LeadScenarios {
     }
 
     private boolean writesAgain(Worker candidate, int before) throws InterruptedException {
-        Waited unused = run.bench()
+        return !run.bench()
                 .patience()
-                .quiet(Polling.SILENCE, () -> writes(candidate).size() > before);
-        return writes(candidate).size() > before;
+                .staysQuiet(Polling.SILENCE, () -> writes(candidate).size() > before);
     }
 
     private void launch(Worker candidate) throws Exception {
@@ -225,8 +223,7 @@ final class LeadScenarios {
                 Boolean::booleanValue,
                 "one of the living candidates writes",
                 "nobody wrote");
-        Waited unused =
-                run.bench().patience().quiet(Idle.MOMENT, () -> leaders().size() > 1);
+        run.bench().patience().staysQuiet(Idle.MOMENT, () -> leaders().size() > 1);
         for (Worker candidate : living) {
             // A disturbance may have killed it since the loop began.
             if (candidate.failure().isPresent() && living.contains(candidate)) {

@@ -67,9 +67,9 @@ final class LeadScript {
                                     || storage.writes(other) > 0
                                     || other.end().isPresent());
         }
-        Waited unused = trial.bench()
+        trial.bench()
                 .patience()
-                .quiet(Polling.SILENCE, () -> !writers(others).isEmpty());
+                .staysQuiet(Polling.SILENCE, () -> !writers(others).isEmpty());
         try {
             storage.delayNextWrite(first);
             first.awaitThat(

@@ -145,7 +145,7 @@ final class GroupScenarios {
     void nothingChanges() throws Exception {
         start(first);
         then(first::changeStatus);
-        Polling.expectNone(run, observer);
+        Polling.expectNone(run, observer, MEMBERS, Membership.STATUS_IS_SEEN);
         run.charge(Membership.STATUS_IS_SEEN, () -> then(first::changeStatus));
     }
 

@@ -73,7 +73,7 @@ final class MirrorScenarios {
     void nothingChanges() throws Exception {
         start();
         then(() -> stock.putAll("apples"));
-        Polling.expectNone(run, worker);
+        Polling.expectNone(run, worker, "mirror", MissedEvents.FOLLOWS);
         expectEveryWatch();
     }
 

@@ -54,7 +54,7 @@ public final class MissedEvents extends Exercise {
             "child-was-predicted",
             "you predicted the events of a child that came and went",
             e -> predicted(e, CHILD, "the list is the same, but the parent's pZxid has grown"));
-    private static final Claim FOLLOWS = Claim.of(
+    static final Claim FOLLOWS = Claim.of(
                     "mirror-follows-changes", "the mirror follows new, changed and deleted children")
             .calling("mirror(String path)");
     private static final Claim CATCHES_UP = Claim.of(

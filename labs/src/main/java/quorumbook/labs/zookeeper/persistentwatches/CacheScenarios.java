@@ -8,9 +8,7 @@ import static quorumbook.labs.kit.Disturbance.lostReply;
 import static quorumbook.labs.kit.Disturbance.lostRequest;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
-import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.fault.Fault;
 import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.kit.Call;
@@ -106,7 +104,7 @@ final class CacheScenarios {
     void nothingChanges() throws Exception {
         start();
         then(() -> site.putAll("us"));
-        Polling.expectNone(run, worker);
+        Polling.expectNone(run, worker, CACHE, PersistentWatches.FOLLOWS);
         run.charge(PersistentWatches.FOLLOWS, () -> then(() -> site.putAll("eu")));
     }
 
@@ -188,12 +186,7 @@ final class CacheScenarios {
             long before = worker.link().requests(RequestKind.READ);
             Callable<Boolean> hasRead = () -> worker.link().requests(RequestKind.READ) != before;
             site.putAll("us");
-            Optional<String> doubt =
-                    run.bench().patience().quiet(Polling.SILENCE, hasRead).doubt();
-            reacted = hasRead.call();
-            if (!reacted && doubt.isPresent()) {
-                throw new ClusterException(doubt.get());
-            }
+            reacted = !run.bench().patience().staysQuiet(Polling.SILENCE, hasRead);
         }
         run.expect(!reacted, "a change causes no read", "the cache read again, so its watcher is still registered");
     }

@@ -59,8 +59,13 @@ final class LaggingFollowerScenario {
                         .where(this::isFirstWrite));
         client.start(Call.of("append", log, AppendScenarios.ID));
         try {
-            if (run.bench().patience().holds(Worker.CALL_TIMEOUT, () -> firstWrite.isDone() || hasEnded())
-                    && firstWrite.isDone()) {
+            run.await(
+                    Worker.CALL_TIMEOUT,
+                    () -> firstWrite.isDone() || hasEnded(),
+                    Boolean::booleanValue,
+                    "append(…) sends a write",
+                    "it is still running, and has sent none");
+            if (firstWrite.isDone()) {
                 run.during(new Fault.Pause(follower(0)), () -> run.during(new Fault.Pause(follower(1)), this::lag));
             }
         } finally {

@@ -17,7 +17,6 @@ import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.fault.Fault;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
-import quorumbook.labs.history.Waited;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Ensembles;
 import quorumbook.labs.kit.Evidence;
@@ -132,8 +131,7 @@ final class OutageScript {
                     Callable<Boolean> returned = () -> Stream.of(first, second)
                             .anyMatch(each ->
                                     each.end().isPresent() && each.failure().isEmpty());
-                    Waited unused = trial.bench().patience().quiet(FAILED_ATTEMPT, returned);
-                    trial.note(RETURNED_EARLY, returned.call());
+                    trial.note(RETURNED_EARLY, !trial.bench().patience().staysQuiet(FAILED_ATTEMPT, returned));
                 }));
     }
 

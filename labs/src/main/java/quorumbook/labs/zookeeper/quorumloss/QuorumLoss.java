@@ -76,6 +76,7 @@ public final class QuorumLoss extends Exercise {
         return exercise.onFailure(
                         "the log has one entry for {0} once append has returned",
                         "append did not store an entry exactly once.")
+                .onFailure("append(…) sends a write", "append did not write its entry in time.")
                 .onFailure("the log after append(…)", "After append, the log did not have the expected entries.")
                 .onFailure("the entry for {0} is persistent", "append stored an entry in an ephemeral znode.")
                 .onFailure(

@@ -13,7 +13,6 @@ import org.apache.zookeeper.ZooKeeper;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.fault.Fault;
 import quorumbook.labs.fault.Handshake;
-import quorumbook.labs.history.Waited;
 import quorumbook.labs.history.Znode;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
@@ -215,11 +214,8 @@ final class Registration {
     }
 
     private void awaitSilence(Duration duration, Callable<Boolean> broken) throws Exception {
-        Waited waited = run.bench().patience().quiet(duration, () -> !duplicates.isEmpty() || broken.call());
+        run.bench().patience().staysQuiet(duration, () -> !duplicates.isEmpty() || broken.call());
         expectNoDuplicate();
-        if (!broken.call() && waited.doubt().isPresent()) {
-            throw new ClusterException(waited.doubt().get());
-        }
     }
 
     private void expectNoDuplicate() throws Exception {

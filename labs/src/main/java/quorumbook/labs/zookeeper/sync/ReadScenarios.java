@@ -136,7 +136,7 @@ record ReadScenarios(NodeId follower, ZooKeeper writer, ZooKeeper witness) {
                 throw new ClusterException("The isolated follower has received the write, so no read could be stale.");
             }
             reader.start(read(path));
-            awaitRequestToLeader(run.cluster(), reader);
+            awaitRequestToLeader(run, reader);
         } finally {
             run.cluster().rejoin(follower);
         }
@@ -151,16 +151,18 @@ record ReadScenarios(NodeId follower, ZooKeeper writer, ZooKeeper witness) {
     }
 
     /** Also ends with the call. Asking the server covers every way to wait for the leader, such as opening a session. */
-    private void awaitRequestToLeader(Cluster cluster, Worker reader) throws InterruptedException {
+    private void awaitRequestToLeader(Case run, Worker reader) throws Exception {
         AtomicInteger inARow = new AtomicInteger();
-        Eventually.look(
+        run.await(
                 Worker.CALL_TIMEOUT,
-                INTERVAL,
                 () -> {
-                    boolean waits = Ensembles.hasOutstandingRequest(cluster, follower);
+                    Eventually.pause(INTERVAL, "the server answers a request that does not need the leader");
+                    boolean waits = Ensembles.hasOutstandingRequest(run.cluster(), follower);
                     return inARow.updateAndGet(count -> waits ? count + 1 : 0);
                 },
-                count -> count >= LOOKS || reader.end().isPresent());
+                count -> count >= LOOKS || reader.end().isPresent(),
+                "readLatest(…) returns, or waits for the leader",
+                "it is still running, and none of its requests is waiting");
     }
 
     private static void expectNoWrite(Case run, Worker reader) throws Exception {
