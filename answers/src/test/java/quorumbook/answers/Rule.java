@@ -272,6 +272,9 @@ enum Rule {
                     // runs quota, since the JDK tells only the free space of a whole disk
                     .and()
                     .doNotHaveFullyQualifiedName("quorumbook.labs.machine.DiskSpace")
+                    // runs the editor that VISUAL or EDITOR names
+                    .and()
+                    .doNotHaveFullyQualifiedName("quorumbook.repl.cli.terminal.editor.ExternalEditor")
                     // opens the live page in the user's browser
                     .and()
                     .doNotHaveFullyQualifiedName("quorumbook.repl.workbook.web.BrowserLauncher")

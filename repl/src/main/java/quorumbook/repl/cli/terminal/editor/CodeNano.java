@@ -124,6 +124,12 @@ abstract class CodeNano extends Nano {
             return codePoint == ' ';
         }
 
+        /** Nano would scroll the last line to the top, and a short file would look empty. */
+        @Override
+        public void nextPage() {
+            moveDown(size.getRows() - computeFooter().size() - 1);
+        }
+
         /** Scrolls to the start of a line, because nano assumes that all rows of a wrapped line are full. */
         @Override
         public void moveDisplayUp(int rows) {
