@@ -46,6 +46,7 @@ public final class LearnerProgram {
     private volatile List<String> helpers = List.of();
 
     private @Nullable ProgramSource latest;
+    private @Nullable Set<String> requiredNames;
 
     /** The last text of each other file that was opened, by its name. */
     private final Map<String, String> opened = new HashMap<>();
@@ -114,6 +115,8 @@ public final class LearnerProgram {
         }
         if (host.screen().isAttended()) {
             compiler().warmUp();
+            // The live page compiles the file before anything has run at the prompt.
+            availableHelpers();
         }
         // Wrapping would break the path.
         return page.line(Span.strong("Your program is this file. Open it with /edit, or in any editor:"))
@@ -122,7 +125,10 @@ public final class LearnerProgram {
     }
 
     Set<String> requiredNames() {
-        return starter.requiredNames();
+        if (requiredNames == null) {
+            requiredNames = starter.requiredNames();
+        }
+        return requiredNames;
     }
 
     /** A method of an example or of another lesson must never be checked in place of one that the file lacks. */

@@ -1,5 +1,6 @@
 package quorumbook.repl.workbook;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -8,7 +9,6 @@ import quorumbook.labs.kit.RequiredMethods;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
-import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ProgramSource;
@@ -36,25 +36,27 @@ public record Starter(Book book, LessonId lesson) {
         return new ProgramSource(code(), InputReader.FOR_VALID_JAVA).declarations();
     }
 
-    /** The names of the methods that the check calls. Empty if the exercise does not state them. */
+    /** The names of the methods that the check calls: those that the exercise states, and the starter's whose signature the task gives. */
     Set<String> requiredNames() {
-        return Set.copyOf(RequiredMethods.of(book.lab(lesson).orElseThrow()));
+        String task = Reading.task(book.lesson(lesson)).plainText().replaceAll("\\s+", " ");
+        Set<String> names = new HashSet<>(RequiredMethods.of(book.lab(lesson).orElseThrow()));
+        declarations().stream()
+                .filter(each -> each.isMethod() && task.contains(each.signature()))
+                .forEach(each -> names.addAll(each.names()));
+        return names;
     }
 
     List<ParsedInput> requiredMethods() {
+        Set<String> names = requiredNames();
         return declarations().stream()
-                .filter(each -> each.isMethod() && requiredNames().containsAll(each.names()))
+                .filter(each -> each.isMethod() && names.containsAll(each.names()))
                 .toList();
     }
 
     /** The code below this lesson's task, in place of another stage's. A submission has its header in the first two lines. */
     String withTask(String code) {
         Lesson english = book.lesson(lesson);
-        List<String> methods = requiredMethods().stream()
-                .flatMap(each -> each.names().stream())
-                .toList();
-        String rules = new TaskText(Translator.current().lesson(english), lesson.name() + ".jsh", "/check", methods)
-                .rules(english);
+        String rules = TaskText.rules(english);
         Page task = Page.writing()
                 .markdown(rules.replaceAll("\\$\\{(\\w+)}", "\\$$1"))
                 .gap()

@@ -39,13 +39,12 @@ public record TaskText(Lesson lesson, String solutionClass, String testClass, Li
     }
 
     /**
-     * The signature and the rules, without the paragraphs at the end that describe the check.
-     *
-     * @param english decides where those begin; a translation has the same paragraphs
+     * The signature and the rules in the current language, without the paragraphs at the end that describe the check. The English
+     * text decides where those begin; a translation has the same paragraphs.
      */
-    String rules(Lesson english) {
+    static String rules(Lesson english) {
         List<String> original = firstSection(english);
-        List<String> parts = firstSection(lesson);
+        List<String> parts = firstSection(Translator.current().lesson(english));
         int end = (int) original.stream()
                 .takeWhile(part -> !part.startsWith("`/check`"))
                 .count();
@@ -56,7 +55,7 @@ public record TaskText(Lesson lesson, String solutionClass, String testClass, Li
         }
         return parts.stream()
                 .limit(parts.size() == original.size() ? end : parts.size())
-                .map(this::adapted)
+                .map(part -> adapted(part, " "))
                 .filter(Predicate.not(String::isBlank))
                 .collect(Collectors.joining("\n\n"));
     }
@@ -77,7 +76,7 @@ public record TaskText(Lesson lesson, String solutionClass, String testClass, Li
             if (at == 0 || matches(PART, sections[at]).noneMatch(TaskText::isTableOfCommands)) {
                 matches(PART, sections[at])
                         .map(String::strip)
-                        .map(this::adapted)
+                        .map(part -> adapted(part, whereToWrite()))
                         .forEach(parts::add);
             }
         }
@@ -107,7 +106,8 @@ public record TaskText(Lesson lesson, String solutionClass, String testClass, Li
                 + code(SolutionFiles.COMMAND + " /predict " + question.id() + " …");
     }
 
-    private String adapted(String part) {
+    /** @param whereToWrite replaces the sentence about {@code /edit} */
+    private static String adapted(String part, String whereToWrite) {
         if (part.startsWith("```")) {
             return part.startsWith("```command") && part.lines().anyMatch(TaskText::isPromptCommand) ? "" : part;
         }
@@ -115,22 +115,22 @@ public record TaskText(Lesson lesson, String solutionClass, String testClass, Li
             return isTableOfCommands(part) ? "" : part;
         }
         return Stream.of(part.split("\n(?=\\s*(?:[-*]|\\d+\\.) )"))
-                .map(this::adaptedParagraph)
+                .map(paragraph -> adaptedParagraph(paragraph, whereToWrite))
                 .filter(Predicate.not(String::isBlank))
                 .collect(Collectors.joining("\n"));
     }
 
     /** A paragraph that begins with the prompt goes on with it. A list item may have a requirement after that. */
-    private String adaptedParagraph(String paragraph) {
+    private static String adaptedParagraph(String paragraph, String whereToWrite) {
         Matcher item = LIST_ITEM.matcher(paragraph);
         String marker = item.matches() ? item.group(1) : "";
         // A tool's command may be part of the task, so it counts only beside another sign of the prompt.
         Predicate<String> isLeftOut =
                 clause -> needsPrompt(clause) || (clause.contains("`zk ") && needsPrompt(paragraph));
         List<String> sentences = matches(SENTENCE, paragraph.substring(marker.length()))
-                .map(sentence -> sentence.contains("`/edit`") ? whereToWrite() : cut(sentence, isLeftOut))
+                .map(sentence -> sentence.contains("`/edit`") ? whereToWrite : cut(sentence, isLeftOut))
                 .toList();
-        String text = String.join("", sentences).stripTrailing();
+        String text = String.join("", sentences).strip();
         return text.isEmpty() || (marker.isEmpty() && sentences.get(0).isEmpty()) ? "" : marker + text;
     }
 

@@ -26,6 +26,9 @@ class StarterTest {
 
         assertThat(text.lines()).allMatch(line -> Columns.of(line) <= 80);
         assertThat(starter.requiredMethods()).isNotEmpty().hasSameSizeAs(starter.requiredNames());
+        assertThat(starter.declarations())
+                .filteredOn(each -> each.text().contains("not written yet"))
+                .isSubsetOf(starter.requiredMethods());
         assertThat(Starter.withoutTask(text)).isEqualTo(starter.code());
         assertThat(text.lines().takeWhile(line -> line.startsWith("//")))
                 .hasSizeGreaterThan(10)
