@@ -99,6 +99,7 @@ public final class LivePage implements AutoCloseable {
         });
         config.routes.sse(
                 guard.path("events"), client -> updates.stream(client, () -> Templates.render("web/live.jte", view())));
+        new ProgramRoutes(monitor.workbook()).addTo(config, guard);
         config.routes.get(guard.path("frame"), this::sendFrame);
         config.routes.post(
                 guard.path("action"),

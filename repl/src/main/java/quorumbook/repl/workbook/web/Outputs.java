@@ -12,6 +12,7 @@ import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.MutedScreen;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Part;
+import quorumbook.repl.workbook.LearnerProgram;
 import quorumbook.repl.workbook.Workbook;
 
 /**
@@ -106,10 +107,18 @@ final class Outputs implements MutedScreen.Listener {
 
     @Override
     public synchronized void shown(Page page) {
-        output(slot)
-                .ifPresent(output -> page.parts().stream()
-                        .filter(part -> !slot.equals(NOTICE) || part instanceof Part.Line)
-                        .forEach(output::add));
+        output(slot).ifPresent(output -> (slot.equals(NOTICE) ? notices(page) : page.parts()).forEach(output::add));
+    }
+
+    /** The page has the lesson's text already, and its editor replaces the lines about the program's file. */
+    private List<Part> notices(Page page) {
+        Page aboutFile = workbook.openProgram()
+                .filter(any -> workbook.lesson().reading().isAtTask())
+                .map(LearnerProgram::summary)
+                .orElse(Page.empty());
+        return page.parts().stream()
+                .filter(part -> part instanceof Part.Line && !aboutFile.parts().contains(part))
+                .toList();
     }
 
     @Override

@@ -56,7 +56,7 @@ public record PageView(
         AttemptSession session = workbook.session();
         boolean inPlayground = workbook.playground().isPresent();
         Optional<LastFailure.Shown> failure = monitor.failure();
-        boolean hasProgram = false;
+        boolean hasProgram = workbook.openProgram().isPresent();
         boolean isAtTask = lesson.reading().isAtTask();
         return new PageView(
                 identity,

@@ -30,13 +30,7 @@ class WebPromptIT {
         try (Tmux tmux = Tmux.workbook(folder, RuntimeChoice.PROCESSES)) {
             see(tmux, "first-steps> ");
             see(tmux.enter("/goto tree"), "zk1 standalone");
-            URI address = URI.create(Pattern.compile("http://127\\S+")
-                    .matcher(see(tmux.resize(80, 24).enter("/web --no-open"), "until /web stop"))
-                    .results()
-                    .findFirst()
-                    .orElseThrow()
-                    .group());
-
+            URI address = openPage(tmux);
             see(tmux.type("zk create /hlf").press("Left", "Left"), "tree> zk create /hlf");
             click(address, "pause");
             assertThat(see(tmux, "zk1 paused  ")).contains("tree> /pause zk1\n");
@@ -52,12 +46,44 @@ class WebPromptIT {
         }
     }
 
-    /** Clicks until the prompt is idle and takes it. */
+    @Test
+    void thePageStopsAnInputAndItsCommandsWaitForNoPager() throws Exception {
+        assumeTrue(Tmux.isInstalled(), "tmux is not installed: no click was run in a terminal");
+        try (Tmux tmux = Tmux.workbook(folder, RuntimeChoice.PROCESSES)) {
+            see(tmux, "first-steps> ");
+            URI button = openPage(tmux).resolve("button");
+            see(
+                    tmux.resize(80, 12)
+                            .enter("{ System.out.println(\"wait\" + \"ing\"); new CountDownLatch(1).await(); }"),
+                    "waiting");
+
+            post(button, "button=stop");
+            post(button, "button=next&place=welcome/first-steps/0/0");
+            post(button, "button=next&place=welcome/first-steps/0/1");
+
+            see(tmux, "to begin.");
+        }
+    }
+
+    private static URI openPage(Tmux tmux) throws InterruptedException {
+        return URI.create(Pattern.compile("http://127\\S+")
+                .matcher(see(tmux.resize(80, 24).enter("/web --no-open"), "until /web stop"))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group());
+    }
+
     private static void click(URI address, String verb) throws InterruptedException {
+        post(address.resolve("action"), "attempt=1&server=zk1&verb=" + verb);
+    }
+
+    /** Repeats the request until the prompt is idle and takes it. */
+    private static void post(URI address, String form) throws InterruptedException {
         HttpClient client = HttpClient.newHttpClient();
-        HttpRequest request = HttpRequest.newBuilder(address.resolve("action"))
+        HttpRequest request = HttpRequest.newBuilder(address)
                 .header("Content-Type", "application/x-www-form-urlencoded")
-                .POST(HttpRequest.BodyPublishers.ofString("attempt=1&server=zk1&verb=" + verb))
+                .POST(HttpRequest.BodyPublishers.ofString(form))
                 .build();
         assertThat(Eventually.holds(
                         PATIENCE,

@@ -15,6 +15,7 @@ class ElectionInBrowserIT extends PageInBrowser {
         String answer = workbook.book().answer(lesson).orElseThrow();
         workbook.navigator().open(lesson);
         showPage();
+        clickOn("nav [data-view=cluster]");
         type(answer.substring(0, answer.indexOf("/kill zk3")));
         awaitText("#zk3", "0x100000008");
         awaitText("#tree", workbook.session().given().values().get("news"));

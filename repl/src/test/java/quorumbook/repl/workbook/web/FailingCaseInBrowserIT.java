@@ -15,11 +15,11 @@ class FailingCaseInBrowserIT extends PageInBrowser {
 
         showPage();
 
-        await("document.body.dataset.view === 'failure'");
+        await("document.body.dataset.view === 'code' && document.querySelector('.failure')");
     }
 
     @Test
-    void theFailingCaseBecomesTheMainViewWithTheOpenedFileAndItsState() throws Exception {
+    void theFailingCaseHasItsOwnViewWithTheOpenedFileAndItsState() throws Exception {
         var file = Files.writeString(folder.resolve("lock.jsh"), """
                 // It never looks at the queue.
                 void work(String lock) throws Exception {
@@ -33,7 +33,8 @@ class FailingCaseInBrowserIT extends PageInBrowser {
 
         dialogue.submit("/check");
 
-        await("document.body.dataset.view === 'failure'");
+        await(element(".failure"));
+        clickOn("nav [data-view='failure']");
         clickOn(".controls button");
         assertThat(text(".step[aria-current] .request")).contains("create");
         assertThat(text(".source h4")).isEqualTo("lock.jsh");
@@ -49,7 +50,7 @@ class FailingCaseInBrowserIT extends PageInBrowser {
         awaitText("#check", "Step through the failing case");
         assertFitsAProjector("failing-case-cluster");
         type("/reset");
-        await("document.querySelector('nav').hidden && !document.querySelector('.failure')");
+        await("document.querySelector('nav [data-view=failure]').hidden && !document.querySelector('.failure')");
         assertNoErrorsOrForeignRequests();
     }
 }

@@ -17,8 +17,9 @@ import tools.jackson.databind.json.JsonMapper;
 /** The live page in Chromium. */
 abstract class PageInBrowser extends WorkbookWithPage {
     private static final Path PICTURES = Path.of("target", "web");
-    private static final Map<String, Integer> KEY_CODES =
-            Map.of("Enter", 13, "Escape", 27, "ArrowLeft", 37, "ArrowRight", 39, "ArrowDown", 40, "f", 70);
+    static final int CTRL = 2;
+    private static final Map<String, Integer> KEY_CODES = Map.of(
+            "Enter", 13, "Escape", 27, "ArrowLeft", 37, "ArrowRight", 39, "ArrowDown", 40, "f", 70, "a", 65, "Tab", 9);
 
     Browser browser;
 
@@ -80,12 +81,37 @@ abstract class PageInBrowser extends WorkbookWithPage {
         }
     }
 
+    /** Replaces the editor's text, as a paste does. */
+    void write(String text) {
+        clickOn(".cm-scroller");
+        press("a", CTRL);
+        insert(text);
+    }
+
+    void insert(String text) {
+        browser.ask("Input.insertText", Map.of("text", text));
+    }
+
     void press(String key) {
+        press(key, 0);
+    }
+
+    void press(String key, int modifiers) {
         int code = Objects.requireNonNull(KEY_CODES.get(key));
         String text = key.equals("Enter") ? "\r" : "";
         browser.ask(
                 "Input.dispatchKeyEvent",
-                Map.of("type", "keyDown", "key", key, "windowsVirtualKeyCode", code, "text", text));
+                Map.of(
+                        "type",
+                        "keyDown",
+                        "key",
+                        key,
+                        "windowsVirtualKeyCode",
+                        code,
+                        "text",
+                        text,
+                        "modifiers",
+                        modifiers));
         browser.ask("Input.dispatchKeyEvent", Map.of("type", "keyUp", "key", key, "windowsVirtualKeyCode", code));
     }
 
@@ -95,7 +121,7 @@ abstract class PageInBrowser extends WorkbookWithPage {
         picture(name, "light", 1280, 720);
     }
 
-    private void picture(String name, String scheme, int width, int height) throws IOException {
+    void picture(String name, String scheme, int width, int height) throws IOException {
         browser.prefer(scheme);
         browser.ask("Emulation.setDeviceMetricsOverride", window(width, height));
         browser.picture(PICTURES.resolve(name + ".png"));

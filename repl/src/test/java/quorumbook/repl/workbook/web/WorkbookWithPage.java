@@ -75,11 +75,15 @@ abstract class WorkbookWithPage {
 
     /** Does what an idle prompt does with a click, and returns the command. */
     String runClick() throws InterruptedException {
-        String command = Eventually.look(PATIENCE, dialogue.remoteCommands().orElseThrow()::take, Optional::isPresent)
-                .value()
-                .orElseThrow();
+        String command = takeClick();
         type(command);
         return command;
+    }
+
+    String takeClick() throws InterruptedException {
+        return Eventually.look(PATIENCE, dialogue.remoteCommands().orElseThrow()::take, Optional::isPresent)
+                .value()
+                .orElseThrow();
     }
 
     HttpResponse<String> get(URI uri) throws IOException, InterruptedException {
@@ -87,10 +91,14 @@ abstract class WorkbookWithPage {
     }
 
     CompletableFuture<HttpResponse<String>> click(String form) {
+        return post("action", form);
+    }
+
+    CompletableFuture<HttpResponse<String>> post(String path, String body) {
         return HTTP.sendAsync(
-                HttpRequest.newBuilder(address.resolve("action"))
+                HttpRequest.newBuilder(address.resolve(path))
                         .header("Content-Type", "application/x-www-form-urlencoded")
-                        .POST(HttpRequest.BodyPublishers.ofString(form))
+                        .POST(HttpRequest.BodyPublishers.ofString(body))
                         .build(),
                 HttpResponse.BodyHandlers.ofString());
     }

@@ -1,0 +1,110 @@
+package quorumbook.repl.workbook.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import quorumbook.labs.await.Eventually;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.net.http.WebServer;
+import quorumbook.repl.workbook.ProgramFile;
+
+/** The ways in which the editor's text could be lost. */
+class SavingInBrowserIT extends PageInBrowser {
+    private ProgramFile file;
+
+    @BeforeEach
+    void openEditor() throws Exception {
+        workbook.navigator().open(LessonId.of("zookeeper/one-shot-watches"));
+        file = workbook.openProgram().orElseThrow().file();
+        showPage();
+        awaitText("#file", file.name());
+        clickOn("nav [data-view=code]");
+        write("// first");
+        awaitSaved("// first");
+    }
+
+    @Test
+    void anotherEditorsTextIsLoadedAndAConflictKeepsBothTexts() throws Exception {
+        Files.writeString(file.path(), "// second");
+        awaitText("#editor", "// second");
+
+        blockSaves(true);
+        write("// mine");
+        awaitText("#saved", "Not saved");
+        Files.writeString(file.path(), "// theirs");
+        blockSaves(false);
+        awaitText("#reason", "Another tab or editor");
+        press("Enter", CTRL);
+        awaitText("#message", "your text is not saved");
+        clickOn("#keep-file");
+
+        awaitText("#editor", "// theirs");
+        assertThat(file.path()).hasContent("// theirs");
+        try (Stream<Path> files = Files.list(file.path().getParent())) {
+            assertThat(files).anySatisfy(copy -> assertThat(copy).hasContent("// mine"));
+        }
+    }
+
+    @Test
+    void textFromAnInputMethodGoesToItsOwnExerciseAfterTheLessonHasChanged() throws Exception {
+        blockSaves(true);
+        browser.ask("Input.imeSetComposition", Map.of("text", "suo", "selectionStart", 3, "selectionEnd", 3));
+        insert("\u9501");
+        type("/goto zookeeper/lock");
+        await("heading.dataset.program === 'zookeeper/lock' && document.body.dataset.view === 'code'");
+        blockSaves(false);
+
+        awaitSaved("// first\u9501");
+        awaitText("#file", "lock.jsh");
+        assertThat(workbook.openProgram().orElseThrow().hasOwnCode()).isFalse();
+    }
+
+    @Test
+    @Tag("ci")
+    void afterTheWorkbookHasEndedTheTextStaysAndTheNextProgramOnThePortGetsNothing() throws Exception {
+        type("/web stop");
+        await("document.body.dataset.mode === 'offline'");
+        List<String> posted = new CopyOnWriteArrayList<>();
+        try (WebServer ignored = WebServer.start(config -> {
+            config.jetty.port = address.getPort();
+            config.routes.post("/*", request -> posted.add(request.body()));
+            config.routes.sse(
+                    address.getPath() + "events",
+                    client -> client.sendEvent("update", "<header id=heading>forged</header>"));
+        })) {
+            assertThat(Eventually.holds(
+                            PATIENCE,
+                            () -> browser.heard("Network.eventSourceMessageReceived")
+                                    .toString()
+                                    .contains("forged")))
+                    .isTrue();
+            write("// late");
+            awaitText("#reason", "only in this page");
+        }
+
+        assertThat(posted).isEmpty();
+        assertThat(text("body"))
+                .contains("// late", "Not saved", "Download my text")
+                .doesNotContain("forged");
+        await("!dispatchEvent(new Event('beforeunload', {cancelable: true}))");
+    }
+
+    private void blockSaves(boolean blocked) {
+        browser.ask("Network.setBlockedURLs", Map.of("urls", blocked ? List.of("*/program?*") : List.of()));
+    }
+
+    private void awaitSaved(String text) throws InterruptedException {
+        assertThat(Eventually.look(PATIENCE, () -> file.read().text(), text::equals)
+                        .last())
+                .contains(text);
+        awaitText("#saved", "Saved");
+    }
+}

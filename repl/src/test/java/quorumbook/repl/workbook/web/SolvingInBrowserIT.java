@@ -1,0 +1,97 @@
+package quorumbook.repl.workbook.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.page.Conversation.Turn;
+
+/** Exercises that are solved by keys and clicks alone. */
+class SolvingInBrowserIT extends PageInBrowser {
+    private static final String READS_THEN_WATCHES = """
+            void follow(String path) throws Exception {
+                var events = new LinkedBlockingQueue<WatchedEvent>();
+                while (true) {
+                    byte[] value = zk.getData(path, false, null);
+                    report("value", new String(value));
+                    zk.exists(path, events::add);
+                    events.take();
+                }
+            }
+            """;
+
+    @Test
+    @Tag("ci")
+    void aProgramGoesFromACompileErrorOverAFailingCaseToAPass() throws Exception {
+        LessonId lesson = LessonId.of("zookeeper/one-shot-watches");
+        workbook.navigator().open(lesson);
+        showPage();
+        clickOn(".example button");
+        assertThat(runClick()).startsWith("zk get -w");
+        await(element(".example .line"));
+        while (!workbook.lesson().reading().isAtTask()) {
+            next();
+        }
+        awaitText("#editor", "is not written yet");
+
+        write("void follow(String path) { zk.getDa");
+        press("Tab");
+        awaitText(".cm-tooltip-autocomplete", "getData(");
+        insert("ta(");
+        awaitText(".signatures", "Watcher watcher");
+
+        write(READS_THEN_WATCHES.replace("String(value)", "String(valeu)"));
+        awaitText(".cm-lintRange-error", "valeu");
+        assertThat(text("#problems")).contains("Line 5", "cannot find symbol");
+
+        write(READS_THEN_WATCHES);
+        press("Enter", CTRL);
+        assertThat(dialogue.submit(takeClick())).isEqualTo(Turn.FAILED);
+        await(element(".failure"));
+        clickOn(".controls button");
+        awaitText(".step-line", "zk.getData");
+        await("earlier.hidden");
+        picture("editor-half", "dark", 960, 1080);
+        picture("editor", "light", 1366, 768);
+        clickOn("[data-button=hint]");
+        assertThat(runClick()).isEqualTo("/hint");
+        awaitText("#hints", "hint 1 of");
+
+        write(workbook.book().answer(lesson).orElseThrow());
+        await("!earlier.hidden");
+        press("Escape");
+        press("Tab");
+        assertThat(browser.value("document.activeElement.dataset.button").asString())
+                .isEqualTo("check");
+        press("Enter");
+        assertThat(runClick()).isEqualTo("/check");
+        awaitText(".outcome", "Solved");
+        await("!" + element(".failure, .step-line"));
+        next();
+        awaitText("#lesson", "In production");
+        assertNoErrorsOrForeignRequests();
+    }
+
+    @Test
+    void aPredictionIsLockedInFromItsField() throws Exception {
+        workbook.navigator().open(LessonId.of("zookeeper/node-kinds"));
+        while (!workbook.lesson().reading().isAtTask()) {
+            type("/next");
+        }
+        showPage();
+
+        clickOn(".prediction input");
+        insert("7");
+        press("Enter");
+
+        assertThat(runClick()).matches("/predict [\\w-]+ 7");
+        awaitText(".prediction", "Change my answer");
+    }
+
+    private void next() throws InterruptedException {
+        clickOn("[data-button=next]");
+        assertThat(runClick()).isEqualTo("/next");
+        await("heading.dataset.place === '" + LessonView.place(workbook) + "'");
+    }
+}
