@@ -6,6 +6,7 @@
     <h1>${page.title()}</h1>
     <code>${page.lessonId()}</code>
     <p id="obstacle" data-text-offline="${Texts.of("Disconnected. Type /web at the prompt.")}"><span>${page.obstacle()}</span></p>
+    <button type="button" class="link" data-button="stop" hidden="${page.obstacle().isEmpty()}">${Texts.of("■ Stop")}</button>
     <a href="failure.html" download hidden="${page.failure().isEmpty()}">${Texts.of("Save as a file")}</a>
     <nav hidden="${!page.hasServers() || page.view().equals("cluster")}">
         <button type="button" data-view="lesson">${Texts.of("Lesson")}</button>

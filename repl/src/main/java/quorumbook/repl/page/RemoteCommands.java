@@ -19,9 +19,6 @@ public final class RemoteCommands {
 
     private Optional<Request> waiting = Optional.empty();
     private Optional<String> running = Optional.empty();
-    /** A script's lines run inside the input that opened it. */
-    private int depth;
-
     private boolean isRemote;
     private Optional<String> question = Optional.empty();
     private BooleanSupplier ctrlC = () -> false;
@@ -97,16 +94,12 @@ public final class RemoteCommands {
 
     public synchronized void inputStarted(String input) {
         refuseWaiting();
-        if (depth++ == 0) {
-            running = Optional.of(input);
-        }
+        running = Optional.of(input);
     }
 
     public synchronized void inputEnded() {
-        if (--depth == 0) {
-            isRemote = false;
-            running = Optional.empty();
-        }
+        isRemote = false;
+        running = Optional.empty();
     }
 
     /** The input that keeps the prompt busy. */

@@ -25,10 +25,8 @@ class RemoteCommandsTest {
     }
 
     @Test
-    void aCommandIsRefusedUntilTheOutermostInputHasEndedAndIsNotQueued() {
+    void aCommandIsRefusedUntilTheInputHasEndedAndIsNotQueued() {
         commands.inputStarted("/watch a.jsh");
-        commands.inputStarted("/check");
-        commands.inputEnded();
 
         assertThat(commands.running()).contains("/watch a.jsh");
         assertThat(commands.send("/kill zk1", LONG)).isFalse();

@@ -13,10 +13,6 @@ public interface CommandSet {
 
     Reply run(Command command, Words words) throws Exception;
 
-    default void beforeInput(String input) {}
-
-    default void afterInput() {}
-
     /** A command has changed or shown the state of the cluster, and its output is on the screen. */
     default void afterClusterCommand() {}
 

@@ -88,7 +88,6 @@ public final class InputDispatcher implements InputRunner {
         AttemptSession session = commands.session();
         int interruptsBefore = interrupts.get();
         busy = Optional.of(Thread.currentThread());
-        commands.beforeInput(input.strip());
         try {
             return dispatch(session, input.strip());
         } catch (InterruptedException e) {
@@ -115,7 +114,6 @@ public final class InputDispatcher implements InputRunner {
         } finally {
             busy = Optional.empty();
             Thread.interrupted();
-            commands.afterInput();
             commands.session().inputEnded();
         }
     }

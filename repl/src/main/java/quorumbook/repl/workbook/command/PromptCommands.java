@@ -145,16 +145,6 @@ final class PromptCommands implements CommandSet, AutoCloseable {
     }
 
     @Override
-    public void beforeInput(String input) {
-        clicks.inputStarted(input);
-    }
-
-    @Override
-    public void afterInput() {
-        clicks.inputEnded();
-    }
-
-    @Override
     public void afterClusterCommand() {
         advice.show(session());
     }

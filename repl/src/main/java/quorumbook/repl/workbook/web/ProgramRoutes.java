@@ -16,6 +16,7 @@ import quorumbook.repl.net.http.PageGuard;
 import quorumbook.repl.workbook.LearnerProgram;
 import quorumbook.repl.workbook.ProgramFile;
 import quorumbook.repl.workbook.ProgramFile.Saved;
+import quorumbook.repl.workbook.Starter;
 import quorumbook.repl.workbook.Workbook;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -24,6 +25,10 @@ import tools.jackson.databind.json.JsonMapper;
  * never a path. None of this goes through the prompt, so it also works during a check.
  */
 record ProgramRoutes(Workbook workbook) {
+    record Loaded(String name, String path, String text, String version, int line) {}
+
+    record Problem(int from, int to, String message, String advice) {}
+
     @FunctionalInterface
     private interface Route {
         /** Returns what is sent as JSON. */
@@ -75,15 +80,12 @@ record ProgramRoutes(Workbook workbook) {
     private static Object load(ProgramFile file) throws Refusal {
         try {
             Saved saved = file.read();
-            return Map.of(
-                    "name",
+            return new Loaded(
                     file.name(),
-                    "path",
                     file.path().toString(),
-                    "text",
                     saved.text(),
-                    "version",
-                    saved.version());
+                    saved.version(),
+                    Starter.lineToEdit(saved.text()));
         } catch (IOException e) {
             throw new Refusal(HttpStatus.INTERNAL_SERVER_ERROR, SavedText.unreadable(file.path(), e));
         }
@@ -94,7 +96,7 @@ record ProgramRoutes(Workbook workbook) {
         ProgramFile file = program.file();
         try {
             String text = text(request);
-            // Refuses what could not be read back, such as pasted binary data.
+            // Refuses what could not be read back, such as pasted RTF.
             SavedText.of(text.getBytes(StandardCharsets.UTF_8));
             Saved current = file.read();
             if ("file".equals(request.queryParam("keep"))) {
@@ -129,14 +131,10 @@ record ProgramRoutes(Workbook workbook) {
     private static Object errors(Context request, LearnerProgram program) throws IOException, Refusal {
         Translator translator = Translator.current();
         return program.errors(text(request)).stream()
-                .map(problem -> Map.of(
-                        "from",
+                .map(problem -> new Problem(
                         problem.from(),
-                        "to",
                         problem.to(),
-                        "message",
                         translator.value(problem.summary()),
-                        "advice",
                         translator.value(problem.advice())))
                 .toList();
     }

@@ -180,6 +180,7 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
         });
     }
 
+    @Override
     public void claimPassed(String claim) {
         passedClaims.add(claim);
     }

@@ -39,8 +39,9 @@ function completeWord() {
  * Begins a new undo history, so that Undo cannot bring one exercise's text into another.
  * @param {string} lesson
  * @param {string} text
+ * @param {number} line where the cursor begins
  */
-export function openText(lesson, text) {
+export function openText(lesson, text, line) {
   editor.setState(EditorState.create({
     doc: text,
     extensions: [
@@ -59,9 +60,8 @@ export function openText(lesson, text) {
       }),
     ],
   }));
-  // The file begins with the task as a comment, which the lesson beside it shows too.
-  const code = Math.max(0, editor.state.doc.toString().search(/^(?!\/\/|$)/m));
-  editor.dispatch({ selection: { anchor: code }, effects: EditorView.scrollIntoView(code, { y: 'start', yMargin: 80 }) });
+  const anchor = editor.state.doc.line(line).to;
+  editor.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: 'center' }) });
   markStep();
 }
 

@@ -111,7 +111,8 @@ export function javaSupport(lesson) {
   return [
     java(),
     signatures,
-    linter(errors, { delay: ERRORS_MILLIS }),
+    // While the learner was elsewhere, an example may have defined something that the text uses.
+    linter(errors, { delay: ERRORS_MILLIS, needsRefresh: update => update.focusChanged && update.view.hasFocus }),
     autocompletion({ override: [completions], icons: false, activateOnTypingDelay: 20 }),
     keymap.of([{ key: 'F8', run: nextDiagnostic }, { key: 'F1', run: view => Boolean(explain(view)) }, { key: 'Escape', run: hideSignatures }]),
     EditorView.updateListener.of(({ view, state, transactions }) => {

@@ -55,7 +55,7 @@ async function load() {
   if (!response.ok) return;
   const file = JSON.parse(response.text);
   Object.assign(byId('file'), { textContent: file.name, title: file.path });
-  if (lesson !== base.lesson) openText(lesson, file.text);
+  if (lesson !== base.lesson) openText(lesson, file.text, file.line);
   else if (file.version !== base.version) replaceText(file.text);
   base = { lesson, version: file.version, name: file.name, text: text() };
 }

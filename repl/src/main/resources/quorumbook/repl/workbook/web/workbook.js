@@ -6,7 +6,8 @@ import { isSaved, synchronize } from './program.js';
 
 /** What the last update had, to notice changes. */
 const seen = new Map();
-let isSending = false;
+/** A double click runs its button once. */
+const sending = new Set();
 
 /**
  * @param {string} name
@@ -30,14 +31,14 @@ function show(view) {
  * @param {string} [answer]
  */
 async function press(button, answer = '') {
-  if (isSending) return;
-  isSending = true;
   const place = workbook.place ?? '';
+  if (sending.has(place + button)) return;
+  sending.add(place + button);
   // Commands use the saved file, so they must not run on older text than the editor shows.
   const needsFile = button !== 'stop' && button !== 'answer';
   const reply = needsFile && !(await synchronize()) ? byId('message').dataset.textUnsaved
     : (await request('button', {}, new URLSearchParams({ place, button, answer }))).text;
-  isSending = false;
+  sending.delete(place + button);
   say(reply);
 }
 

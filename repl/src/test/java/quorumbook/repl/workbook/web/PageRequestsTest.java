@@ -50,7 +50,7 @@ class PageRequestsTest extends WorkbookWithPage {
     void aSaveThatFailsSaysWhyAndChangesNothing() throws Exception {
         String start = file.read().version();
         assertThat(save(start, "x".repeat(8 * ProgramFile.MAX_BYTES)).body()).contains("at most 256 KiB");
-        assertThat(save(start, "int \0\0\0\1 binary;").body()).contains("cannot be saved");
+        assertThat(save(start, "{\\rtf1 text}").body()).contains("cannot be saved");
 
         Path obstacle = AtomicFiles.write(file.path().getParent(), "a file in place of the folder");
         assertThat(save(start, "// text").body()).contains("cannot be saved", "stays in this page");

@@ -35,6 +35,11 @@ class SolvingInBrowserIT extends PageInBrowser {
         }
         awaitText("#editor", "is not written yet");
 
+        type("int helperFromThePrompt() { return 1; }");
+        write("void follow(String path) { helperFr");
+        press("Tab");
+        awaitText(".cm-tooltip-autocomplete", "helperFromThePrompt");
+        press("Escape");
         write("void follow(String path) { zk.getDa");
         press("Tab");
         awaitText(".cm-tooltip-autocomplete", "getData(");
