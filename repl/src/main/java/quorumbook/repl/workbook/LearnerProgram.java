@@ -195,7 +195,12 @@ public final class LearnerProgram {
 
     /** The same, with the session's present helpers. */
     public List<CompileProblem> errors(ProgramSource program) {
-        return errors(program.text(), ParsedInput.texts(helpersOf(program.inputs())));
+        host.screen().busy("compiling your program");
+        try {
+            return errors(program.text(), ParsedInput.texts(helpersOf(program.inputs())));
+        } finally {
+            host.screen().idle();
+        }
     }
 
     private List<CompileProblem> errors(String text, List<String> usable) {

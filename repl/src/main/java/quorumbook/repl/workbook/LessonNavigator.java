@@ -250,7 +250,7 @@ public final class LessonNavigator {
 
     private Page showStep() {
         current.stepShown();
-        return current.reading().page().then(current.reading().isAtTask() ? current.programSummary() : Page.empty());
+        return current.page();
     }
 
     private Page offerEarlierInputs() {

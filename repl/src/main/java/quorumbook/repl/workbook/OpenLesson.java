@@ -63,6 +63,11 @@ public final class OpenLesson {
         return edits;
     }
 
+    /** The current step. A programming task ends with its signatures and its file. */
+    public Page page() {
+        return reading.page().then(reading.isAtTask() ? programSummary() : Page.empty());
+    }
+
     /** See {@link LearnerProgram#summary}. */
     public Page programSummary() {
         return program.map(LearnerProgram::summary).orElse(Page.empty());

@@ -48,7 +48,7 @@ final class LanguageCommand implements CommandHandler<Workbook> {
                 page.line(Span.warning("The choice could not be saved, so it lasts until you leave."));
             }
             if (workbook.playground().isEmpty()) {
-                page.gap().page(workbook.lesson().reading().page());
+                page.gap().page(workbook.lesson().page());
             }
         }
         return Reply.done(page.done());

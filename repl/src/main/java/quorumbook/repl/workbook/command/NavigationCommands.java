@@ -32,8 +32,8 @@ final class NavigationCommands {
         LessonNavigator navigator = workbook.navigator();
         if (workbook.playground().isPresent()) {
             Page left = leavePlayground(workbook);
-            return Reply.done(left.then(
-                    navigator.hasOpened() ? workbook.lesson().reading().page() : navigator.resume()));
+            return Reply.done(
+                    left.then(navigator.hasOpened() ? workbook.lesson().page() : navigator.resume()));
         }
         return Reply.done(navigator
                 .back()

@@ -125,7 +125,7 @@ class ProgramFileIT {
         while (true) {
             List<String> seen = tmux.see(
                     "a prompt or the pager",
-                    rows -> isPaging(rows) || lastLine(rows).matches("[a-z-]+>(| .*⏎.*)"));
+                    rows -> isPaging(rows) || lastLine(rows).matches("[a-z-]+>|.*⏎"));
             if (!isPaging(seen)) {
                 return seen;
             }

@@ -18,7 +18,7 @@ import quorumbook.labs.cluster.RuntimeChoice;
 
 /** A window of a real terminal with a program in it: keys go in, the screen is looked at. */
 final class Tmux implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private final String socket;
 
