@@ -80,6 +80,14 @@ class InputReaderTest {
     }
 
     @Test
+    void aMethodThatLacksABraceIsOneInput() {
+        String method = "void f() {\n    run(() -> {\n        if (a) {\n    });\n    zk.close();\n}";
+
+        assertThat(READER.numbered("// mine\n" + method + "\nzk ls /"))
+                .containsExactly(new InputReader.Input(method, 1), new InputReader.Input("zk ls /", 7));
+    }
+
+    @Test
     void aPasteAFileAndASubmissionHaveTheSameInputs() {
         for (int seed = 0; seed < (Boolean.getBoolean("sample") ? 15 : 150); seed++) {
             Random random = new Random(seed);

@@ -93,7 +93,7 @@ final class Braces {
         int next = lines.indexOf(line) + 1;
         return at == line.code().length() - 1
                 && next < lines.size()
-                && lines.get(next).indent() > closed.opening().indent();
+                && lines.get(next).indent() > closed.statement().indent();
     }
 
     private boolean leavesBlock(Line previous, Line line) {
@@ -114,13 +114,14 @@ final class Braces {
         while (header >= 0 && lines.get(header).indent() > closing.indent()) {
             header--;
         }
-        if (at == 0
-                && header >= 0
-                && lines.get(header).indent() == closing.indent()
-                && !lines.get(header).endsStatement()) {
+        if (at == 0 && header >= 0 && lines.get(header).indent() == closing.indent()) {
             Line last = lines.get(lines.get(header + 1).code().startsWith("throws") ? header + 1 : header);
-            return error(
-                    last.end(), Texts.of("an opening brace is missing"), Texts.of("Add { where this block begins."));
+            if (!last.endsStatement()) {
+                return error(
+                        last.end(),
+                        Texts.of("an opening brace is missing"),
+                        Texts.of("Add { where this block begins."));
+            }
         }
         return error(
                 closing.start() + at,

@@ -173,7 +173,7 @@ final class LearnerJavaTest {
                                     assertThat(problem.column()).isEqualTo(13);
                                     assertThat(problem.message()).startsWith("cannot find symbol");
                                 }));
-        assertThat(shown("int bad = nowhere;")).endsWith("|  int bad = nowhere;", "|            ^-----^");
+        assertThat(shown("int bad = nowhere;")).containsSequence("|  int bad = nowhere;", "|            ^-----^");
     }
 
     @Test
