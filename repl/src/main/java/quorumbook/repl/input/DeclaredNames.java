@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Tells which declarations replace each other: imports, types and variables of one name, and methods of one signature. */
 public final class DeclaredNames {
@@ -84,8 +85,11 @@ public final class DeclaredNames {
     /** The semicolon of a variable is optional at the prompt. */
     private static List<Part> snippets(String input) {
         String code = JavaOutline.of(input).code().strip();
-        if (code.matches("import\\s[^;]*;?")) {
-            return List.of(new Part(Set.of(code.replaceAll("[\\s;]+", " ").strip()), 0, input.length()));
+        if (code.matches("(?:import\\s[^;]*+;?\\s*+)++")) {
+            Set<String> imports = Stream.of(code.split(";"))
+                    .map(each -> each.replaceAll("\\s+", " ").strip())
+                    .collect(Collectors.toSet());
+            return List.of(new Part(imports, 0, input.length()));
         }
         FileStructure parsed = FileStructure.parse(WRAPPER + withoutVar(input) + "\n;}");
         List<Part> parts = new ArrayList<>();

@@ -20,6 +20,8 @@ import quorumbook.repl.attempt.Typed;
 import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.result.Evaluation;
+import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.input.JavaSources;
 import quorumbook.repl.input.JavaWords;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.input.ParsedInput;
@@ -103,14 +105,33 @@ public final class ProgramEdits {
 
     void afterJava(String source, Evaluation evaluation) {
         ParsedInput input = ParsedInput.of(source);
-        boolean isWorthKeeping = evaluation.succeeded() || !(input.isImport() || input.isVariable());
+
         if (opening.remove(input)) {
             program.loader().noteDefined(lesson, List.of(input));
-        } else if (input.isDeclaration() && isWorthKeeping && !reading.isExample(source)) {
-            add(input, evaluation);
+        } else if (!reading.isExample(source) && !run.contains(input.text())) {
+            snippetsOf(input, evaluation).stream()
+                    .filter(each ->
+                            each.isDeclaration() && (evaluation.succeeded() || !(each.isImport() || each.isVariable())))
+                    .forEach(each -> add(each, evaluation));
         }
         program.loader()
                 .storeHelpers(lesson, source, program.helpersOf(program.saved().inputs()));
+    }
+
+    /** One line may have several declarations and statements. */
+    private static List<ParsedInput> snippetsOf(ParsedInput input, Evaluation evaluation) {
+        List<ParsedInput> snippets = evaluation.results().stream()
+                .map(Result::source)
+                .map(String::strip)
+                .filter(each -> !each.isEmpty() && LessonDefinitions.isWrittenIn(input.text(), each))
+                .distinct()
+                .map(ParsedInput::of)
+                .toList();
+        return snippets.size() > 1
+                        && evaluation.succeeded()
+                        && JavaSources.of(input.text()).isEmpty()
+                ? snippets
+                : List.of(input);
     }
 
     private void add(ParsedInput input, Evaluation evaluation) {

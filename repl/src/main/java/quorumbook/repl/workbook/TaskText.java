@@ -46,7 +46,7 @@ public record TaskText(Lesson lesson, String solutionClass, String testClass, Li
         List<String> original = firstSection(english);
         List<String> parts = firstSection(Translator.current().lesson(english));
         int end = (int) original.stream()
-                .takeWhile(part -> !part.startsWith("`/check`"))
+                .takeWhile(part -> !part.matches("(?s)[^.]{0,20}`/check`.*"))
                 .count();
         for (int at = end; at < original.size(); at++) {
             if (original.get(at).contains("must")) {

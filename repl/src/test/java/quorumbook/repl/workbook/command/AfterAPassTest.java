@@ -141,14 +141,14 @@ class AfterAPassTest extends AtThePrompt {
     void compareShowsTwoOtherSolutionsAndSaysWhatItLacks() throws IOException {
         IdePasses.record(journal(), WATCHES);
         CapturingScreen shown = start(HOME, 0);
-        workbook.solutions().keep(WATCHES, "// header\nvoid follow(String mine) {}\n");
+        workbook.solutions().keep(WATCHES, "// zookeeper/one-shot-watches\nvoid follow(String mine) {}\n");
 
         dialogue.submit("/compare one-shot");
 
         assertThat(shown.text())
                 .contains("String mine", "Choose a blocking loop", "events.take()", "Choose callbacks")
                 .contains("No history of your pass", "--all shows")
-                .doesNotContain("// header", "addWatch");
+                .doesNotContain("// zookeeper/", "addWatch");
     }
 
     @Test

@@ -160,19 +160,24 @@ class SubmitCommandTest extends AtThePrompt {
         dialogue.submit("/goto lock");
         workbook.session().java("int two() { return 1; } Object door = new Object(); int sum = two(); two()");
         workbook.session().java("int two() { return 2; }");
-        workbook.session().java("String ofAnotherExercise() { return given(\"folder\"); }");
+        workbook.session().java("Object entrance() { return door; }");
         workbook.session().java("int four() { return 2 * two(); }");
         workbook.session().recordInput("int four() { return 2 * two(); }");
 
         dialogue.submit("/submit " + folder);
 
-        assertThat(folder.resolve("zookeeper/lock.jsh")).hasContent("""
-                // zookeeper/lock
-                // /answer opened: no
+        assertThat(folder.resolve("zookeeper/lock.jsh"))
+                .content()
+                .startsWith("// zookeeper/lock\n// /answer opened: no\n")
+                .endsWith("""
                 int two() { return 2; }
-                Object door = new Object();
-                int sum = two();
+
+                Object entrance() { return door; }
+
                 int four() { return 2 * two(); }
+
+                //// used by the program
+                Object door = new Object();
                 """);
     }
 
