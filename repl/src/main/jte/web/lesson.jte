@@ -2,7 +2,7 @@
 @import quorumbook.repl.workbook.web.CheckPanel
 @import quorumbook.repl.workbook.web.LessonView
 @param quorumbook.repl.workbook.web.PageView page
-!{LessonView lesson = page.lesson();}
+!{LessonView lesson = page.lesson(); boolean isSolved = page.check().filter(CheckPanel::isSolved).isPresent();}
 <section id="lesson" class="panel" aria-label="${Texts.of("Lesson")}" hidden="${page.view().equals("cluster")}">
     <%-- A new id gives a new element, which begins at its top and has empty fields. --%>
     <div id="${lesson.place()}" class="content" tabindex="0" role="group" aria-label="${Texts.of("Lesson text")}">
@@ -28,7 +28,7 @@
                 <div class="prose">$unsafe{item.html()}</div>
             @endif
         @endfor
-        <div id="hints" class="output" role="log">@template.web.output(lesson.hints())</div>
+        <div id="hints" class="output" role="log" hidden="${isSolved && !page.isAtTask()}">@template.web.output(lesson.hints())</div>
     </div>
     <div id="notice" class="output" role="status">
         @template.web.output(lesson.notice())
@@ -39,6 +39,6 @@
     <div id="steps" class="toolbar">
         <button type="button" class="button" data-button="back">${Texts.of("← Back")}</button>
         <small>${Texts.of("Part {0} of {1}", lesson.step(), lesson.steps())}</small>
-        <button type="button" class="${!page.isAtTask() || page.check().filter(CheckPanel::isSolved).isPresent() ? "button primary" : "button"}" data-button="next">${Texts.of("Next →")}</button>
+        <button type="button" class="${!page.isAtTask() || isSolved ? "button primary" : "button"}" data-button="next">${Texts.of("Next →")}</button>
     </div>
 </section>

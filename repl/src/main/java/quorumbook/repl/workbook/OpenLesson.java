@@ -327,6 +327,8 @@ public final class OpenLesson {
 
         @Override
         public void inputEnded() {
+            // The live page's editor must know what an example has just defined.
+            program.filter(any -> session.screen().isAttended()).ifPresent(LearnerProgram::availableHelpers);
             List<Typed> typed = session.typed().all();
             if (session.hasExercise() && typed.size() != savedInputs) {
                 if (savedInputs == 0) {

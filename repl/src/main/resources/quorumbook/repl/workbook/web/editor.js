@@ -51,6 +51,8 @@ export function openText(lesson, text, line) {
       // The text is saved anyway, and the browser would offer to save the page.
       keymap.of([{ key: 'Mod-s', run: () => true }]),
       EditorView.lineWrapping,
+      // The list of errors must not appear on top of the line that is being typed.
+      EditorView.scrollMargins.of(() => ({ bottom: 80 })),
       EditorView.contentAttributes.of({ 'aria-labelledby': 'file', 'aria-describedby': 'keys' }),
       EditorState.phrases.of({ Completions: byId('editor').dataset.textCompletions ?? '' }),
       EditorView.updateListener.of(update => {

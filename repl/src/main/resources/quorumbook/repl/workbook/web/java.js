@@ -1,7 +1,7 @@
 // @ts-check
 // Shows in the editor what the workbook's compiler says: errors, completions and signatures.
 
-import { autocompletion } from '@codemirror/autocomplete';
+import { autocompletion, insertBracket, insertCompletionText } from '@codemirror/autocomplete';
 import { java } from '@codemirror/lang-java';
 import { linter, nextDiagnostic } from '@codemirror/lint';
 import { StateEffect, StateField } from '@codemirror/state';
@@ -44,6 +44,15 @@ function list(view, problems) {
   }));
 }
 
+/**
+ * The parenthesis is closed as one that is typed would be.
+ * @type {(view: EditorView, completion: {label: string}, from: number, to: number) => void}
+ */
+function insertCall(view, { label }, from, to) {
+  view.dispatch(insertCompletionText(view.state, label.slice(0, -1), from, to));
+  view.dispatch(insertBracket(view.state, '(') ?? view.state.update(view.state.replaceSelection('('), { userEvent: 'input' }));
+}
+
 /** @param {string} lesson */
 export function javaSupport(lesson) {
   /** @type {Map<string, Promise<unknown>>} */
@@ -83,7 +92,7 @@ export function javaSupport(lesson) {
     const typed = context.state.sliceDoc(found[0].from, context.pos);
     return {
       from: found[0].from,
-      options: found.map(({ text }) => ({ label: text })),
+      options: found.map(({ text }) => ({ label: text, apply: text.endsWith('(') ? insertCall : text })),
       validFor: word => word.startsWith(typed) && /^\w*$/.test(word),
     };
   }
