@@ -77,8 +77,11 @@ public final class CodeWrapping {
         return line.startsWith(" --", at) ? 0 : 1;
     }
 
-    /** Inner parentheses stay whole, and so do words that no comma or operator separates. */
+    /** Inner parentheses stay whole, and so do words that no comma or operator separates. A brace gets no row of its own. */
     private static int costInJava(String line, int at, int depth) {
+        if (line.substring(at).equals(" {")) {
+            return Integer.MAX_VALUE;
+        }
         boolean separates = continuesJava(line, at) || line.charAt(at - 1) == ';' || line.startsWith(" throws ", at);
         return separates ? depth : depth + 2;
     }

@@ -27,6 +27,12 @@ class CodeWrappingTest {
     }
 
     @Test
+    void anOpeningBraceIsNotLeftAlone() {
+        assertThat(CodeWrapping.of("try (var c = open(one, two)) {", 28))
+                .isEqualTo("try (var c = open(one,\n    two)) {");
+    }
+
+    @Test
     void theJavaAndToolsOfEveryAnswerFitEightyColumns() {
         Book book = Book.in(Path.of(System.getProperty("quorumbook.home")));
         List<String> lines = book.syllabus().lessons().stream()
