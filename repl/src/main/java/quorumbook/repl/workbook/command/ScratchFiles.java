@@ -41,7 +41,10 @@ final class ScratchFiles {
                     : text.declarations().stream().noneMatch(each::redefines);
             text = isNewer ? text.with(each, List.of(), any -> false) : text;
         }
-        AtomicFiles.write(file, text.text());
+        // The editor restores unsaved text only if the file was not written since.
+        if (!Files.exists(file) || !SavedText.read(file).equals(text.text())) {
+            AtomicFiles.write(file, text.text());
+        }
         known.put(file, workbook.definitions());
     }
 

@@ -17,7 +17,7 @@ import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStyle;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.text.Texts;
-import quorumbook.repl.cli.terminal.editor.KeyReader.Key;
+import quorumbook.repl.cli.terminal.editor.KeyReader.Keystroke;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen.EditResult;
 import quorumbook.repl.page.Span;
@@ -76,6 +76,8 @@ public final class BuiltInEditor extends CodeNano {
             editor.run();
         } catch (EndOfFileException | IOError e) {
             LoggerFactory.getLogger(BuiltInEditor.class).debug("The terminal was closed.", e);
+            // The user has not finished, so the caller must neither run the file nor remove it.
+            return EditResult.STILL_OPEN;
         } finally {
             terminal.writer().write(LineReaderImpl.BRACKETED_PASTE_OFF);
             terminal.flush();
@@ -100,7 +102,7 @@ public final class BuiltInEditor extends CodeNano {
                 new Snapshot(lines, line, text.length() - text.stripLeading().length(), top));
     }
 
-    private synchronized Operation press(Key key) {
+    private synchronized Operation press(Keystroke key) {
         notice = "";
         if (key.name().equals("Ctrl-C") || key.name().equals("Escape")) {
             notice = mode == Mode.EDIT ? Texts.of("Ctrl-X leaves the editor.") : "";
@@ -118,7 +120,7 @@ public final class BuiltInEditor extends CodeNano {
         return next;
     }
 
-    private Operation command(Key key) {
+    private Operation command(Keystroke key) {
         switch (key.name()) {
             case "Ctrl-S", "Ctrl-O" -> {
                 leavesAfterSave = false;
@@ -150,7 +152,7 @@ public final class BuiltInEditor extends CodeNano {
     }
 
     /** Enter alone repeats the last search. */
-    private Operation find(Key key) {
+    private Operation find(Keystroke key) {
         if (!key.name().equals("Enter")) {
             searched = key.name().equals("Backspace")
                     ? searched.replaceFirst(".$", "")
@@ -165,7 +167,7 @@ public final class BuiltInEditor extends CodeNano {
         return Operation.NEXT_SEARCH;
     }
 
-    private Operation answer(Key key) {
+    private Operation answer(Keystroke key) {
         if (key.text().equalsIgnoreCase("y")
                 || (mode == Mode.CONFIRM_EXIT && key.name().matches("Enter|Ctrl-S"))) {
             return saveFile();

@@ -6,7 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import quorumbook.repl.cli.terminal.editor.CodeNano.CodeBuffer;
 import quorumbook.repl.cli.terminal.editor.CodeNano.Snapshot;
-import quorumbook.repl.cli.terminal.editor.KeyReader.Key;
+import quorumbook.repl.cli.terminal.editor.KeyReader.Keystroke;
 
 /** The keys that move the cursor or change the text. Nano has no undo, and cannot cut a file's only line. */
 final class EditingKeys {
@@ -17,7 +17,7 @@ final class EditingKeys {
     private final KeyReader keys;
     private final Deque<Snapshot> undo = new ArrayDeque<>();
     private final List<String> cutLines = new ArrayList<>();
-    private Key previous = new Key("", "");
+    private Keystroke previous = new Keystroke("", "");
 
     EditingKeys(CodeBuffer code, KeyReader keys) {
         this.code = code;
@@ -25,7 +25,7 @@ final class EditingKeys {
     }
 
     /** Returns whether the text has changed. */
-    boolean press(Key key) {
+    boolean press(Keystroke key) {
         Snapshot before = code.snapshot();
         apply(key);
         boolean changed = !before.lines().equals(code.getLines());
@@ -44,7 +44,7 @@ final class EditingKeys {
         }
     }
 
-    private void apply(Key key) {
+    private void apply(Keystroke key) {
         switch (key.name()) {
             case "Character" -> type(key.text());
             case "Paste" -> code.insert(key.text());

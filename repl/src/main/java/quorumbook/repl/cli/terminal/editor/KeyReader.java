@@ -14,10 +14,10 @@ record KeyReader(BindingReader reader) {
      * @param name such as {@code Left}, {@code Ctrl-S}, {@code Character} or {@code Paste}; empty for an unknown key
      * @param text what was typed or pasted
      */
-    record Key(String name, String text) {}
+    record Keystroke(String name, String text) {}
 
     /** @throws EndOfFileException if the terminal is closed */
-    Key next() {
+    Keystroke next() {
         int first = read();
         String name = switch (first) {
             case ESCAPE -> nameOf(sequence());
@@ -26,7 +26,7 @@ record KeyReader(BindingReader reader) {
             case '\b', DELETE -> "Backspace";
             default -> Character.isISOControl(first) ? "Ctrl-" + (char) (first + '@') : "Character";
         };
-        return new Key(
+        return new Keystroke(
                 name,
                 switch (name) {
                     case "Character" -> Character.toString(first);
