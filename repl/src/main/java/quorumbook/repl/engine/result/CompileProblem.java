@@ -125,17 +125,22 @@ public record CompileProblem(
         return problems.stream()
                 .filter(CompileProblem::isError)
                 .findFirst()
-                .map(problem -> problem.message()
-                        .lines()
-                        .map(String::strip)
-                        .filter(line -> !line.isEmpty())
-                        .map(line -> line.replaceFirst("^symbol: +", "").replaceFirst(";$", ""))
-                        .collect(Collectors.joining(": "))
-                        .replace("java.lang.", "")
-                        // JShell's wrapper class has no name that the learner would know.
-                        .replace(" in class  ", " ")
-                        .replaceAll(" +", " "))
+                .map(CompileProblem::message)
+                // A message of ours is one line already, and changing it would lose its template.
+                .map(message -> Texts.sourceOf(message).isPresent() ? message : onOneLine(message))
                 .orElse("the compiler does not take it");
+    }
+
+    private static String onOneLine(String message) {
+        return message.lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty())
+                .map(line -> line.replaceFirst("^symbol: +", "").replaceFirst(";$", ""))
+                .collect(Collectors.joining(": "))
+                .replace("java.lang.", "")
+                // JShell's wrapper class has no name that the learner would know.
+                .replace(" in class  ", " ")
+                .replaceAll(" +", " ");
     }
 
     /** The line, with the problem marked. */
