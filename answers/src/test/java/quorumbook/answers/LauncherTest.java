@@ -176,7 +176,9 @@ class LauncherTest {
     /** The clock is one on which half a minute passes at each look. */
     @Test
     void saysNowAndThenThatTheBuildGoesOnWhereNoLineIsWrittenOver() throws Exception {
-        LaunchedProject.program(temp.resolve("maven/bin/mvn"), LaunchedProject.MAVEN + "sleep 1\n");
+        LaunchedProject.program(
+                temp.resolve("maven/bin/mvn"),
+                LaunchedProject.MAVEN + "until [ $(wc -l <" + temp + "/ticks) -gt 3 ]; do sleep 0.1; done\n");
         LaunchedProject.program(
                 temp.resolve("maven/bin/date"),
                 "#!/bin/sh\necho tick >>" + temp + "/ticks\necho $(($(wc -l <" + temp + "/ticks) * 30))\n");

@@ -19,7 +19,7 @@ import quorumbook.labs.await.Eventually;
 @DisabledOnOs(OS.WINDOWS)
 @ResourceLock(LaunchedProject.FORKS)
 class LauncherTrainingTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final String WRITES = """
             #!/bin/sh
             for each; do

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.await.Pace;
-import quorumbook.labs.history.Waited;
 
 class PatienceTest {
-    private static final Duration MOMENT = Duration.ofMillis(200);
+    private static final Duration MOMENT = Duration.ofMillis(40);
 
     @Test
     void whatTheLearnersProgramsTookMeanwhileIsTheirs() {
@@ -26,11 +26,15 @@ class PatienceTest {
 
     @Test
     void aSilenceLastsAsLongAsItShouldOnAFairMachine() throws InterruptedException {
+        AtomicInteger looks = new AtomicInteger();
         long begun = System.nanoTime();
 
         assertThat(on(new Fair(), used(0, 0)).quiet(MOMENT, () -> false).doubt())
                 .isEmpty();
-        assertThat(Duration.ofNanos(System.nanoTime() - begun)).isBetween(MOMENT, MOMENT.multipliedBy(8));
+        assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThanOrEqualTo(MOMENT);
+
+        on(new Fair(), used(0, 0)).quiet(Duration.ZERO, () -> looks.incrementAndGet() < 0);
+        assertThat(looks).as("the wait is not repeated").hasValue(1);
     }
 
     @Test
@@ -57,9 +61,11 @@ class PatienceTest {
 
     @Test
     void aBrokenSilenceEndsAtOnce() throws InterruptedException {
-        Waited waited = on(new Fair(), used(0, 0)).quiet(Duration.ofMinutes(1), () -> true);
+        AtomicInteger looks = new AtomicInteger();
 
-        assertThat(waited.millis()).isLessThan(30_000);
+        on(new Fair(), used(0, 0)).quiet(Duration.ofMinutes(1), () -> looks.incrementAndGet() > 0);
+
+        assertThat(looks).hasValue(1);
     }
 
     @Test
@@ -85,9 +91,17 @@ class PatienceTest {
 
     /** Who computes there gets all that they ask for. */
     private static final class Fair implements Pace.Clocks {
+        private long now;
+
+        @Override
+        public long nanos() {
+            now += MOMENT.toNanos();
+            return now;
+        }
+
         @Override
         public long cpuNanos() {
-            return System.nanoTime();
+            return now;
         }
     }
 
