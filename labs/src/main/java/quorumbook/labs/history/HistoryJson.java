@@ -150,13 +150,13 @@ final class HistoryJson {
             }
             node.remove(KIND);
             StoredTemplates.restore(node);
-            return event(node, type, kind, line, moment(node).orElse(last));
+            return event(node, type, kind, line, last);
         } catch (JacksonException e) {
             return unread(last, "", line, "this is no JSON");
         }
     }
 
-    private static Read event(ObjectNode node, Class<? extends Event> type, String kind, String line, Instant at) {
+    private static Read event(ObjectNode node, Class<? extends Event> type, String kind, String line, Instant last) {
         List<String> complaints = new ArrayList<>();
         try {
             Event event = MAPPER.readerFor(type)
@@ -164,10 +164,14 @@ final class HistoryJson {
                     .readValue(node);
             Optional<String> lacking = lacking(node, MAPPER.valueToTree(event));
             return lacking.isPresent()
-                    ? unread(at, kind, line, "this '" + kind + "' lacks '" + lacking.get() + "'")
+                    ? unread(moment(node).orElse(last), kind, line, "this '" + kind + "' lacks '" + lacking.get() + "'")
                     : new Read(event, complaints);
         } catch (JacksonException e) {
-            return unread(at, kind, line, "this '" + kind + "' cannot be read: " + e.getOriginalMessage());
+            return unread(
+                    moment(node).orElse(last),
+                    kind,
+                    line,
+                    "this '" + kind + "' cannot be read: " + e.getOriginalMessage());
         }
     }
 
