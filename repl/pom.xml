@@ -285,6 +285,31 @@
                 <artifactId>maven-antrun-plugin</artifactId>
                 <executions>
                     <execution>
+                        <!-- jte writes all its sources in every build, so Maven would compile the whole module again.
+                             Those that have not changed get their earlier timestamps back. -->
+                        <id>keep-template-timestamps</id>
+                        <phase>process-sources</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <target>
+                                <property name="generated" location="${project.build.directory}/generated-sources/jte"/>
+                                <property name="earlier" location="${project.build.directory}/jte-earlier"/>
+                                <copy todir="${earlier}" overwrite="true">
+                                    <fileset dir="${generated}">
+                                        <different targetdir="${earlier}"/>
+                                    </fileset>
+                                </copy>
+                                <copy todir="${generated}" overwrite="true" preservelastmodified="true">
+                                    <fileset dir="${earlier}">
+                                        <present targetdir="${generated}"/>
+                                    </fileset>
+                                </copy>
+                            </target>
+                        </configuration>
+                    </execution>
+                    <execution>
                         <id>delete-old-jars</id>
                         <phase>package</phase>
                     </execution>
