@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
@@ -24,6 +25,7 @@ import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.PageWriter;
 
 /** What {@code /check} shows at the prompt for each recorded wrong answer. */
+@Tag("slow")
 class OneScreenTest {
     private static final int ROWS = 22;
 

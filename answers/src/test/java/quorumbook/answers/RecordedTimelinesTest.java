@@ -17,7 +17,6 @@ import quorumbook.labs.Report;
 import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.history.Event;
 import quorumbook.repl.grading.prove.Answer;
-import quorumbook.repl.grading.prove.Recordings;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Part;
 import quorumbook.repl.page.Span;
@@ -42,14 +41,13 @@ class RecordedTimelinesTest {
 
     @TestFactory
     Stream<DynamicTest> theKeyMomentsAreOnOneScreen() {
-        return Answers.selectedLabs().stream()
-                .flatMap(lab -> Answers.selected(lab).stream())
+        return Answers.sample().stream()
                 .filter(answer -> Files.exists(answer.recordingFile()))
                 .map(answer -> dynamicTest(answer.id(), () -> check(answer)));
     }
 
     private static void check(Answer answer) throws IOException {
-        Report report = Report.of(answer.lab(), Recordings.read(answer).run().history());
+        Report report = Report.of(answer.lab(), Answers.recording(answer).run().history());
         List<Break> breaks = report.judged().stream()
                 .map(each -> new Break(each.check().claim(), report.evidence(each)))
                 .filter(each -> !each.events().isEmpty())

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
@@ -23,6 +24,7 @@ import quorumbook.repl.cli.terminal.LogSetup;
 import quorumbook.repl.net.http.WebServer;
 
 /** Logging is set up once in a JVM, so each test starts one. */
+@Tag("slow")
 class UnexpectedExceptionsTest {
     @TempDir
     Path state;

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -190,6 +191,7 @@ class CourseFolderTest {
                 "shop/tickets/Tickets.java | program(2, UNIQUE) | program(2) | Add it to program(…). Correct that line.",
                 "shop/opening/Opening.java | public Opening() | Opening() | Make the class public"
             })
+    @Tag("slow")
     void namesTheFileAndLineOfAMistake(String file, String before, String after, String message) throws IOException {
         replace(file, before, after);
 

@@ -17,6 +17,7 @@ import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.input.InputReader;
 
 /** Methods and types work in any order, as they do in a Java source file. */
+@Tag("slow")
 class DeclarationOrderTest {
     private final LearnerJava java = LearnerJava.open(LearnerSettings.of(List.of()), new Heard());
 
@@ -121,7 +122,6 @@ class DeclarationOrderTest {
                 "interface A { sealed interface In extends A permits B {} } ~ non-sealed class B implements A.In {}",
                 "sealed interface A permits B { static A of() { return new B(); } } ~ non-sealed class B implements A {}"
             })
-    @Tag("slow")
     void aSealedHierarchyMayBeTypedInEitherOrder(String hierarchy) {
         List<String> declarations = new ArrayList<>(List.of(hierarchy.split(" ~ ")));
         for (int order = 0; order < 2; order++) {

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.helpers.NOP_FallbackServiceProvider;
@@ -15,6 +16,7 @@ import quorumbook.repl.engine.Heard;
 import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.engine.tools.LiveCluster;
 
+@Tag("slow")
 class OwnLoggingBackendTest {
     /** Spring Boot makes this cast with Logback's factory. */
     @Test

@@ -6,12 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.sandbox.ResourceLimit;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.Heard;
 import quorumbook.repl.engine.launch.ProcessLauncher;
 
+@Tag("slow")
 class SandboxWarningsTest {
     private final ProcessLauncher launcher = new ProcessLauncher();
     private final LearnerJava java =
