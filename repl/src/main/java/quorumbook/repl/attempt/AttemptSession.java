@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
@@ -244,7 +245,10 @@ public final class AttemptSession {
         if (listener.equals(SessionListener.NONE) || lab().questions().isEmpty()) {
             return attempt.check();
         }
-        List<String> code = interpreters().definitions();
+        List<String> code = Stream.concat(
+                        interpreters().definitions().stream(),
+                        checkedSource.stream().map(SourceFile::text))
+                .toList();
         Optional<Report> corrected =
                 lastTrial.flatMap(last -> last.withNewAnswers(lab(), attempt.history(), typed.all(), code));
         lastTrial = Optional.empty();
