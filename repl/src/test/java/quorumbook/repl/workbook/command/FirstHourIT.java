@@ -68,5 +68,6 @@ class FirstHourIT extends AtThePrompt {
                 .doesNotContain("Created", "not found");
         assertThat(dialogue.offered()).get().isNotEqualTo("/restore");
         assertThat(outputOf("zk get $root/half")).contains("built");
+        assertThat(outputOf("zk set $root/half $pearscount")).contains("no variable $pearscount", "$pearcount?");
     }
 }

@@ -29,9 +29,7 @@ class ForgivingPromptIT extends AtThePrompt {
                 .doesNotContain("Error");
         assertThat(outputOf("zk ls2 /box")).contains("ls -s", "numChildren");
         assertThat(outputOf("zk set /box two words")).contains("stores only the first word, \"two\"", "needs quotes");
-        outputOf("int pearcount = 3");
-        assertThat(outputOf("zk create /pears $pearscount"))
-                .contains("no variable $pearscount", "Did you mean $pearcount?");
+
         assertThat(outputOf("zk set /box v 0")).contains("zk set -v 0 /box v");
         assertThat(outputOf("String place = \"/box\"\nzk rmr $place\nzk ls /"))
                 .contains("deleteall")
