@@ -90,4 +90,17 @@ class JournalTest {
         }
         assertThat(Journal.at(file).read()).hasSize(40);
     }
+
+    @Test
+    void anAppendLocksTheFolderAndSurvivesAnInterrupt(@TempDir Path data) throws IOException {
+        Journal interrupted = Journal.at(data.resolve("progress.journal"));
+        Journal.Entry pass = new Journal.Entry(Instant.EPOCH, "checked", "zookeeper/tree", "pass");
+
+        Thread.currentThread().interrupt();
+        interrupted.append(pass);
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(interrupted.read()).containsExactly(pass);
+        assertThat(data.resolve(".lock")).exists();
+    }
 }
