@@ -14,8 +14,10 @@ public enum Resource {
     MEMORY(1800, Resource.NO_MEMORY + "|killed from outside|did not start \\(exit status 137"),
     VIRTUAL_MEMORY(8192, Resource.NO_MEMORY + "|" + Resource.NO_THREAD);
 
+    /** A JVM that cannot start its first threads may exit without a word. */
     private static final String NO_THREAD =
-            "(?:nable|annot|ailed) to (?:create|start) [\\w ]{0,30}thread|Cannot create [\\w ]{0,30}thread|error(?:=|: )11\\b";
+            "(?:nable to|ailed to|annot) (?:create|start) [\\w ]{0,30}thread|error(?:=|: )11\\b|did not start \\(exit status 1\\)";
+
     private static final String NO_MEMORY =
             "insufficient memory|Cannot allocate memory|Could not (?:reserve|allocate)|Map failed";
 

@@ -16,7 +16,7 @@ import quorumbook.labs.text.Texts;
 /** Measures what this machine has left of each {@link Resource}. What cannot be measured counts as plentiful. */
 public final class Resources {
     /** A failed start gives some threads back, so a limit that was reached is not reached exactly. */
-    private static final int ALMOST_NOTHING = 8;
+    private static final int ALMOST_NOTHING = 16;
 
     /** Counting threads reads a file for each process, which is not worth it under a higher limit. */
     private static final int MANY_THREADS = 16_384;
