@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.HistoryFile;
@@ -36,10 +35,10 @@ class OneScreenTest {
     void failuresFitOneScreenAndKeepTheirCauseWithItsLine() throws IOException {
         List<String> tooLong = new ArrayList<>();
         int failures = 0;
-        for (Lab lab : Answers.selectedLabs()) {
-            for (Answer answer : Answers.wrong(lab)) {
+        for (Answer answer : Answers.sample()) {
+            if (answer.caughtBy().isPresent()) {
                 Report report = withFileNames(answer);
-                Page measured = Measurements.of(lab, report);
+                Page measured = Measurements.of(answer.lab(), report);
                 Page page = measured.then(ScreenVerdict.of(report, any -> List.of(100), measured));
                 failures++;
                 if (new PageWriter(Look.plain()).rows(page, 80).size() + ROWS_AROUND > ROWS) {
@@ -48,6 +47,7 @@ class OneScreenTest {
                 assertShowsCause(answer, report, page.plainText());
             }
         }
+        assertThat(failures).isPositive();
         assertThat(tooLong).hasSizeLessThanOrEqualTo(failures / 10);
     }
 

@@ -23,11 +23,12 @@ final class Suspects {
         this.values = values;
     }
 
-    /** The indices of the writes and the calls that the failure names, of the last error, and of a default watcher's last event. */
+    /** The indices of the writes, reports and calls that the failure names, of the last error, and of a default watcher's last event. */
     static Set<Integer> among(List<Step> steps, FailureValues values) {
         Suspects all = new Suspects(steps, values);
         return Stream.of(
                         all.writes(),
+                        all.last(1, index -> all.isWrongState(steps.get(index))),
                         all.last(1, index -> DefaultWatcher.got(steps.get(index))),
                         all.last(2, index -> values.differsIn(Dependencies.callIn(steps.get(index)))),
                         all.last(1, index -> isError(steps.get(index))))
@@ -67,6 +68,13 @@ final class Suspects {
                 .map(ClientCall.Item::value)
                 .filter(values::differsIn)
                 .collect(Collectors.joining(" "));
+    }
+
+    /** A state such as {@code []} has no name by which {@link #writes} could find it, as a processed record has. */
+    private boolean isWrongState(Step step) {
+        return step.event() instanceof Event.Reported report
+                && !report.what().equals("processed")
+                && values.isSurplus(report.value());
     }
 
     private static boolean isError(Step step) {

@@ -73,6 +73,17 @@ class CounterexampleTest {
     }
 
     @Test
+    void aShortenedExampleKeepsAWrongReportThatHasNoName() {
+        otherReads();
+        events.add(new Event.Reported(next(), "a", "owns", "[]"));
+        otherReads();
+
+        assertThat(failWith("[0, 1]", "[]").shortenedTo(5).steps())
+                .extracting(Step::text)
+                .contains("report(\"owns\", [])");
+    }
+
+    @Test
     void aTrialThatCouldNotCallTheProgramShowsNoStepsOfTheTrialBefore() {
         request("a", "getData", "/price", "", "ok");
         events.add(new Event.Noted(next(), History.TRIAL, "2"));
