@@ -31,8 +31,9 @@ import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.roster.People;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Rubric;
-import quorumbook.repl.grading.store.Evidence;
 import quorumbook.repl.grading.store.Progress;
+import quorumbook.repl.grading.store.RunInput;
+import quorumbook.repl.grading.store.RunRecord;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.Term;
 
@@ -122,11 +123,8 @@ class GradeOutputsTest {
         GradeClass group = group(out, List.of("zoe"), Optional.of(roster));
 
         try (Store store = Store.open(out)) {
-            store.keep(
-                    tree,
-                    new Evidence(
-                            "", Optional.of(code), Optional.empty(), Optional.empty(), Map.of(), Optional.empty()));
-            store.keep(lock, Evidence.none(""));
+            store.keep(RunRecord.withoutEvidence(tree), new RunInput("", Optional.of(code), Optional.empty()));
+            store.keep(RunRecord.withoutEvidence(lock), RunInput.NONE);
             FormatOption.Chosen formats = new FormatOption.Chosen(List.of(), GradebookFormat.all());
             GradeOutputs.Written written = new GradeOutputs(
                             out,
@@ -195,7 +193,7 @@ class GradeOutputsTest {
     private static GradeOutputs.Written grade(Path out, List<AttemptResult> run) throws IOException {
         try (Store store = Store.open(out)) {
             for (AttemptResult result : run) {
-                store.keep(result, Evidence.none(""));
+                store.keep(RunRecord.withoutEvidence(result), RunInput.NONE);
             }
             return new GradeOutputs(
                             out,

@@ -14,6 +14,7 @@ import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
+import quorumbook.repl.grading.run.NotRun;
 import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.run.Roll;
 import quorumbook.repl.grading.store.Store;
@@ -58,6 +59,9 @@ class RemarksTest {
                         7,
                         BOOK,
                         new Results(BOOK, ENGINE, Clock.systemUTC()))
-                .unjudged();
+                .unjudged()
+                .stream()
+                .map(NotRun::result)
+                .toList();
     }
 }

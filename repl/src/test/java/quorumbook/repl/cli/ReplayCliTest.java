@@ -18,8 +18,9 @@ import quorumbook.labs.history.History;
 import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
-import quorumbook.repl.grading.store.Evidence;
 import quorumbook.repl.grading.store.Receipt;
+import quorumbook.repl.grading.store.RunInput;
+import quorumbook.repl.grading.store.RunRecord;
 import quorumbook.repl.grading.store.Store;
 
 class ReplayCliTest extends Listening {
@@ -57,15 +58,10 @@ class ReplayCliTest extends Listening {
 
     private Path keep(AttemptResult result) throws IOException {
         History history = new History(new Given(7, Map.of("root", "/app")), List.of());
-        Evidence evidence = new Evidence(
-                "a server",
-                Optional.of(TEXT),
-                Optional.of(Duration.ofSeconds(900)),
-                Optional.of(history),
-                Map.of(),
-                Optional.empty());
+        RunInput input = new RunInput("a server", Optional.of(TEXT), Optional.of(Duration.ofSeconds(900)));
+        RunRecord run = new RunRecord(result, Optional.of(history), Map.of(), Optional.empty());
         try (Store store = Store.open(temp.resolve("out"))) {
-            return store.keep(result, evidence);
+            return store.keep(run, input);
         }
     }
 
@@ -110,7 +106,8 @@ class ReplayCliTest extends Listening {
         for (String why : List.of("nothing was handed in", "zookeeper/tree.jsh is a link.")) {
             AttemptResult unjudged = result("attempt-" + why.length(), Optional.of(why));
             try (Store store = Store.open(temp.resolve("out"))) {
-                assertThat(replay(store.keep(unjudged, Evidence.none("")))).isEqualTo(2);
+                assertThat(replay(store.keep(RunRecord.withoutEvidence(unjudged), RunInput.NONE)))
+                        .isEqualTo(2);
             }
         }
         assertThat(said())

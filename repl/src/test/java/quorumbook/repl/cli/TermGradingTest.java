@@ -45,11 +45,14 @@ import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.rubric.Score;
+import quorumbook.repl.grading.run.NotRun;
 import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.run.Roll;
 import quorumbook.repl.grading.run.Spent;
 import quorumbook.repl.grading.store.Progress;
+import quorumbook.repl.grading.store.RunInput;
+import quorumbook.repl.grading.store.RunRecord;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.Overrides;
 import quorumbook.repl.grading.term.Term;
@@ -399,7 +402,8 @@ class TermGradingTest {
         List<Paper> replaced = group.replaced(intakes, 1, BOOK);
         Roll roll =
                 Roll.of(intakes, List.of(LessonId.of(TREE)), 1, BOOK, results).and(replaced);
-        List<AttemptResult> all = new ArrayList<>(roll.unjudged());
+        List<AttemptResult> all =
+                new ArrayList<>(roll.unjudged().stream().map(NotRun::result).toList());
         for (Paper paper : roll.papers()) {
             Handmade result = new Handmade(paper.learner(), TREE)
                     .submitted(paper.sha256())
@@ -410,7 +414,7 @@ class TermGradingTest {
             all.add(result.done());
         }
         for (AttemptResult each : all) {
-            store.keep(each, quorumbook.repl.grading.store.Evidence.none(""));
+            store.keep(RunRecord.withoutEvidence(each), RunInput.NONE);
         }
         return new GradeJudging.Judged(all, Spent.nothing(), Optional.empty())
                 .without(replaced)

@@ -19,6 +19,7 @@ import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.run.GradedRun;
 import quorumbook.repl.grading.run.Grading;
 import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.grading.run.Limits;
@@ -28,7 +29,6 @@ import quorumbook.repl.grading.run.Runner;
 import quorumbook.repl.grading.run.Spent;
 import quorumbook.repl.grading.run.StoreLedger;
 import quorumbook.repl.grading.run.SubmissionRunner;
-import quorumbook.repl.grading.run.Tried;
 import quorumbook.repl.grading.run.WorkList;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.runtime.Program;
@@ -56,7 +56,7 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
             String java = Runtime.version().toString();
             Engine engine =
                     new Engine("bench", "", "", "", program.chosen().backend().name(), "none", java);
-            Queue<Tried> tries = new ConcurrentLinkedQueue<>();
+            Queue<GradedRun> tries = new ConcurrentLinkedQueue<>();
             Grading grading = new Grading(
                     new Remembering(
                             new StoreLedger(
@@ -99,12 +99,13 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
         return results.stream().map(AttemptResult::took).reduce(Duration.ZERO, Duration::plus);
     }
 
-    private static void mustHavePassed(Queue<Tried> tries, int all) {
-        for (Tried tried : tries) {
-            AttemptResult result = tried.result();
+    private static void mustHavePassed(Queue<GradedRun> tries, int all) {
+        for (GradedRun graded : tries) {
+            AttemptResult result = graded.result();
             if (result.verdict() != Outcome.PASS || result.again()) {
                 throw new ClusterException("our answer to " + result.exercise() + " came to " + result.verdict()
-                        + tried.other()
+                        + graded.record()
+                                .discarded()
                                 .map(first -> " at the second try; at the first, " + doubt(first.result()))
                                 .orElseGet(() -> ": " + doubt(result)));
             }
@@ -125,16 +126,16 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
     }
 
     /** Keeps nothing itself, but remembers what was tried. */
-    private record Remembering(Grading.Ledger ledger, Queue<Tried> tries) implements Grading.Ledger {
+    private record Remembering(Grading.Ledger ledger, Queue<GradedRun> tries) implements Grading.Ledger {
         @Override
         public Optional<AttemptResult> finished(Paper paper) {
             return ledger.finished(paper);
         }
 
         @Override
-        public void keep(Paper paper, Tried tried) throws IOException {
-            ledger.keep(paper, tried);
-            tries.add(tried);
+        public void keep(Paper paper, GradedRun graded) throws IOException {
+            ledger.keep(paper, graded);
+            tries.add(graded);
         }
     }
 }

@@ -21,12 +21,12 @@ import quorumbook.repl.grading.prove.ProofResult.Status;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.run.Examined;
+import quorumbook.repl.grading.run.GradedRun;
 import quorumbook.repl.grading.run.Grading;
 import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.run.SubmissionRunner;
-import quorumbook.repl.grading.run.Tried;
 import quorumbook.repl.grading.run.WorkList;
 import quorumbook.repl.runtime.Program;
 
@@ -135,24 +135,24 @@ public record LiveProof(Program program, Book book, int jobs, int walks) {
         }
 
         @Override
-        public synchronized void keep(Paper paper, Tried tried) throws IOException {
+        public synchronized void keep(Paper paper, GradedRun graded) throws IOException {
             try {
-                listener.accept(result(Objects.requireNonNull(answers.get(paper)), tried));
+                listener.accept(result(Objects.requireNonNull(answers.get(paper)), graded));
             } catch (RuntimeException e) {
                 // The grader would turn it into "unknown" and go on, but it stops for an IOException.
                 throw new IOException(e.getMessage(), e);
             }
         }
 
-        private ProofResult result(Answer answer, Tried tried) {
-            Optional<String> trouble = tried.result().trouble();
+        private ProofResult result(Answer answer, GradedRun graded) {
+            Optional<String> trouble = graded.result().trouble();
             if (trouble.isPresent()) {
                 return new ProofResult(answer, Status.UNKNOWN, trouble.get(), Optional.empty());
             }
-            Examined examined = tried.seen().orElseThrow();
+            Examined examined = graded.ending().evidence().orElseThrow();
             ProofResult result = ProofResult.of(answer, AnswerRun.of(runtime.get(), examined));
             if (result.isAsDeclared()) {
-                return tried.other().isPresent()
+                return graded.record().discarded().isPresent()
                         ? result.with(Status.AS_DECLARED, "It ran twice, because one run was inconclusive.")
                         : result;
             }

@@ -10,16 +10,18 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.history.HistoryFile;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.ResultJson;
-import quorumbook.repl.grading.run.Findings;
 import quorumbook.repl.grading.run.Spent;
-import quorumbook.repl.grading.store.OtherTry;
+import quorumbook.repl.grading.store.RunRecord;
 
 /** What a worker sends back for one job. */
-public record JobResult(String job, String worker, Findings findings, Spent spent) {
+public record JobResult(String job, String worker, RunRecord record, Spent spent) {
     /** Results and histories travel as the text that a receipt holds. */
     private record Try(String result, Optional<String> history, Map<String, String> serverLogs) {
-        static Try of(AttemptResult result, Optional<History> history, Map<String, String> serverLogs) {
-            return new Try(ResultJson.write(result), history.map(seen -> text(result, seen)), serverLogs);
+        static Try of(RunRecord run) {
+            return new Try(
+                    ResultJson.write(run.result()),
+                    run.history().map(seen -> text(run.result(), seen)),
+                    run.serverLogs());
         }
 
         private static String text(AttemptResult result, History history) {
@@ -30,8 +32,10 @@ public record JobResult(String job, String worker, Findings findings, Spent spen
             }
         }
 
-        Optional<History> parsedHistory() {
-            return history.map(text -> HistoryFile.parse("history", text).history());
+        RunRecord parse(Optional<RunRecord> discarded) {
+            Optional<History> parsed =
+                    history.map(text -> HistoryFile.parse("history", text).history());
+            return new RunRecord(ResultJson.read(result), parsed, serverLogs, discarded);
         }
     }
 
@@ -39,12 +43,8 @@ public record JobResult(String job, String worker, Findings findings, Spent spen
 
     /** As many records as its size needs. */
     public List<ProducerRecord<String, byte[]>> toRecords(RunTopics run) {
-        Message message = new Message(
-                job,
-                worker,
-                Try.of(findings.result(), findings.history(), findings.serverLogs()),
-                findings.other().map(other -> Try.of(other.result(), other.history(), other.serverLogs())),
-                spent);
+        Message message =
+                new Message(job, worker, Try.of(record), record.discarded().map(Try::of), spent);
         return Chunk.split(MessageCodec.encode(message)).stream()
                 .map(chunk -> new ProducerRecord<>(run.results().topic(), job, chunk))
                 .toList();
@@ -54,14 +54,8 @@ public record JobResult(String job, String worker, Findings findings, Spent spen
     public static JobResult decode(byte[] bytes) throws IOException {
         Message message = MessageCodec.decode(bytes, Message.class);
         try {
-            Optional<OtherTry> other = message.other.map(
-                    each -> new OtherTry(ResultJson.read(each.result), each.parsedHistory(), each.serverLogs));
-            Try counted = message.counted;
-            return new JobResult(
-                    message.job,
-                    message.worker,
-                    new Findings(ResultJson.read(counted.result), counted.parsedHistory(), counted.serverLogs, other),
-                    message.spent);
+            Optional<RunRecord> discarded = message.other.map(each -> each.parse(Optional.empty()));
+            return new JobResult(message.job, message.worker, message.counted.parse(discarded), message.spent);
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }

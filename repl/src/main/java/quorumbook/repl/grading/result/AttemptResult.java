@@ -41,7 +41,7 @@ public record AttemptResult(
         List<CheckResult> checks,
         String output,
         boolean again) {
-    /** How the trouble of a missing submission begins. Receipts store it, so it never changes. */
+    /** The trouble of a missing submission. Stored results have no other mark for it, so it never changes. */
     public static final String NOTHING_HANDED_IN = "nothing was handed in";
 
     public AttemptResult {

@@ -54,7 +54,7 @@ public final class Grading {
         Optional<AttemptResult> finished(Paper paper);
 
         /** Keeps a result and all that was seen on the way to it. */
-        void keep(Paper paper, Tried tried) throws IOException;
+        void keep(Paper paper, GradedRun graded) throws IOException;
     }
 
     /** Is told how it goes, once a second and when somebody is done. */
@@ -206,16 +206,16 @@ public final class Grading {
 
     /** Tells why there were no servers to judge it on, if there were none. */
     private Optional<String> judge(RetryingGrader judge, Keeper keeper, Paper paper) throws InterruptedException {
-        Tried tried = judge.judge(paper);
-        spend(tried.spent());
-        keeper.keep(() -> keep(paper, tried));
-        return tried.withoutServers();
+        GradedRun graded = judge.judge(paper);
+        spend(graded.spent());
+        keeper.keep(() -> keep(paper, graded));
+        return graded.ending() instanceof RunResult.NoServers none ? Optional.of(none.reason()) : Optional.empty();
     }
 
-    private void keep(Paper paper, Tried tried) {
+    private void keep(Paper paper, GradedRun graded) {
         Laps laps = new Laps();
         try {
-            AttemptResult result = kept(paper, tried);
+            AttemptResult result = kept(paper, graded);
             laps.lap(Stage.RECEIPT);
             synchronized (this) {
                 judged.put(paper, result);
@@ -234,12 +234,12 @@ public final class Grading {
     }
 
     /** What one submission leaves may be too much to be written down: that must not end the night of all others. */
-    private AttemptResult kept(Paper paper, Tried tried) throws IOException {
+    private AttemptResult kept(Paper paper, GradedRun graded) throws IOException {
         try {
-            ledger.keep(paper, tried);
-            return tried.result();
+            ledger.keep(paper, graded);
+            return graded.result();
         } catch (RuntimeException | Error e) {
-            Tried unknown = results.unwritable(paper, tried, e);
+            GradedRun unknown = results.unwritable(paper, graded, e);
             ledger.keep(paper, unknown);
             return unknown.result();
         }

@@ -25,6 +25,7 @@ import quorumbook.repl.grading.result.AttemptResult.Blame;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.store.RunRecord;
 
 /** Writes down, as the one result that all formats are made from, what became of a submission. */
 public final class Results {
@@ -50,13 +51,17 @@ public final class Results {
     }
 
     /** Blames the infrastructure for every run that was not judged. */
-    Tried of(Paper paper, RunResult run, boolean again) {
+    GradedRun of(Paper paper, RunResult run, boolean again) {
         AttemptResult result = run instanceof RunResult.NotJudged failure
                 ? troubled(paper, failure.reason(), again)
                 : judged(paper, run.evidence().orElseThrow(), again);
-        Optional<String> withoutServers =
-                run instanceof RunResult.NoServers none ? Optional.of(none.reason()) : Optional.empty();
-        return new Tried(result, run.evidence(), withoutServers, Optional.empty());
+        Optional<Examined> seen = run.evidence();
+        RunRecord record = new RunRecord(
+                result,
+                seen.map(each -> each.report().history()),
+                seen.map(Examined::serverLogs).orElse(Map.of()),
+                Optional.empty());
+        return new GradedRun(record, run, seen.map(Examined::spent).orElseGet(Spent::nothing));
     }
 
     /** The result of a try that came to a report. */
@@ -89,24 +94,22 @@ public final class Results {
     }
 
     /** In place of a try whose evidence could not be serialized, such as for lack of memory. */
-    public Tried unwritable(Paper paper, Tried tried, Throwable failure) {
+    public GradedRun unwritable(Paper paper, GradedRun graded, Throwable failure) {
         String why = "It was judged, and what was seen could not be written down (" + failure + "). "
                 + Unexpected.loggedForResult(failure);
-        return of(paper, new RunResult.Crashed(why), tried.result().again());
+        return of(paper, new RunResult.Crashed(why), graded.result().again());
     }
 
     /** There is no text to judge: nothing was handed in, or what was is not to be taken, or cannot be read here. */
-    AttemptResult unjudged(String learner, LessonId exercise, long seed, Optional<Handed> handed) {
-        // Only an empty place is charged. What cannot be read may be a right answer, so its points stay open.
-        Blame blame = handed.map(each -> each instanceof Handed.Unread ? Blame.INFRASTRUCTURE : Blame.NOBODY)
-                .orElse(Blame.LEARNER);
-        String why = handed.map(each -> each instanceof Handed.Unopened
+    public NotRun unjudged(String learner, LessonId exercise, long seed, Optional<Handed> handed) {
+        NotRun.State state = handed.map(NotRun.State::of).orElse(NotRun.State.MISSING);
+        String why = handed.map(each -> state == NotRun.State.UNOPENED
                         ? AttemptResult.NOTHING_HANDED_IN + " that can be opened: " + each.why()
                         : each.why())
                 .orElse(AttemptResult.NOTHING_HANDED_IN);
         AttemptResult like =
                 unjudged.computeIfAbsent(exercise, id -> troubled(new Paper("", id, "", "", 0), "", false));
-        return new AttemptResult(
+        AttemptResult result = new AttemptResult(
                 learner,
                 like.exercise(),
                 like.title(),
@@ -117,12 +120,13 @@ public final class Results {
                 Duration.ZERO,
                 like.engine(),
                 Optional.of(why),
-                blame,
+                state.blame,
                 List.of(),
                 like.declared(),
                 List.of(),
                 "",
                 false);
+        return new NotRun(result, state);
     }
 
     private AttemptResult result(

@@ -63,25 +63,25 @@ public final class RetryingGrader implements AutoCloseable {
     }
 
     /** @throws InterruptedException also if the caller or the JVM began to stop meanwhile */
-    public Tried judge(Paper paper) throws InterruptedException {
+    public GradedRun judge(Paper paper) throws InterruptedException {
         // Also on the first try: a fail that another job's load has caused would not be tried again.
         Lock turn = results.lab(paper).comparesTimings() ? MACHINE.writeLock() : MACHINE.readLock();
         turn.lockInterruptibly();
         try {
-            Tried first = tryOn(Runner.Servers.REUSED, paper);
-            return first.isWhole() ? first : tryOn(Runner.Servers.NEW, paper).after(first);
+            GradedRun first = tryOn(Runner.Servers.REUSED, paper);
+            return first.needsRetry() ? tryOn(Runner.Servers.NEW, paper).after(first) : first;
         } finally {
             turn.unlock();
         }
     }
 
-    private Tried tryOn(Runner.Servers servers, Paper paper) throws InterruptedException {
-        Tried tried = results.of(paper, runWithTimeout(paper, servers), servers == Runner.Servers.NEW);
+    private GradedRun tryOn(Runner.Servers servers, Paper paper) throws InterruptedException {
+        GradedRun graded = results.of(paper, runWithTimeout(paper, servers), servers == Runner.Servers.NEW);
         if (stopped.getAsBoolean() || JvmShutdown.hasBegun()) {
             // Stopping ends the servers, which may have changed the verdict.
             throw new InterruptedException("stopped while " + paper.learner() + " was being judged");
         }
-        return tried;
+        return graded;
     }
 
     RunResult runWithTimeout(Paper paper, Runner.Servers servers) throws InterruptedException {

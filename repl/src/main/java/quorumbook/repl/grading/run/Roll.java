@@ -20,7 +20,7 @@ import quorumbook.repl.grading.result.AttemptResult;
  *
  * @param unjudged results of their own: nothing was handed in, it was refused, or it could not be read
  */
-public record Roll(List<Paper> papers, List<AttemptResult> unjudged) {
+public record Roll(List<Paper> papers, List<NotRun> unjudged) {
     public Roll {
         papers = List.copyOf(papers);
         unjudged = List.copyOf(unjudged);
@@ -32,7 +32,7 @@ public record Roll(List<Paper> papers, List<AttemptResult> unjudged) {
      */
     public static Roll of(List<Intake> learners, List<LessonId> exercises, long seed, Book book, Results results) {
         List<Paper> papers = new ArrayList<>();
-        List<AttemptResult> unjudged = new ArrayList<>();
+        List<NotRun> unjudged = new ArrayList<>();
         for (Intake learner : learners) {
             for (LessonId exercise : exercises) {
                 long own = Paper.seed(seed, learner.learner(), exercise.toString());

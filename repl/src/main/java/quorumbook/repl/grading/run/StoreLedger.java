@@ -14,8 +14,9 @@ import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
 import quorumbook.repl.grading.result.Engine;
-import quorumbook.repl.grading.store.Evidence;
 import quorumbook.repl.grading.store.Progress;
+import quorumbook.repl.grading.store.RunInput;
+import quorumbook.repl.grading.store.RunRecord;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.store.Task;
 
@@ -53,60 +54,44 @@ public record StoreLedger(Store store, Book book, String sandbox, Duration timeL
     }
 
     @Override
-    public void keep(Paper paper, Tried tried) throws IOException {
-        keep(paper, Findings.of(tried));
+    public void keep(Paper paper, GradedRun graded) throws IOException {
+        keep(paper, graded.record());
     }
 
     /** The same for a paper that was judged in another process. */
-    public void keep(Paper paper, Findings findings) throws IOException {
-        store.keep(
-                findings.result(),
-                new Evidence(
-                        shape(paper),
-                        Optional.of(paper.text()),
-                        Optional.of(timeLimit),
-                        findings.history(),
-                        findings.serverLogs(),
-                        findings.other()));
+    public void keep(Paper paper, RunRecord run) throws IOException {
+        String shape = book.lab(paper.exercise()).orElseThrow().cluster().describe();
+        store.keep(run, new RunInput(shape, Optional.of(paper.text()), Optional.of(timeLimit)));
     }
 
-    /**
-     * What nobody judged is kept too, once. Who hands in nothing, or a zip that is cut off, loses nothing, though: what they
-     * handed in earlier counts, for a class may hand in one exercise after the other, each time in a new folder. Returns what
-     * counts, as it is kept.
-     */
-    public List<AttemptResult> keepUnjudged(List<AttemptResult> results, Progress progress) throws IOException {
-        Map<String, List<AttemptResult>> learners = results.stream()
-                .collect(Collectors.groupingBy(AttemptResult::learner, TreeMap::new, Collectors.toList()));
+    /** Stores each of these once, unless an earlier verdict still counts. Returns the results that count. */
+    public List<AttemptResult> keepUnjudged(List<NotRun> results, Progress progress) throws IOException {
+        Map<String, List<NotRun>> learners = results.stream()
+                .collect(Collectors.groupingBy(each -> each.result().learner(), TreeMap::new, Collectors.toList()));
         List<AttemptResult> counted = new ArrayList<>();
         int done = 0;
-        for (Map.Entry<String, List<AttemptResult>> learner : learners.entrySet()) {
+        for (Map.Entry<String, List<NotRun>> learner : learners.entrySet()) {
             progress.reached(done++, learners.size());
             counted.addAll(keepUnjudged(learner.getKey(), learner.getValue()));
         }
         return counted;
     }
 
-    private List<AttemptResult> keepUnjudged(String learner, List<AttemptResult> results) throws IOException {
+    private List<AttemptResult> keepUnjudged(String learner, List<NotRun> results) throws IOException {
         List<AttemptResult> counted = new ArrayList<>();
         List<AttemptResult> toKeep = new ArrayList<>();
-        for (AttemptResult result : results) {
-            boolean isNothing = result.trouble()
-                    .filter(why -> why.startsWith(AttemptResult.NOTHING_HANDED_IN))
-                    .isPresent();
-            Optional<AttemptResult> earlier = isNothing ? store.judged(learner, result.exercise()) : Optional.empty();
+        for (NotRun each : results) {
+            AttemptResult result = each.result();
+            boolean fallsBack = each.state().keepsEarlierVerdict();
+            Optional<AttemptResult> earlier = fallsBack ? store.judged(learner, result.exercise()) : Optional.empty();
             if (earlier.isPresent()) {
                 counted.add(earlier.get());
             } else {
                 toKeep.add(
-                        isNothing && store.isInDoubt(learner, result.exercise()) ? result.troubled(IN_DOUBT) : result);
+                        fallsBack && store.isInDoubt(learner, result.exercise()) ? result.troubled(IN_DOUBT) : result);
             }
         }
         counted.addAll(store.keepUnjudged(learner, toKeep));
         return counted;
-    }
-
-    private String shape(Paper paper) {
-        return book.lab(paper.exercise()).orElseThrow().cluster().describe();
     }
 }

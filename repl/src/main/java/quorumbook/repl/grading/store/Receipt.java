@@ -139,42 +139,38 @@ public record Receipt(
      *
      * @return the checksum of its {@code receipt.json}
      */
-    static String write(Path folder, AttemptResult result, Evidence evidence) throws IOException {
-        if (!isOf(result, evidence.submission())) {
+    static String write(Path folder, RunRecord run, RunInput input) throws IOException {
+        if (!isOf(run.result(), input.submission())) {
             throw new IllegalArgumentException("the result is of another text than the one to be kept");
         }
-        if (evidence.submission().isPresent()) {
-            Disk.write(
-                    folder.resolve(Manifest.SUBMISSION), evidence.submission().get());
+        if (input.submission().isPresent()) {
+            Disk.write(folder.resolve(Manifest.SUBMISSION), input.submission().get());
         }
-        writeTry(folder, result, evidence.history(), evidence.serverLogs());
-        if (evidence.other().isPresent()) {
-            OtherTry other = evidence.other().get();
+        writeTry(folder, run);
+        if (run.discarded().isPresent()) {
             Path own = Files.createDirectory(folder.resolve(Manifest.OTHER_TRY));
-            writeTry(own, other.result(), other.history(), other.serverLogs());
+            writeTry(own, run.discarded().get());
             AtomicFiles.syncFolder(own);
         }
         SortedMap<String, String> sums = new TreeMap<>();
         for (String file : files(folder)) {
             sums.put(file, Sha256.ofFile(folder.resolve(file)));
         }
-        String text = Manifest.of(result, evidence.shape(), evidence.timeLimit(), sums)
+        String text = Manifest.of(run.result(), input.shape(), input.timeLimit(), sums)
                 .text();
         Disk.write(folder.resolve(Manifest.FILE), text);
         AtomicFiles.syncFolder(folder);
         return Sha256.of(text);
     }
 
-    private static void writeTry(
-            Path folder, AttemptResult result, Optional<History> seen, Map<String, String> serverLogs)
-            throws IOException {
-        Disk.write(folder.resolve(Manifest.RESULT), ResultJson.write(result));
-        if (seen.isPresent()) {
+    private static void writeTry(Path folder, RunRecord run) throws IOException {
+        Disk.write(folder.resolve(Manifest.RESULT), ResultJson.write(run.result()));
+        if (run.history().isPresent()) {
             Path history = folder.resolve(Manifest.HISTORY);
-            HistoryFile.write(history, result.exercise(), seen.get());
+            HistoryFile.write(history, run.result().exercise(), run.history().get());
             Disk.force(history);
         }
-        writeLogs(folder, serverLogs);
+        writeLogs(folder, run.serverLogs());
     }
 
     private static void writeLogs(Path folder, Map<String, String> logs) throws IOException {

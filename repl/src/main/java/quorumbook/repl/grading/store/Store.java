@@ -245,7 +245,7 @@ public final class Store implements AutoCloseable {
                     each -> each.line().submitted().isEmpty()
                             && each.result().trouble().equals(result.trouble()));
             if (known.isEmpty()) {
-                keep(result, Evidence.none(""));
+                keep(RunRecord.withoutEvidence(result), RunInput.NONE);
             }
             stored.add(known.orElse(result));
         }
@@ -273,15 +273,16 @@ public final class Store implements AutoCloseable {
      *
      * @throws StoreException if the disk is full or cannot be written: then the attempt counts as not made
      */
-    public Path keep(AttemptResult result, Evidence evidence) throws StoreException {
+    public Path keep(RunRecord run, RunInput input) throws StoreException {
+        AttemptResult result = run.result();
         Path draft = unfinished(out).resolve(FileName.of(result.attempt()));
         // Whatever goes wrong, be it an error of the machine's, what it leaves must not fill the disk.
         try (Closeable leftovers = () -> Folders.delete(draft)) {
             Files.createDirectory(draft);
-            String sum = Receipt.write(draft, result, evidence);
+            String sum = Receipt.write(draft, run, input);
             // Read back, so that this run shows exactly what later runs will.
             AttemptResult stored = ResultJson.read(StoredFile.text(draft.resolve(Manifest.RESULT)));
-            return admit(draft, new Kept(Index.Line.of(result, sum), Task.of(result, evidence.timeLimit()), stored));
+            return admit(draft, new Kept(Index.Line.of(result, sum), Task.of(result, input.timeLimit()), stored));
         } catch (IOException | UncheckedIOException e) {
             throw new StoreException(
                     "The attempt of " + result.learner() + " at " + result.exercise() + " could not be kept in " + out

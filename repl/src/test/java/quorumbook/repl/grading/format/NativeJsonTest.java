@@ -12,7 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.ResultJson;
-import quorumbook.repl.grading.store.Evidence;
+import quorumbook.repl.grading.store.RunInput;
+import quorumbook.repl.grading.store.RunRecord;
 import quorumbook.repl.grading.store.Store;
 import tools.jackson.databind.JsonNode;
 
@@ -39,7 +40,7 @@ class NativeJsonTest {
     void theResultInAReceiptObeysTheSameSchema(Case each) throws IOException {
         try (Store store = Store.open(folder)) {
             for (AttemptResult result : each.results()) {
-                Path receipt = store.keep(result, Evidence.none("a server"));
+                Path receipt = store.keep(RunRecord.withoutEvidence(result), RunInput.NONE);
                 String text = Files.readString(receipt.resolve("result.json"));
 
                 assertThat(new Written(Map.of("result.json", text)).against(SCHEMA, ".json"))

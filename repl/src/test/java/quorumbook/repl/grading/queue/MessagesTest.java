@@ -25,7 +25,7 @@ class MessagesTest {
     void aResultWithTwoTriesArrivesUnchanged() throws Exception {
         JobResult sent = Samples.result(Samples.paper("ana", "unclear"), "pc-1");
 
-        assertThat(sent.findings().other()).isPresent();
+        assertThat(sent.record().discarded()).isPresent();
         assertThat(received(sent.toRecords(Samples.RUN))).containsExactly(sent);
     }
 

@@ -18,7 +18,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.run.Examined;
-import quorumbook.repl.grading.run.Findings;
+import quorumbook.repl.grading.run.GradedRun;
 import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.run.RetryingGrader;
@@ -26,7 +26,6 @@ import quorumbook.repl.grading.run.RunResult;
 import quorumbook.repl.grading.run.Runner;
 import quorumbook.repl.grading.run.Spent;
 import quorumbook.repl.grading.run.Stage;
-import quorumbook.repl.grading.run.Tried;
 
 /** Papers of {@code zookeeper/tree}, judged without servers: the text says what becomes of each. */
 public final class Samples {
@@ -50,15 +49,15 @@ public final class Samples {
         return Job.of(paper, LIMIT, VERSION);
     }
 
-    public static Tried judge(Paper paper) throws InterruptedException {
+    public static GradedRun judge(Paper paper) throws InterruptedException {
         try (RetryingGrader judge = new RetryingGrader(results("none"), Fake::new, LIMIT, () -> false)) {
             return judge.judge(paper);
         }
     }
 
     public static JobResult result(Paper paper, String worker) throws InterruptedException {
-        Tried tried = judge(paper);
-        return new JobResult(job(paper).id(), worker, Findings.of(tried), tried.spent());
+        GradedRun graded = judge(paper);
+        return new JobResult(job(paper).id(), worker, graded.record(), graded.spent());
     }
 
     /** Four megabytes that do not compress much, the same each time. */

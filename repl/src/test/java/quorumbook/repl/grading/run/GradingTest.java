@@ -161,7 +161,7 @@ class GradingTest {
             }
 
             @Override
-            public void keep(Paper paper, Tried tried) throws IOException {
+            public void keep(Paper paper, GradedRun graded) throws IOException {
                 throw new IOException("No space left.");
             }
         };
@@ -181,11 +181,11 @@ class GradingTest {
             }
 
             @Override
-            public void keep(Paper paper, Tried tried) {
-                if (paper.learner().equals("ana") && tried.seen().isPresent()) {
+            public void keep(Paper paper, GradedRun graded) {
+                if (paper.learner().equals("ana") && graded.ending().evidence().isPresent()) {
                     throw new OutOfMemoryError("pretended");
                 }
-                pretended.keep(paper, tried);
+                pretended.keep(paper, graded);
             }
         };
 
@@ -210,7 +210,7 @@ class GradingTest {
             }
 
             @Override
-            public void keep(Paper paper, Tried tried) {
+            public void keep(Paper paper, GradedRun graded) {
                 throw new IllegalArgumentException("pretended");
             }
         };

@@ -64,7 +64,7 @@ class KeepingBesideTest {
         }
 
         @Override
-        public void keep(Paper paper, Tried tried) throws IOException {
+        public void keep(Paper paper, GradedRun graded) throws IOException {
             try {
                 if (!Eventually.holds(PATIENCE, before::getAsBoolean)) {
                     throw new IOException("It did not come.");

@@ -114,8 +114,8 @@ final class Pretended implements Grading.Ledger, Grading.Watcher {
     }
 
     @Override
-    public void keep(Paper paper, Tried tried) {
-        kept.put(key(paper), tried.result());
+    public void keep(Paper paper, GradedRun graded) {
+        kept.put(key(paper), graded.result());
     }
 
     private static String key(Paper paper) {

@@ -62,7 +62,8 @@ class RollTest {
 
     private static AttemptResult result(String learner, long seed) {
         return new Results(BOOK, ENGINE, Clock.systemUTC())
-                .unjudged(learner, LessonId.of("zookeeper/node-kinds"), seed, Optional.empty());
+                .unjudged(learner, LessonId.of("zookeeper/node-kinds"), seed, Optional.empty())
+                .result();
     }
 
     private static Roll roll(Intake... learners) {

@@ -185,7 +185,7 @@ class StoreLedgerTest {
 
     private AttemptResult keepUnjudged(Optional<Handed> handed) throws IOException {
         Engine engine = new Engine("0", "3", "4", "3", "processes", "none", "17");
-        AttemptResult result =
+        NotRun result =
                 new Results(book, engine, Clock.systemUTC()).unjudged("ana", LessonId.of("zookeeper/tree"), 7, handed);
         try (Store store = Store.open(out)) {
             return new StoreLedger(store, book, "none", USUAL)

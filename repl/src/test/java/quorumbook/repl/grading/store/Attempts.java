@@ -50,15 +50,14 @@ final class Attempts {
                 false);
     }
 
-    static Evidence evidence() {
+    static RunInput input() {
+        return new RunInput(SHAPE, Optional.of(TEXT), Optional.of(Duration.ofMinutes(5)));
+    }
+
+    static RunRecord run(AttemptResult result) {
         History history = new History(
                 new Given(7, Map.of("root", "/app")), List.of(new Event.Noted(NOON, "created", "/app \"ü\"\n")));
-        return new Evidence(
-                SHAPE,
-                Optional.of(TEXT),
-                Optional.of(Duration.ofMinutes(5)),
-                Optional.of(history),
-                Map.of("zk1", "INFO all is well\n", "../zk2", "x"),
-                Optional.empty());
+        return new RunRecord(
+                result, Optional.of(history), Map.of("zk1", "INFO all is well\n", "../zk2", "x"), Optional.empty());
     }
 }

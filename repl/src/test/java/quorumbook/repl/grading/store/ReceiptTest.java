@@ -25,7 +25,7 @@ class ReceiptTest {
     @BeforeEach
     void keep() throws IOException {
         try (Store store = Store.open(temp.resolve("out"))) {
-            place = store.keep(result, Attempts.evidence());
+            place = store.keep(Attempts.run(result), Attempts.input());
         }
     }
 
@@ -38,7 +38,7 @@ class ReceiptTest {
         assertThat(receipt.submission()).contains(Attempts.TEXT);
         assertThat(receipt.timeLimit()).contains(Duration.ofMinutes(5));
         assertThat(HistoryFile.read(receipt.history().orElseThrow()).history())
-                .isEqualTo(Attempts.evidence().history().orElseThrow());
+                .isEqualTo(Attempts.run(result).history().orElseThrow());
         assertThat(place.resolve("logs/zk1.log")).hasContent("INFO all is well\n");
         assertThat(place.resolve("logs/%2E.%2Fzk2.log")).hasContent("x");
         assertThat(Receipt.read(place.resolve("receipt.json"))).isEqualTo(receipt);
@@ -70,7 +70,7 @@ class ReceiptTest {
     void anAttemptThatWasNeverBegunHasAReceiptToo() throws IOException {
         AttemptResult other = Attempts.of("bob", "zookeeper/tree", 7);
         try (Store store = Store.open(temp.resolve("out"))) {
-            Receipt receipt = Receipt.read(store.keep(other, Evidence.none("no cluster")));
+            Receipt receipt = Receipt.read(store.keep(RunRecord.withoutEvidence(other), RunInput.NONE));
 
             assertThat(receipt.result()).isEqualTo(other);
             assertThat(receipt.submission()).isEmpty();
@@ -138,15 +138,13 @@ class ReceiptTest {
 
     @Test
     void onlyTheEndOfALongServerLogIsKept() throws IOException {
-        Evidence evidence = new Evidence(
-                Attempts.SHAPE,
-                Optional.of(Attempts.TEXT),
-                Optional.empty(),
+        RunRecord run = new RunRecord(
+                Attempts.of("bob", "zookeeper/tree", 7),
                 Optional.empty(),
                 Map.of("zk1", "first\n" + "x".repeat(1_000_000) + "last\n"),
                 Optional.empty());
         try (Store store = Store.open(temp.resolve("out"))) {
-            Path kept = store.keep(Attempts.of("bob", "zookeeper/tree", 7), evidence);
+            Path kept = store.keep(run, Attempts.input());
 
             assertThat(Files.readString(kept.resolve("logs/zk1.log")))
                     .hasSizeLessThan(300_000)
@@ -157,10 +155,9 @@ class ReceiptTest {
 
     @Test
     void aTextIsNotKeptWithTheResultOfAnother() throws IOException {
-        Evidence other = new Evidence(
-                Attempts.SHAPE, Optional.of("other"), Optional.empty(), Optional.empty(), Map.of(), Optional.empty());
+        RunInput other = new RunInput(Attempts.SHAPE, Optional.of("other"), Optional.empty());
         try (Store store = Store.open(temp.resolve("out"))) {
-            assertThatThrownBy(() -> store.keep(Attempts.of("bob", "zookeeper/tree", 7), other))
+            assertThatThrownBy(() -> store.keep(Attempts.run(Attempts.of("bob", "zookeeper/tree", 7)), other))
                     .isInstanceOf(IllegalArgumentException.class);
             assertThat(temp.resolve("out/.unfinished")).isEmptyDirectory();
         }

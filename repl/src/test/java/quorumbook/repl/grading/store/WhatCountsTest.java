@@ -2,7 +2,7 @@ package quorumbook.repl.grading.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static quorumbook.repl.grading.store.Attempts.NOON;
-import static quorumbook.repl.grading.store.Attempts.evidence;
+import static quorumbook.repl.grading.store.Attempts.input;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -93,7 +93,7 @@ class WhatCountsTest {
     private List<AttemptResult> run(AttemptResult... results) throws IOException {
         try (Store store = Store.open(out)) {
             for (AttemptResult result : results) {
-                store.keep(result, evidence());
+                store.keep(Attempts.run(result), input());
             }
             return store.settle(List.of(results));
         }

@@ -29,7 +29,7 @@ final class Inbox implements ResultReader.Handler {
 
     @Override
     public void result(JobResult result) throws IOException {
-        if (!live && result.findings().result().blame() == AttemptResult.Blame.INFRASTRUCTURE) {
+        if (!live && result.record().result().blame() == AttemptResult.Blame.INFRASTRUCTURE) {
             return;
         }
         try {

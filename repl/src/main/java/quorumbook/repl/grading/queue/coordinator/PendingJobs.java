@@ -16,11 +16,11 @@ import quorumbook.repl.grading.queue.Job;
 import quorumbook.repl.grading.queue.JobResult;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.run.Course;
-import quorumbook.repl.grading.run.Findings;
 import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.run.Spent;
 import quorumbook.repl.grading.run.StoreLedger;
+import quorumbook.repl.grading.store.RunRecord;
 
 /** The jobs that have no receipt yet. The first result of a job is recorded, and later ones are dropped. For one thread. */
 public final class PendingJobs {
@@ -81,7 +81,7 @@ public final class PendingJobs {
             return Optional.empty();
         }
         Paper paper = job.paper();
-        AttemptResult claimed = result.findings().result();
+        AttemptResult claimed = result.record().result();
         if (!claimed.learner().equals(job.learner())
                 || !claimed.exercise().equals(job.exercise())
                 || claimed.seed() != job.seed()
@@ -89,21 +89,21 @@ public final class PendingJobs {
             throw new IllegalArgumentException("it is not about the submission of " + job.label());
         }
         // The newest receipt counts when a run is resumed, so all of them must have the time of one clock.
-        AttemptResult kept = keep(job, result.findings().at(clock.instant()));
+        AttemptResult kept = keep(job, result.record().at(clock.instant()));
         spent = spent.and(result.spent());
         return Optional.of(kept);
     }
 
     /** Records the job as unknown, through no fault of the learner's. */
     AttemptResult giveUp(Job job) throws IOException {
-        return keep(job, Findings.withoutEvidence(results.troubled(job.paper(), EXHAUSTED, false)));
+        return keep(job, RunRecord.withoutEvidence(results.troubled(job.paper(), EXHAUSTED, false)));
     }
 
-    private AttemptResult keep(Job job, Findings findings) throws IOException {
-        ledger.keep(job.paper(), findings);
+    private AttemptResult keep(Job job, RunRecord record) throws IOException {
+        ledger.keep(job.paper(), record);
         pending.remove(job.id());
-        finished.add(findings.result());
-        return findings.result();
+        finished.add(record.result());
+        return record.result();
     }
 
     Course course(Duration took) {

@@ -72,7 +72,7 @@ public final class WorkerTable {
     void credit(JobResult result) {
         Entry worker = entry(printable(result.worker()));
         worker.judged++;
-        if (result.findings().result().engine().sandbox().equals(Engine.NO_SANDBOX)) {
+        if (result.record().result().engine().sandbox().equals(Engine.NO_SANDBOX)) {
             worker.withoutSandbox++;
         }
     }

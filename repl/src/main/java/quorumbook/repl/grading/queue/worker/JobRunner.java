@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.labs.io.DaemonThreads;
 import quorumbook.repl.grading.queue.Job;
+import quorumbook.repl.grading.run.GradedRun;
 import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.RetryingGrader;
-import quorumbook.repl.grading.run.Tried;
 
 /** Runs the long steps of one slot on a thread of their own, so that the slot can renew its lock meanwhile. */
 final class JobRunner implements AutoCloseable {
@@ -33,7 +33,7 @@ final class JobRunner implements AutoCloseable {
     }
 
     /** Cancelling the future stops the submission and ends its servers. */
-    Future<Tried> judge(Job job) {
+    Future<GradedRun> judge(Job job) {
         return submit(() -> {
             Paper paper = job.paper();
             if (!(setup.book().lab(paper.exercise()).orElseThrow().cluster() instanceof HandInstalled)) {
@@ -49,7 +49,7 @@ final class JobRunner implements AutoCloseable {
     }
 
     /** All jobs of a run have the same limit. */
-    private Tried judge(Paper paper, Duration limit) throws InterruptedException {
+    private GradedRun judge(Paper paper, Duration limit) throws InterruptedException {
         if (judge == null) {
             judge = new RetryingGrader(
                     setup.results(), () -> setup.runners().apply(limit), RetryingGrader.timeoutFor(limit), () -> false);

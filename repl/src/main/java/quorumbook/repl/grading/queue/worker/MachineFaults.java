@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.Set;
 import quorumbook.repl.grading.queue.Job;
 import quorumbook.repl.grading.queue.QueueException;
-import quorumbook.repl.grading.run.Tried;
+import quorumbook.repl.grading.run.GradedRun;
 
 /** Tells a broken machine from a job that fails everywhere: only the former fails different jobs in a row. */
 final class MachineFaults {
@@ -16,8 +16,8 @@ final class MachineFaults {
     private final Set<String> failed = new HashSet<>();
 
     /** Whether the job should go back to the queue, for another worker to try. */
-    synchronized boolean shouldRelease(Job job, Tried tried, int deliveries) {
-        if (tried.seen().isPresent()) {
+    synchronized boolean shouldRelease(Job job, GradedRun graded, int deliveries) {
+        if (graded.ending().evidence().isPresent()) {
             failed.clear();
             return false;
         }
@@ -25,7 +25,7 @@ final class MachineFaults {
         if (failed.size() >= MOST_JOBS_IN_A_ROW) {
             throw new QueueException("This worker stops, because it could not judge " + MOST_JOBS_IN_A_ROW
                     + " different jobs in a row. Other workers will get them. ./quorumbook doctor may tell what is wrong here. The last reason: "
-                    + tried.result().trouble().orElse("none"));
+                    + graded.result().trouble().orElse("none"));
         }
         return deliveries < LAST_DELIVERY;
     }

@@ -20,8 +20,7 @@ import quorumbook.repl.grading.queue.JobResult;
 import quorumbook.repl.grading.queue.QueueAdmin;
 import quorumbook.repl.grading.queue.QueueException;
 import quorumbook.repl.grading.result.AttemptResult;
-import quorumbook.repl.grading.run.Findings;
-import quorumbook.repl.grading.run.Tried;
+import quorumbook.repl.grading.run.GradedRun;
 
 /**
  * Takes one job after the other from one run. Each slot has its own consumer, since one that renews a job fetches no other
@@ -105,36 +104,36 @@ final class Slot {
 
     /** Returns whether the job is to be released; if not, its result is stored. */
     private boolean judge(Job job, JobConsumer consumer) throws InterruptedException {
-        Tried tried = await(runner.judge(job), consumer);
+        GradedRun graded = await(runner.judge(job), consumer);
         // Fails if this worker was suspended, and so may have seen timeouts that are not the learner's fault.
         consumer.renew();
-        if (run.faults().shouldRelease(job, tried, consumer.deliveries())) {
+        if (run.faults().shouldRelease(job, graded, consumer.deliveries())) {
             run.listener()
                     .warn("Gave " + job.label() + " back to the queue: "
-                            + tried.result().trouble().orElse("it could not be judged here."));
+                            + graded.result().trouble().orElse("it could not be judged here."));
             return true;
         }
-        run.listener().judged(job, await(runner.submit(() -> send(job, tried)), consumer));
+        run.listener().judged(job, await(runner.submit(() -> send(job, graded)), consumer));
         return false;
     }
 
-    private AttemptResult send(Job job, Tried judged) throws InterruptedException {
-        Tried tried = judged;
+    private AttemptResult send(Job job, GradedRun judged) throws InterruptedException {
+        GradedRun graded = judged;
         List<ProducerRecord<String, byte[]>> records;
         try {
-            records = records(job, tried);
+            records = records(job, graded);
         } catch (RuntimeException | OutOfMemoryError e) {
-            tried = run.setup().results().unwritable(job.paper(), judged, e);
-            records = records(job, tried);
+            graded = run.setup().results().unwritable(job.paper(), judged, e);
+            records = records(job, graded);
         }
         for (ProducerRecord<String, byte[]> record : records) {
             QueueAdmin.await(run.producer().send(record));
         }
-        return tried.result();
+        return graded.result();
     }
 
-    private List<ProducerRecord<String, byte[]>> records(Job job, Tried tried) {
-        return new JobResult(job.id(), run.setup().name(), Findings.of(tried), tried.spent()).toRecords(run.topics());
+    private List<ProducerRecord<String, byte[]>> records(Job job, GradedRun graded) {
+        return new JobResult(job.id(), run.setup().name(), graded.record(), graded.spent()).toRecords(run.topics());
     }
 
     /** Renews the lock while it waits, and cancels the step if that fails or the worker leaves. */

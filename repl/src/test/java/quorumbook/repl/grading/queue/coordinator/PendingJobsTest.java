@@ -39,7 +39,7 @@ class PendingJobsTest {
 
             assertThat(pending.record(first)).isPresent();
             assertThat(pending.record(Samples.result(ANA, "pc-2"))).isEmpty();
-            assertThat(store.all()).containsExactly(first.findings().result().at(now));
+            assertThat(store.all()).containsExactly(first.record().result().at(now));
         }
     }
 
@@ -49,8 +49,8 @@ class PendingJobsTest {
         try (Store store = Store.open(out)) {
             PendingJobs pending = pending(store, ANA);
 
-            assertThatThrownBy(() -> pending.record(
-                            new JobResult(Samples.job(ANA).id(), "pc-1", other.findings(), other.spent())))
+            assertThatThrownBy(() ->
+                            pending.record(new JobResult(Samples.job(ANA).id(), "pc-1", other.record(), other.spent())))
                     .hasMessageContaining("ana tree");
             assertThat(store.all()).isEmpty();
             assertThat(pending.isEmpty()).isFalse();

@@ -1,0 +1,34 @@
+package quorumbook.repl.grading.run;
+
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.AttemptResult.Blame;
+import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.store.RunRecord;
+
+/**
+ * The run that counts, with what only the process that ran it knows.
+ *
+ * @param spent includes the time of a discarded run
+ */
+public record GradedRun(RunRecord record, RunResult ending, Spent spent) {
+    public AttemptResult result() {
+        return record.result();
+    }
+
+    /** What made one check unknown may have made another one fail. */
+    boolean needsRetry() {
+        return result().verdict() == Outcome.UNKNOWN || result().has(Outcome.UNKNOWN);
+    }
+
+    /** An unknown retry replaces no verdict, unless the infrastructure failed. Then the next {@code grade} tries again. */
+    GradedRun after(GradedRun first) {
+        boolean knowsLess = result().verdict() == Outcome.UNKNOWN
+                && result().blame() != Blame.INFRASTRUCTURE
+                && first.result().verdict() != Outcome.UNKNOWN;
+        return knowsLess ? first.insteadOf(this) : insteadOf(first);
+    }
+
+    private GradedRun insteadOf(GradedRun other) {
+        return new GradedRun(record.insteadOf(other.record), ending, spent.and(other.spent));
+    }
+}
