@@ -9,6 +9,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.GeneralCodingRules;
 import quorumbook.lessons.Lesson;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.page.Screen;
 
 /**
  * Each rule with the package of test classes that break it. An exception is one more package in the rule, with its reason
@@ -162,11 +163,23 @@ enum Rule {
     GRADING_KNOWS_NO_WORKBOOK(
             noClasses()
                     .that()
-                    .resideInAPackage("quorumbook.repl.grading..")
+                    .resideInAnyPackage("quorumbook.repl.grading..", "quorumbook.repl.batch..")
                     .should()
                     .dependOnClassesThat()
                     .resideInAPackage("quorumbook.repl.workbook.."),
             "quorumbook.repl.grading.broken"),
+
+    THE_GRADE_WORKFLOW_KNOWS_NO_COMMAND_LINE_OR_SCREEN(
+            noClasses()
+                    .that()
+                    .resideInAPackage("quorumbook.repl.batch..")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage("picocli..", "quorumbook.repl.cli..")
+                    .orShould()
+                    .dependOnClassesThat()
+                    .areAssignableTo(Screen.class),
+            "quorumbook.repl.batch.broken"),
 
     THE_PACKAGES_OF_THE_ENGINE_DEPEND_ONE_WAY(
             classes()

@@ -3,18 +3,24 @@ package quorumbook.repl.cli;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import quorumbook.repl.batch.GradeRun;
 import quorumbook.repl.grading.intake.Handed;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.intake.Intakes;
 import quorumbook.repl.grading.roster.Matching;
 import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 
 /** What {@code grade --dry-run} shows: who and what was found. */
 final class DryRun {
     private DryRun() {}
 
-    static Page page(Intakes intakes, Optional<Matching> matching) {
+    /** Returns whether something is unreadable or not matched to the roster. */
+    static boolean show(GradeRun run, Screen screen) {
+        Intakes intakes = run.input().intakes();
+        Optional<Matching> matching =
+                run.input().people(List.of(), run.request().roster()).matching();
         Page.Writing page = Page.writing();
         intakes.remarks().forEach(remark -> page.line(Span.warning(remark)));
         for (Intake intake : intakes.learners()) {
@@ -34,16 +40,13 @@ final class DryRun {
                 .flatMap(each -> each.exercises().values().stream())
                 .filter(Handed.Text.class::isInstance)
                 .count();
-        return page.gap()
-                .line(Span.plain("Learners: %d. Answers to grade: %d. Learners with something unreadable: %d."
-                        .formatted(
-                                intakes.learners().size(),
-                                answers,
-                                intakes.learners().stream()
-                                        .filter(Intake::needsAPerson)
-                                        .count())))
-                .line(Span.faint("Nothing was run or written."))
-                .done();
+        long unreadable = run.intakes().stream().filter(Intake::needsAPerson).count();
+        String counts = "Learners: %d. Answers to grade: %d. Learners with something unreadable: %d."
+                .formatted(run.intakes().size(), answers, unreadable);
+        page.gap().line(Span.plain(counts)).line(Span.faint("Nothing was run or written."));
+        screen.show(page.done());
+        return unreadable > 0
+                || matching.stream().anyMatch(each -> !each.unmatched().isEmpty());
     }
 
     private static String found(Intake intake) {

@@ -25,7 +25,7 @@ final class Exercises {
     static List<LessonId> named(List<String> names, Book book, CommandSpec spec) {
         List<LessonId> wanted =
                 names.stream().map(name -> named(name, book, spec)).toList();
-        return all(book).stream()
+        return book.exercises().stream()
                 .filter(each -> wanted.isEmpty() || wanted.contains(each))
                 .toList();
     }
@@ -44,29 +44,17 @@ final class Exercises {
                 });
         LessonId id = book.syllabus()
                 .find(name)
-                .orElseThrow(() ->
-                        Usage.wrong(spec, Message.of("There is no exercise '{0}'. There are {1}.", name, all(book))));
+                .orElseThrow(() -> Usage.wrong(
+                        spec, Message.of("There is no exercise '{0}'. There are {1}.", name, book.exercises())));
         if (book.lab(id).isEmpty()) {
             throw Usage.wrong(spec, Message.of("{0} is a lesson to read; there is nothing to check.", id));
         }
         return id;
     }
 
-    /** All that can be checked, in the order of the syllabus. */
-    static List<LessonId> all(Book book) {
-        return book.syllabus().lessons().stream()
-                .filter(each -> book.lab(each).isPresent())
-                .toList();
-    }
-
-    /** Such as {@code zookeeper/tree}. */
-    static List<String> ids(List<LessonId> exercises) {
-        return exercises.stream().map(LessonId::toString).toList();
-    }
-
     /** The rubric in that file, or the plain one. */
     static Rubric rubric(Optional<Path> file, Book book, CommandSpec spec) {
-        Map<String, Declared> known = all(book).stream()
+        Map<String, Declared> known = book.exercises().stream()
                 .collect(Collectors.toMap(
                         LessonId::toString,
                         id -> declared(book.lab(id).orElseThrow().checks())));

@@ -64,7 +64,7 @@ final class ExportCli implements Callable<Integer> {
                             + present.stream().map(Path::toString).collect(Collectors.joining(", "))
                             + ". Nothing was written; choose another folder, or write over it with --force.");
         }
-        List<Path> written = written(kit, course.isPresent() ? Exercises.ids(Exercises.all(book)) : List.of());
+        List<Path> written = written(kit, course.isPresent() ? book.exerciseIds() : List.of());
         Page.Writing page = Page.writing();
         written.forEach(file -> page.line(Span.code(file.toString())));
         course.ifPresent(

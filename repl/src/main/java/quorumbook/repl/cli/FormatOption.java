@@ -2,15 +2,16 @@ package quorumbook.repl.cli;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import quorumbook.repl.grading.format.Format;
+import quorumbook.repl.batch.GradeRequest;
+import quorumbook.repl.batch.GradeRun;
 import quorumbook.repl.grading.format.Formats;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.intake.Identity;
+import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.roster.Roster;
 
 /** {@code --format}, and {@code --roster}, which some formats need. */
@@ -29,20 +30,18 @@ final class FormatOption {
             description = "The students: a course site's gradebook export as CSV or xlsx, or a list of names.")
     private Optional<Path> roster = Optional.empty();
 
-    /** The formats that were asked for. */
-    record Chosen(List<Format> results, List<GradebookFormat> gradebooks) {
-        /** Refuses before anything is judged, so that nobody waits for a file that cannot be written. */
-        void requireIds(Optional<Roster> roster, Collection<Identity> learners, CommandSpec spec) {
-            for (GradebookFormat format : gradebooks) {
-                Optional<String> refusal = format.refusal(roster, learners);
-                if (refusal.isPresent()) {
-                    throw Usage.wrong(spec, refusal.get());
-                }
+    /** Refuses before anything is judged, so that nobody waits for a file that cannot be written. */
+    static void requireIds(GradeRun run, CommandSpec spec) {
+        List<Identity> learners = run.intakes().stream().map(Intake::identity).toList();
+        for (GradebookFormat format : run.request().formats().gradebooks()) {
+            Optional<String> refusal = format.refusal(run.request().roster(), learners);
+            if (refusal.isPresent()) {
+                throw Usage.wrong(spec, refusal.get());
             }
         }
     }
 
-    Chosen chosen(CommandSpec spec) {
+    GradeRequest.Formats chosen(CommandSpec spec) {
         List<String> known = new Names();
         for (String name : names) {
             if (!known.contains(name)) {
@@ -52,7 +51,7 @@ final class FormatOption {
                                 + ". Pages for a browser are always written.");
             }
         }
-        return new Chosen(
+        return new GradeRequest.Formats(
                 names.stream().flatMap(name -> Formats.named(name).stream()).toList(),
                 GradebookFormat.all().stream()
                         .filter(format -> names.contains(format.name()))

@@ -1,19 +1,23 @@
 package quorumbook.repl.cli;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
+import quorumbook.repl.batch.GradeListener;
+import quorumbook.repl.batch.Remarks;
 import quorumbook.repl.cli.terminal.ProgressScreen;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.run.Course;
 import quorumbook.repl.grading.run.Grading;
-import quorumbook.repl.grading.run.Summary;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
 /** Shows how the grading goes: a line that changes where somebody watches, else a line now and then. Guarded by itself. */
-final class GradeProgress implements Grading.Watcher {
+final class GradeProgress implements Grading.Watcher, GradeListener {
+    private static final int MOST_REMARKS = 20;
     private static final int BAR = 12;
     private static final Duration NOW_AND_THEN = Duration.ofSeconds(10);
 
@@ -37,7 +41,28 @@ final class GradeProgress implements Grading.Watcher {
     @Override
     public void judged(AttemptResult result) {
         if (result.verdict() == Outcome.UNKNOWN) {
-            screen.happened(Page.of(Span.warning("unknown: "), Span.plain(Summary.words(result))));
+            screen.happened(Page.of(Span.warning("unknown: "), Span.plain(GradeSummary.words(result))));
+        }
+    }
+
+    @Override
+    public <T> T during(String step, Work<T> work) throws IOException {
+        return StepProgress.during(screen, step, work);
+    }
+
+    @Override
+    public void announce(String step) {
+        screen.busy(step);
+    }
+
+    /** All of them are kept in a file: a screen full of them hides those that matter. */
+    @Override
+    public void warn(List<String> remarks) {
+        remarks.stream().limit(MOST_REMARKS).forEach(remark -> screen.show(Page.of(Span.warning(remark))));
+        if (remarks.size() > MOST_REMARKS) {
+            int more = remarks.size() - MOST_REMARKS;
+            screen.show(
+                    Page.of(Span.warning("There are " + more + " more remarks; " + Remarks.FILE + " has them all.")));
         }
     }
 

@@ -115,7 +115,7 @@ final class LabCli implements Callable<Integer> {
 
     private static Page list(Book book) {
         Page.Writing page = Page.writing();
-        List<List<Span>> rows = Exercises.all(book).stream()
+        List<List<Span>> rows = book.exercises().stream()
                 .map(id -> book.lab(id).orElseThrow())
                 .map(lab -> List.of(
                         Span.code(lab.id().toString()), Span.plain(lab.cluster().describe())))

@@ -142,16 +142,10 @@ final class ReplayCli implements Callable<Integer> {
         }
     }
 
-    /** Those that it was judged under. */
-    static Limits limits(Receipt kept) {
-        Limits usual = Limits.usual();
-        return kept.timeLimit().map(usual::withWhole).orElse(usual);
-    }
-
     private Report again(Receipt kept, LessonId exercise, Program program, Book book, Screen screen)
             throws InterruptedException {
         try (SubmissionRunner runner =
-                new SubmissionRunner(program, book, sandbox.interpreters(program), limits(kept))) {
+                new SubmissionRunner(program, book, sandbox.interpreters(program), Limits.of(kept))) {
             screen.busy("starting " + book.lab(exercise).orElseThrow().cluster().describe());
             Report report = runner.runOnce(
                             exercise, kept.submission().get(), kept.result().seed())

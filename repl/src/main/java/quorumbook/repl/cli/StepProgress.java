@@ -8,6 +8,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import quorumbook.labs.io.DaemonThreads;
+import quorumbook.repl.batch.GradeListener;
 import quorumbook.repl.cli.terminal.ProgressScreen;
 import quorumbook.repl.grading.store.Progress;
 
@@ -15,7 +16,7 @@ import quorumbook.repl.grading.store.Progress;
  * Shows a step of {@code grade} once it has taken more than a second, with its count if it has one, and its time. A log gets a line every
  * ten seconds after the first. Guarded by itself.
  */
-final class StepProgress implements Progress, AutoCloseable {
+final class StepProgress implements GradeListener.Step, AutoCloseable {
     private static final Duration TICK = Duration.ofSeconds(1);
     private static final Duration BETWEEN_LINES = Duration.ofSeconds(10);
 
@@ -31,12 +32,7 @@ final class StepProgress implements Progress, AutoCloseable {
         this.step = step;
     }
 
-    @FunctionalInterface
-    interface Work<T> {
-        T run(StepProgress step) throws IOException;
-    }
-
-    static <T> T during(ProgressScreen screen, String step, Work<T> work) throws IOException {
+    static <T> T during(ProgressScreen screen, String step, GradeListener.Work<T> work) throws IOException {
         StepProgress progress = new StepProgress(screen, step);
         long begun = System.nanoTime();
         Future<?> ticks = progress.timer.scheduleAtFixedRate(
@@ -51,8 +47,8 @@ final class StepProgress implements Progress, AutoCloseable {
         }
     }
 
-    /** Goes on with another part of the same step. */
-    synchronized Progress next(String part) {
+    @Override
+    public synchronized Progress next(String part) {
         step = part;
         count = "";
         return this;

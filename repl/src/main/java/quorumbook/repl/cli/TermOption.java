@@ -49,8 +49,7 @@ final class TermOption {
         if (release && names.isEmpty()) {
             throw new IllegalArgumentException("Say what --release is for: add --term FILE --assignment NAME.");
         }
-        return file.map(each -> Term.read(each, Exercises.ids(Exercises.all(book))))
-                .orElse(Term.NONE);
+        return file.map(each -> Term.read(each, book.exerciseIds())).orElse(Term.NONE);
     }
 
     /** What to grade, together with the names given with {@code --exercise}. None means the whole course. */

@@ -106,6 +106,15 @@ public final class Book {
         return syllabus;
     }
 
+    /** The lessons that can be checked, in the order of the syllabus. */
+    public List<LessonId> exercises() {
+        return syllabus.lessons().stream().filter(id -> lab(id).isPresent()).toList();
+    }
+
+    public List<String> exerciseIds() {
+        return exercises().stream().map(LessonId::toString).toList();
+    }
+
     /** As its text is now: an author may be writing it. */
     public Lesson lesson(LessonId id) {
 

@@ -18,6 +18,7 @@ import quorumbook.labs.history.History;
 import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
+import quorumbook.repl.grading.run.Limits;
 import quorumbook.repl.grading.store.Receipt;
 import quorumbook.repl.grading.store.RunInput;
 import quorumbook.repl.grading.store.RunRecord;
@@ -117,7 +118,7 @@ class ReplayCliTest extends Listening {
 
     @Test
     void aSubmissionThatIsRunAgainMayRunAsLongAsItMightThen() throws IOException {
-        assertThat(ReplayCli.limits(Receipt.read(receipt)).whole()).isEqualTo(Duration.ofSeconds(900));
+        assertThat(Limits.of(Receipt.read(receipt)).whole()).isEqualTo(Duration.ofSeconds(900));
     }
 
     private static int replay(Path place) {

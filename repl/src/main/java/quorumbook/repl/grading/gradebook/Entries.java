@@ -1,5 +1,6 @@
 package quorumbook.repl.grading.gradebook;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -8,8 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Stream;
 import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.AttemptResult.Blame;
 import quorumbook.repl.grading.roster.Matching;
 import quorumbook.repl.grading.roster.People;
 import quorumbook.repl.grading.roster.Person;
@@ -62,7 +65,9 @@ final class Entries {
                 .scored(person.student()
                         .flatMap(student -> perhapsUnmatched(
                                 person.key(), student, like, people.matching().orElseThrow()))
-                        .orElseGet(() -> own.isEmpty() ? Unjudged.nothing(person.key(), like) : own.get(0)));
+                        .orElseGet(() -> own.isEmpty()
+                                ? derived(person.key(), like, AttemptResult.NOTHING_HANDED_IN, Blame.LEARNER)
+                                : own.get(0)));
     }
 
     private List<AttemptResult> results(Stream<String> keys, String exercise) {
@@ -84,7 +89,7 @@ final class Entries {
         }
         String why = "different answers were handed in as " + learners(handedIn, " and ")
                 + "; remove the one that does not count, and its folder in receipts";
-        return Optional.of(scoring.rubric().scored(Unjudged.open(person.key(), handedIn.get(0), why)));
+        return Optional.of(scoring.rubric().scored(derived(person.key(), handedIn.get(0), why, Blame.NOBODY)));
     }
 
     /** A student gets no 0 while a submission that may be theirs is not matched. */
@@ -102,8 +107,14 @@ final class Entries {
         }
         String which =
                 unmatched.size() > 3 ? "one of " + unmatched.size() + " submissions" : learners(unmatched, " or ");
-        return Optional.of(Unjudged.open(
-                key, like, "no answer was found, but " + which + " is not matched to the roster and may be theirs"));
+        String why = "no answer was found, but " + which + " is not matched to the roster and may be theirs";
+        return Optional.of(derived(key, like, why, Blame.NOBODY));
+    }
+
+    /** A result that follows from the roster. It is never stored, so it cannot outlive the reason for it. */
+    private static AttemptResult derived(String learner, AttemptResult like, String why, Blame blame) {
+        UUID attempt = UUID.nameUUIDFromBytes((learner + "\n" + like.exercise()).getBytes(StandardCharsets.UTF_8));
+        return like.withoutRun(learner, attempt.toString(), 0, why, blame);
     }
 
     private static String learners(List<AttemptResult> results, String between) {

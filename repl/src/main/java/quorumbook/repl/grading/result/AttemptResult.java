@@ -70,6 +70,27 @@ public record AttemptResult(
                 again);
     }
 
+    /** A result without a run, for the same exercise and with the same time and engine. */
+    public AttemptResult withoutRun(String learner, String attempt, long seed, String why, Blame blame) {
+        return new AttemptResult(
+                learner,
+                exercise,
+                title,
+                attempt,
+                seed,
+                "",
+                gradedAt,
+                Duration.ZERO,
+                engine,
+                Optional.of(why),
+                blame,
+                List.of(),
+                declared,
+                List.of(),
+                "",
+                false);
+    }
+
     /** The same under another learner's key. */
     public AttemptResult of(String key) {
         return new AttemptResult(

@@ -60,17 +60,11 @@ public final class Grading {
     /** Is told how it goes, once a second and when somebody is done. */
     public interface Watcher {
         /** For a caller that shows no progress. */
-        Watcher NONE = new Watcher() {
-            @Override
-            public void went(Course course) {}
+        Watcher NONE = new Watcher() {};
 
-            @Override
-            public void judged(AttemptResult result) {}
-        };
+        default void went(Course course) {}
 
-        void went(Course course);
-
-        void judged(AttemptResult result);
+        default void judged(AttemptResult result) {}
     }
 
     /**
@@ -111,7 +105,7 @@ public final class Grading {
         workers.forEach(Thread::start);
         try {
             await();
-            over = !isStopped();
+            over = !stopped;
         } finally {
             stop();
             for (Thread worker : workers) {
@@ -141,7 +135,7 @@ public final class Grading {
      * @return whether there was anything left to end
      */
     public boolean stop() {
-        boolean going = !over && !isStopped();
+        boolean going = !over && !stopped;
         stopped = true;
         settled.countDown();
         workers.forEach(Thread::interrupt);
@@ -150,7 +144,7 @@ public final class Grading {
 
     /** Whether it was ended before everything was judged. */
     public boolean wasStopped() {
-        return isStopped() && !over;
+        return stopped && !over;
     }
 
     /** Why it ended before everything was judged, if no servers could be had any more: a sentence. */
@@ -158,15 +152,11 @@ public final class Grading {
         return standstill;
     }
 
-    private boolean isStopped() {
-        return stopped;
-    }
-
     private void work(int worker, WorkList list) {
         try (Keeper keeper = new Keeper();
-                RetryingGrader judge = new RetryingGrader(results, runners, timeout, this::isStopped)) {
+                RetryingGrader judge = new RetryingGrader(results, runners, timeout, () -> stopped)) {
             Optional<Paper> paper = list.next(worker);
-            while (paper.isPresent() && !isStopped() && standstill().isEmpty()) {
+            while (paper.isPresent() && !stopped && standstill().isEmpty()) {
                 begin(worker, paper.get());
                 Optional<String> without = judge(judge, keeper, paper.get());
                 count(without);
@@ -207,7 +197,6 @@ public final class Grading {
     /** Tells why there were no servers to judge it on, if there were none. */
     private Optional<String> judge(RetryingGrader judge, Keeper keeper, Paper paper) throws InterruptedException {
         GradedRun graded = judge.judge(paper);
-        spend(graded.spent());
         keeper.keep(() -> keep(paper, graded));
         return graded.ending() instanceof RunResult.NoServers none ? Optional.of(none.reason()) : Optional.empty();
     }
@@ -219,7 +208,7 @@ public final class Grading {
             laps.lap(Stage.RECEIPT);
             synchronized (this) {
                 judged.put(paper, result);
-                spent = spent.and(laps.spent());
+                spent = spent.and(graded.spent()).and(laps.spent());
             }
             watcher.judged(result);
             watcher.went(course());
@@ -243,10 +232,6 @@ public final class Grading {
             ledger.keep(paper, unknown);
             return unknown.result();
         }
-    }
-
-    private synchronized void spend(Spent more) {
-        spent = spent.and(more);
     }
 
     /** What the time of all that was judged in this run went into; what goes on side by side is added up. */

@@ -1,6 +1,7 @@
 package quorumbook.repl.grading.run;
 
 import java.time.Duration;
+import quorumbook.repl.grading.store.Receipt;
 
 /**
  * What one submission may take before it is ended; what its cluster holds then is judged all the same.
@@ -13,6 +14,11 @@ public record Limits(Duration whole, long output, int kept) {
     /** Five minutes, eight million characters. */
     public static Limits usual() {
         return new Limits(Duration.ofMinutes(5), 8_000_000, 32_000);
+    }
+
+    /** Those that it was judged under. */
+    public static Limits of(Receipt receipt) {
+        return receipt.timeLimit().map(usual()::withWhole).orElse(usual());
     }
 
     public Limits withWhole(Duration limit) {

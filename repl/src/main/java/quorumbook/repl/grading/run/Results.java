@@ -69,28 +69,21 @@ public final class Results {
         Report report = examined.report();
         Lesson lesson = book.lesson(paper.exercise())
                 .filledWith(report.history().given().values());
-        boolean sameExercise = report.lab().toString().equals(paper.exercise().toString());
-        List<CheckResult> checks = sameExercise
-                ? report.judged().stream().map(judged -> check(judged, lesson)).toList()
-                : List.of();
-        Optional<String> trouble = sameExercise
-                ? Optional.empty()
-                : Optional.of("another exercise was judged (" + report.lab() + "); please report this");
-        return result(
-                paper,
-                trouble,
-                sameExercise ? Blame.NOBODY : Blame.INFRASTRUCTURE,
-                examined.limits(),
-                checks,
-                examined.transcript(),
-                examined.took(),
-                again);
+        List<CheckResult> checks = List.of();
+        Optional<String> trouble = Optional.empty();
+        if (report.lab().toString().equals(paper.exercise().toString())) {
+            checks = report.judged().stream()
+                    .map(judged -> check(judged, lesson))
+                    .toList();
+        } else {
+            trouble = Optional.of("another exercise was judged (" + report.lab() + "); please report this");
+        }
+        return result(paper, trouble, examined.limits(), checks, examined.transcript(), examined.took(), again);
     }
 
     /** Nothing could be judged through a fault of ours. */
     public AttemptResult troubled(Paper paper, String sentence, boolean again) {
-        return result(
-                paper, Optional.of(sentence), Blame.INFRASTRUCTURE, List.of(), List.of(), "", Duration.ZERO, again);
+        return result(paper, Optional.of(sentence), List.of(), List.of(), "", Duration.ZERO, again);
     }
 
     /** In place of a try whose evidence could not be serialized, such as for lack of memory. */
@@ -109,30 +102,12 @@ public final class Results {
                 .orElse(AttemptResult.NOTHING_HANDED_IN);
         AttemptResult like =
                 unjudged.computeIfAbsent(exercise, id -> troubled(new Paper("", id, "", "", 0), "", false));
-        AttemptResult result = new AttemptResult(
-                learner,
-                like.exercise(),
-                like.title(),
-                UUID.randomUUID().toString(),
-                seed,
-                "",
-                like.gradedAt(),
-                Duration.ZERO,
-                like.engine(),
-                Optional.of(why),
-                state.blame,
-                List.of(),
-                like.declared(),
-                List.of(),
-                "",
-                false);
-        return new NotRun(result, state);
+        return new NotRun(like.withoutRun(learner, UUID.randomUUID().toString(), seed, why, state.blame), state);
     }
 
     private AttemptResult result(
             Paper paper,
             Optional<String> trouble,
-            Blame blame,
             List<String> limits,
             List<CheckResult> checks,
             String output,
@@ -149,7 +124,7 @@ public final class Results {
                 took,
                 engine.get(),
                 trouble,
-                blame,
+                trouble.isPresent() ? Blame.INFRASTRUCTURE : Blame.NOBODY,
                 limits,
                 lab(paper).checks().size(),
                 checks,

@@ -1,4 +1,4 @@
-/** Grades submissions: {@code Grading} calls {@code RetryingGrader}, which calls {@code SubmissionRunner}. */
+/** Runs and judges submissions: {@code Grading} calls {@code RetryingGrader}, which calls {@code SubmissionRunner}. */
 @NullMarked
 package quorumbook.repl.grading.run;
 

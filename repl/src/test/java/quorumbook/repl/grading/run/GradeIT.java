@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Folders;
+import quorumbook.repl.grading.format.VerdictTable;
 import quorumbook.repl.grading.store.Store;
 
 /** A class graded by the program itself on real servers: in any order, by any number, and through its own end. */

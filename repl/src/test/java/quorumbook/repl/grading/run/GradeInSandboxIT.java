@@ -9,6 +9,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import quorumbook.repl.grading.format.VerdictTable;
 
 /** The program as a teacher starts it for strangers, who are graded side by side. */
 @Tag("smoke")

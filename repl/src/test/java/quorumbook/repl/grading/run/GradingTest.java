@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import quorumbook.labs.await.Eventually;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.grading.format.VerdictTable;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
 import quorumbook.repl.grading.result.Engine;

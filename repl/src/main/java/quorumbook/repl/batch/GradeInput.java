@@ -1,4 +1,4 @@
-package quorumbook.repl.cli;
+package quorumbook.repl.batch;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.classroom.room.ClassRecords;
@@ -18,16 +19,38 @@ import quorumbook.repl.grading.intake.Intakes;
 import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.roster.People;
 import quorumbook.repl.grading.roster.Roster;
+import quorumbook.repl.grading.store.Store;
 
 /**
  * The submissions of a run, with what classrooms and the roster know about them.
  *
  * @param learners also those of earlier runs
  */
-record GradeInput(Intakes intakes, Learners learners, List<ClassRecords> classes) {
+public record GradeInput(Intakes intakes, Learners learners, List<ClassRecords> classes) {
 
-    /** @param given the paths on the command line */
-    static GradeInput of(List<Path> given, Intakes found, Earlier earlier, Optional<Roster> roster) throws IOException {
+    static GradeInput read(GradeRequest request) throws IOException {
+        Path out = request.out().toAbsolutePath().normalize();
+        if (request.submissions().stream()
+                .anyMatch(each -> each.toAbsolutePath().normalize().equals(out))) {
+            throw new IllegalArgumentException("Results cannot go to " + request.out()
+                    + ", where submissions are. Name another folder with --out.");
+        }
+        GradeInput found = find(request, request.wanted(), request.roster());
+        if (found.intakes.learners().isEmpty()) {
+            throw new IllegalArgumentException("There is no submission in "
+                    + request.submissions().stream().map(Path::toString).collect(Collectors.joining(", "))
+                    + ". Give a folder that holds a folder or a zip of each learner, or such submissions.");
+        }
+        return found;
+    }
+
+    static GradeInput find(GradeRequest request, List<String> wanted, Optional<Roster> roster) throws IOException {
+        List<Path> given = request.submissions();
+        List<String> known = Intakes.knownIn(request.book());
+        Earlier earlier = new Earlier(Store.learners(request.out()), Learners.in(request.out()));
+        Intakes found = request.oneEach()
+                ? Intakes.ofOneEach(given, wanted, known, earlier)
+                : Intakes.of(given, wanted, known, earlier);
         Set<Path> roots = new TreeSet<>();
         for (Path path : given) {
             ClassRecords.around(path).ifPresent(roots::add);
@@ -61,7 +84,7 @@ record GradeInput(Intakes intakes, Learners learners, List<ClassRecords> classes
     }
 
     /** The people of this run, and those with these keys. */
-    People people(Collection<String> earlier, Optional<Roster> roster) {
+    public People people(Collection<String> earlier, Optional<Roster> roster) {
         return People.of(
                 learners,
                 Stream.concat(intakes.learners().stream().map(Intake::learner), earlier.stream())

@@ -1,4 +1,4 @@
-package quorumbook.repl.cli;
+package quorumbook.repl.batch;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -27,31 +27,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.labs.io.AtomicFiles;
-import quorumbook.lessons.LessonId;
 import quorumbook.repl.classroom.LocalClass;
 import quorumbook.repl.classroom.learner.ClassroomClient;
 import quorumbook.repl.classroom.protocol.DueDate;
 import quorumbook.repl.classroom.room.ClassRecords;
 import quorumbook.repl.grading.format.Formats;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
-import quorumbook.repl.grading.intake.Earlier;
-import quorumbook.repl.grading.intake.Intake;
-import quorumbook.repl.grading.intake.Intakes;
-import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.report.Handmade;
-import quorumbook.repl.grading.report.Stored;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.rubric.Score;
-import quorumbook.repl.grading.run.NotRun;
 import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.Results;
-import quorumbook.repl.grading.run.Roll;
 import quorumbook.repl.grading.run.Spent;
-import quorumbook.repl.grading.store.Progress;
-import quorumbook.repl.grading.store.RunInput;
+import quorumbook.repl.grading.run.StoreLedger;
 import quorumbook.repl.grading.store.RunRecord;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.Overrides;
@@ -60,7 +51,7 @@ import quorumbook.repl.grading.term.Term;
 /** From hand-in to feedback, with a real classroom and store. In place of a trial, a submission "// N" passes N of five checks. */
 class TermGradingTest {
     private static final Instant DUE = Instant.parse("2097-03-04T22:59:00Z");
-    private static final List<String> KNOWN = Exercises.ids(Exercises.all(BOOK));
+    private static final List<String> KNOWN = BOOK.exerciseIds();
     private static final Rubric RUBRIC = Rubric.plain(Map.of());
 
     @TempDir
@@ -70,7 +61,7 @@ class TermGradingTest {
     private Path termFile;
     private Path rosterFile;
     private LocalClass classroom;
-    private GradeOutputs.Written written;
+    private ClassScores scores;
     private String said;
 
     @BeforeEach
@@ -186,7 +177,7 @@ class TermGradingTest {
         grade();
         override("21001,tree,7.25,Explained in the lab");
         assertThat(grade()).containsExactly("7.25", "0");
-        assertThat(written.wantsAPerson()).isFalse();
+        assertThat(scores.wantsAPerson()).isFalse();
         for (String file : List.of(
                 "index.html",
                 "learners/ana-ruiz.html",
@@ -210,10 +201,10 @@ class TermGradingTest {
         ana.handIn(TREE, "// 5");
         grade();
         assertThat(grade()).containsExactly("7.25", "0");
-        assertThat(written.findings()).singleElement().asString().contains("has changed since");
+        assertThat(scores.findings()).singleElement().asString().contains("has changed since");
         override("21001,tree,7.25,It stands");
         grade();
-        assertThat(written.findings()).isEmpty();
+        assertThat(scores.findings()).isEmpty();
     }
 
     @Test
@@ -222,7 +213,7 @@ class TermGradingTest {
         assertThat(grade(download)).containsExactly("open", "0");
         override("ana,tree,6,\nben,tree,3,Oral exam");
         assertThat(grade(download)).containsExactly("6", "3");
-        assertThat(written.wantsAPerson()).isFalse();
+        assertThat(scores.wantsAPerson()).isFalse();
         assertThat(out.resolve("moodle/gradebook.csv")).content().contains("Ben Okafor,3.00");
     }
 
@@ -275,7 +266,7 @@ class TermGradingTest {
         assertThat(grade(download("ruizana_LATE_1_6_tree.jsh", 2))).containsExactly("8", "0");
         assertThat(grade(download("ruizana_LATE_1_7_tree.jsh", 5), download("okaforben_LATE_2_8_tree.jsh", 5)))
                 .containsExactly("9", "10");
-        assertThat(written.grades().results()).allMatch(each -> each.is(Adjustment.Flag.LATE));
+        assertThat(scores.grades().results()).allMatch(each -> each.is(Adjustment.Flag.LATE));
     }
 
     @Test
@@ -360,64 +351,67 @@ class TermGradingTest {
     }
 
     /** Grades and releases, and returns each row's points. */
-    private List<String> grade(Path... paths) throws IOException {
+    private List<String> grade(Path... paths) throws IOException, InterruptedException {
         List<Path> given = paths.length == 0 ? List.of(classroom.submissions()) : List.of(paths);
         Term term = Term.read(termFile, KNOWN);
         Optional<Roster> roster = Optional.of(Roster.read(rosterFile));
-        Earlier earlier = new Earlier(Store.learners(out), Learners.in(out));
-        GradeInput input = GradeInput.of(given, Intakes.of(given, List.of(TREE), KNOWN, earlier), earlier, roster);
-        GradeClass group =
-                GradeClass.read(out, input.people(earlier.keys(), roster), List.of(TREE), term, BOOK, RUBRIC);
+        GradeRequest.Formats formats = new GradeRequest.Formats(
+                Formats.names().stream()
+                        .flatMap(name -> Formats.named(name).stream())
+                        .toList(),
+                GradebookFormat.all());
+        GradeRun run = GradeRun.read(
+                new GradeRequest(
+                        BOOK, given, false, out, List.of(TREE), term, roster, RUBRIC, formats, Optional.of(1L)),
+                new SilentListener());
+        run.checkFiles();
         try (Store store = Store.open(out)) {
-            store.keep(Learners.FILE, input.learners().json());
-            group.record(input.intakes().learners(), out, store);
-            FormatOption.Chosen formats = new FormatOption.Chosen(
-                    Formats.names().stream()
-                            .flatMap(name -> Formats.named(name).stream())
-                            .toList(),
-                    GradebookFormat.all());
-            written = new GradeOutputs(out, store, BOOK, formats, RUBRIC, group)
-                    .write(
-                            store.settle(judge(input.intakes().learners(), group, store)),
-                            List.of(),
-                            step -> Progress.NONE);
+            FakeJudge judge = new FakeJudge(new StoreLedger(store, BOOK, "none", Duration.ofMinutes(5)));
+            scores = run.grade(judge, List.of()).orElseThrow().scores();
+            for (ClassRecords each : run.input().classes()) {
+                said = new GradeRelease(each, scores.grades(), new StoredAttempts(store, BOOK))
+                        .release(term, term.assignments())
+                        .plainText();
+            }
         }
-        for (ClassRecords each : input.classes()) {
-            said = new GradeRelease(
-                            each,
-                            written.grades(),
-                            AttemptResult::checks,
-                            AttemptResult::limits,
-                            result -> Stored.NOTHING)
-                    .release(term, term.assignments())
-                    .plainText();
-        }
-        return written.grades().results().stream()
+        return scores.grades().results().stream()
                 .map(each -> Score.of(each).shortly())
                 .toList();
     }
 
-    private static List<AttemptResult> judge(List<Intake> intakes, GradeClass group, Store store) throws IOException {
-        Results results = new Results(BOOK, new Handmade("", TREE).done().engine(), Clock.systemUTC());
-        List<Paper> replaced = group.replaced(intakes, 1, BOOK);
-        Roll roll =
-                Roll.of(intakes, List.of(LessonId.of(TREE)), 1, BOOK, results).and(replaced);
-        List<AttemptResult> all =
-                new ArrayList<>(roll.unjudged().stream().map(NotRun::result).toList());
-        for (Paper paper : roll.papers()) {
-            Handmade result = new Handmade(paper.learner(), TREE)
-                    .submitted(paper.sha256())
-                    .attempt(UUID.randomUUID());
-            int passes = Integer.parseInt(paper.text().substring(3, 4));
-            IntStream.range(0, passes).forEach(check -> result.pass("check-" + check));
-            IntStream.range(passes, 5).forEach(check -> result.fail("check-" + check, "yes", "no"));
-            all.add(result.done());
+    private record FakeJudge(StoreLedger ledger) implements GradeRun.Judge {
+        @Override
+        public Results prepare() {
+            return new Results(BOOK, new Handmade("", TREE).done().engine(), Clock.systemUTC());
         }
-        for (AttemptResult each : all) {
-            store.keep(RunRecord.withoutEvidence(each), RunInput.NONE);
+
+        @Override
+        public Optional<GradeRun.Judged> judge(List<Paper> papers, Results results) throws IOException {
+            List<AttemptResult> all = new ArrayList<>();
+            for (Paper paper : papers) {
+                Handmade result = new Handmade(paper.learner(), TREE)
+                        .submitted(paper.sha256())
+                        .attempt(UUID.randomUUID());
+                int passes = Integer.parseInt(paper.text().substring(3, 4));
+                IntStream.range(0, passes).forEach(check -> result.pass("check-" + check));
+                IntStream.range(passes, 5).forEach(check -> result.fail("check-" + check, "yes", "no"));
+                all.add(result.done());
+                ledger.keep(paper, RunRecord.withoutEvidence(result.done()));
+            }
+            return Optional.of(new GradeRun.Judged(all, Spent.nothing(), Optional.empty()));
         }
-        return new GradeJudging.Judged(all, Spent.nothing(), Optional.empty())
-                .without(replaced)
-                .results();
+    }
+
+    private static final class SilentListener implements GradeListener {
+        @Override
+        public <T> T during(String step, Work<T> work) throws IOException {
+            return work.run((done, all) -> {});
+        }
+
+        @Override
+        public void announce(String step) {}
+
+        @Override
+        public void warn(List<String> remarks) {}
     }
 }

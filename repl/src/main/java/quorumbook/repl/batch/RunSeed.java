@@ -1,4 +1,4 @@
-package quorumbook.repl.cli;
+package quorumbook.repl.batch;
 
 import java.io.IOException;
 import java.nio.file.Files;

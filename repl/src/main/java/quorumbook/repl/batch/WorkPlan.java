@@ -1,4 +1,4 @@
-package quorumbook.repl.grading.run;
+package quorumbook.repl.batch;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.Submission;
@@ -14,23 +15,23 @@ import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.intake.Handed;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.run.NotRun;
+import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.Results;
 
 /**
  * All learners times all exercises: what is to be judged, and what cannot be.
  *
  * @param unjudged results of their own: nothing was handed in, it was refused, or it could not be read
+ * @param replaced those of the papers that a later version has replaced
  */
-public record Roll(List<Paper> papers, List<NotRun> unjudged) {
-    public Roll {
-        papers = List.copyOf(papers);
-        unjudged = List.copyOf(unjudged);
-    }
+record WorkPlan(List<Paper> papers, List<NotRun> unjudged, List<Paper> replaced) {
 
     /**
      * @param seed of the whole run: each attempt has one of its own that comes from it, unless the submission answers
      *     questions about the values of another one
      */
-    public static Roll of(List<Intake> learners, List<LessonId> exercises, long seed, Book book, Results results) {
+    static WorkPlan of(List<Intake> learners, List<LessonId> exercises, long seed, Book book, Results results) {
         List<Paper> papers = new ArrayList<>();
         List<NotRun> unjudged = new ArrayList<>();
         for (Intake learner : learners) {
@@ -45,33 +46,44 @@ public record Roll(List<Paper> papers, List<NotRun> unjudged) {
                 }
             }
         }
-        return new Roll(papers, unjudged);
+        return new WorkPlan(papers, unjudged, List.of());
     }
 
     /** @param seed of the whole run */
-    public static Paper paper(Intake learner, LessonId exercise, Handed.Text text, long seed, Book book) {
+    static Paper paper(Intake learner, LessonId exercise, Handed.Text text, long seed, Book book) {
         long drawn = Submission.draw(book.lab(exercise).orElseThrow(), text.text())
                 .orElse(Paper.seed(seed, learner.learner(), exercise.toString()));
         return new Paper(learner.learner(), exercise, text.text(), text.sha256(), drawn);
     }
 
-    public Roll and(List<Paper> more) {
-        return new Roll(Stream.concat(papers.stream(), more.stream()).distinct().toList(), unjudged);
+    WorkPlan withReplaced(List<Paper> more) {
+        return new WorkPlan(
+                Stream.concat(papers.stream(), more.stream()).distinct().toList(), unjudged, more);
+    }
+
+    /** Leaves out replaced versions: the store must take the latest version's result as the last, whichever was judged first. */
+    List<AttemptResult> latest(List<AttemptResult> notRun, List<AttemptResult> judged) {
+        Set<List<String>> versions = replaced.stream()
+                .map(paper -> List.of(paper.learner(), paper.exercise().toString(), paper.sha256()))
+                .collect(Collectors.toSet());
+        return Stream.concat(notRun.stream(), judged.stream())
+                .filter(each -> !versions.contains(List.of(each.learner(), each.exercise(), each.submitted())))
+                .toList();
     }
 
     /**
      * Who handed in answers of one and the same attempt, a sentence each: no two learners are given the same values.
      *
-     * @param before what was judged earlier, also of learners who are not on this roll
+     * @param before what was judged earlier, also of learners who are not in this plan
      */
-    public List<String> shared(List<AttemptResult> before) {
+    List<String> shared(List<AttemptResult> before) {
         Map<String, Set<String>> attempts = attempts(before);
         attempts.keySet().retainAll(attempts(List.of()).keySet());
         return shared(attempts);
     }
 
-    /** The same, also of attempts that nobody on this roll hands in. */
-    public List<String> everShared(List<AttemptResult> before) {
+    /** The same, also of attempts that nobody in this plan hands in. */
+    List<String> everShared(List<AttemptResult> before) {
         return shared(attempts(before));
     }
 

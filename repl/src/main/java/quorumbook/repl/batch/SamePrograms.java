@@ -1,4 +1,4 @@
-package quorumbook.repl.grading.run;
+package quorumbook.repl.batch;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -18,7 +18,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
 
 /** Finds answers to one exercise whose Java is the same apart from comments, layout and names. It works on tokens, so they need not compile. */
-public final class SamePrograms {
+final class SamePrograms {
     /** About five lines. Shorter programs are often the same by chance. */
     private static final int LEAST_OWN_TOKENS = 60;
 

@@ -1,4 +1,4 @@
-package quorumbook.repl.cli;
+package quorumbook.repl.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,7 +16,6 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.run.NotRun;
 import quorumbook.repl.grading.run.Results;
-import quorumbook.repl.grading.run.Roll;
 import quorumbook.repl.grading.store.Store;
 
 class RemarksTest {
@@ -53,7 +52,7 @@ class RemarksTest {
     }
 
     private static List<AttemptResult> judged(List<String> names) {
-        return Roll.of(
+        return WorkPlan.of(
                         learners(names),
                         List.of(LessonId.of("zookeeper/tree")),
                         7,

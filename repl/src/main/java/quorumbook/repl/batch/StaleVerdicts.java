@@ -1,5 +1,6 @@
-package quorumbook.repl.grading.run;
+package quorumbook.repl.batch;
 
+import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,21 +19,33 @@ import quorumbook.repl.grading.result.AttemptResult;
  *
  * @param results one at most for each learner and exercise
  */
-public record Marks(List<AttemptResult> results) {
+public record StaleVerdicts(List<AttemptResult> results) {
     /** More of them would fill the screen; the pages have them all. */
     private static final int MOST_NAMES = 12;
 
-    public Marks {
-        results = List.copyOf(results);
+    /** A sentence on the verdicts whose submissions are gone, and one on those with a newer submission. */
+    public record Found(Optional<String> left, Optional<String> overtaken) {}
+
+    /** Reads the submissions again, since grading may have taken hours. */
+    Found find(GradeRequest request) throws IOException {
+        try {
+            List<Intake> now = GradeInput.find(request, exercises(), Optional.empty())
+                    .intakes()
+                    .learners();
+            return new Found(left(now), overtaken(now));
+        } catch (IllegalArgumentException e) {
+            // All submissions were removed meanwhile. Their verdicts still count.
+            return new Found(Optional.empty(), Optional.empty());
+        }
     }
 
-    /** Those that the pages tell of. */
-    public List<String> exercises() {
+    /** Those that the pages show. */
+    List<String> exercises() {
         return results.stream().map(AttemptResult::exercise).distinct().toList();
     }
 
     /** Whose later submissions nobody has judged: they came while others were, or belong to an exercise of an earlier run. */
-    public Optional<String> overtaken(List<Intake> now) {
+    Optional<String> overtaken(List<Intake> now) {
         Set<List<String>> judged = results.stream()
                 .map(result -> List.of(result.learner(), result.exercise(), result.submitted()))
                 .collect(Collectors.toSet());
@@ -52,8 +65,9 @@ public record Marks(List<AttemptResult> results) {
     }
 
     /** Whose verdicts stay although the file is gone, or the learner. */
-    public Optional<String> left(List<Intake> now) {
-        Map<String, Set<String>> there = now.stream().collect(Collectors.toMap(Intake::learner, Marks::handedIn));
+    Optional<String> left(List<Intake> now) {
+        Map<String, Set<String>> there =
+                now.stream().collect(Collectors.toMap(Intake::learner, StaleVerdicts::handedIn));
         Map<String, Set<String>> left = new TreeMap<>();
         for (AttemptResult each : results) {
             boolean isThere = there.getOrDefault(each.learner(), Set.of()).contains(each.exercise())

@@ -1,4 +1,4 @@
-package quorumbook.repl.cli;
+package quorumbook.repl.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +18,7 @@ import quorumbook.labs.cluster.Folders;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.format.Case;
+import quorumbook.repl.grading.format.Format;
 import quorumbook.repl.grading.format.Formats;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.intake.Learners;
@@ -31,7 +31,6 @@ import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.roster.People;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Rubric;
-import quorumbook.repl.grading.store.Progress;
 import quorumbook.repl.grading.store.RunInput;
 import quorumbook.repl.grading.store.RunRecord;
 import quorumbook.repl.grading.store.Store;
@@ -120,20 +119,11 @@ class GradeOutputsTest {
                 false);
         Roster roster =
                 Roster.read(Files.writeString(temp.resolve("roster.csv"), "Name,Username\nZoé O'Neil,zoe\n张伟,wei\n"));
-        GradeClass group = group(out, List.of("zoe"), Optional.of(roster));
-
         try (Store store = Store.open(out)) {
             store.keep(RunRecord.withoutEvidence(tree), new RunInput("", Optional.of(code), Optional.empty()));
             store.keep(RunRecord.withoutEvidence(lock), RunInput.NONE);
-            FormatOption.Chosen formats = new FormatOption.Chosen(List.of(), GradebookFormat.all());
-            GradeOutputs.Written written = new GradeOutputs(
-                            out,
-                            store,
-                            Book.in(Path.of(System.getProperty("quorumbook.home"))),
-                            formats,
-                            Rubric.plain(Map.of()),
-                            group)
-                    .write(store.settle(List.of(tree, lock)), group.remarks(List.of()), step -> Progress.NONE);
+            GradeRequest.Formats formats = new GradeRequest.Formats(List.of(), GradebookFormat.all());
+            Graded written = write(out, store, List.of(tree, lock), Optional.of(roster), formats);
 
             assertThat(written.wantsAPerson()).isFalse();
             assertThat(written.notes()).anyMatch(note -> note.endsWith("with these maximums: zookeeper/tree 10.00."));
@@ -165,7 +155,7 @@ class GradeOutputsTest {
         AttemptResult mixed = Case.MIXED.scored().get(0).result();
 
         assertThat(grade(temp, List.of(mixed)).wantsAPerson()).isTrue();
-        GradeOutputs.Written later = grade(temp, TREE);
+        Graded later = grade(temp, TREE);
         assertThat(later.wantsAPerson()).isTrue();
         assertThat(later.notes()).singleElement().asString().startsWith("Points are open in 1 of the results");
     }
@@ -190,23 +180,14 @@ class GradeOutputsTest {
         return files;
     }
 
-    private static GradeOutputs.Written grade(Path out, List<AttemptResult> run) throws IOException {
+    private static Graded grade(Path out, List<AttemptResult> run) throws IOException {
         try (Store store = Store.open(out)) {
             for (AttemptResult result : run) {
                 store.keep(RunRecord.withoutEvidence(result), RunInput.NONE);
             }
-            return new GradeOutputs(
-                            out,
-                            store,
-                            Book.in(Path.of(System.getProperty("quorumbook.home"))),
-                            new FormatOption.Chosen(
-                                    List.of(
-                                            Formats.named("csv").orElseThrow(),
-                                            Formats.named("json").orElseThrow()),
-                                    List.of()),
-                            Rubric.plain(Map.of()),
-                            group(out, Store.learners(out), Optional.empty()))
-                    .write(store.settle(run), List.of(), step -> Progress.NONE);
+            List<Format> formats = List.of(
+                    Formats.named("csv").orElseThrow(), Formats.named("json").orElseThrow());
+            return write(out, store, run, Optional.empty(), new GradeRequest.Formats(formats, List.of()));
         }
     }
 
@@ -240,13 +221,28 @@ class GradeOutputsTest {
                 false);
     }
 
-    private static GradeClass group(Path out, Collection<String> keys, Optional<Roster> roster) {
-        return GradeClass.read(
+    private record Graded(boolean wantsAPerson, List<String> notes) {}
+
+    private static Graded write(
+            Path out, Store store, List<AttemptResult> run, Optional<Roster> roster, GradeRequest.Formats formats)
+            throws IOException {
+        Book book = Book.in(Path.of(System.getProperty("quorumbook.home")));
+        GradeRequest request = new GradeRequest(
+                book,
+                List.of(),
+                false,
                 out,
-                People.of(Learners.NONE, keys, roster),
                 List.of(),
                 Term.NONE,
-                Book.in(Path.of(System.getProperty("quorumbook.home"))),
-                Rubric.plain(Map.of()));
+                roster,
+                Rubric.plain(Map.of()),
+                formats,
+                Optional.empty());
+        GradeClass group = GradeClass.read(request, People.of(Learners.NONE, Store.learners(out), roster));
+        GradeListener.Step step = (done, all) -> {};
+        ClassScores scores = ClassScores.of(store.settle(run), group, List.of(), store, step);
+        GradeOutputs.Written written = new GradeOutputs(request, new StoredAttempts(store, book))
+                .write(scores, group.remarks(List.of()), step);
+        return new Graded(scores.wantsAPerson(), written.notes());
     }
 }

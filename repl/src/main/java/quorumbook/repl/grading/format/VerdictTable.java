@@ -1,4 +1,4 @@
-package quorumbook.repl.grading.run;
+package quorumbook.repl.grading.format;
 
 import java.io.IOException;
 import java.nio.file.Path;

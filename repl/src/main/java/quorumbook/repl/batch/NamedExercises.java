@@ -1,4 +1,4 @@
-package quorumbook.repl.cli;
+package quorumbook.repl.batch;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

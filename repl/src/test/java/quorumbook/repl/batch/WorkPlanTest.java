@@ -1,4 +1,4 @@
-package quorumbook.repl.grading.run;
+package quorumbook.repl.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,27 +14,29 @@ import quorumbook.repl.grading.intake.Handed;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
+import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.Results;
 
-class RollTest {
+class WorkPlanTest {
     private static final Book BOOK = Book.in(Path.of(System.getProperty("quorumbook.home")));
     private static final Engine ENGINE = new Engine("1", "3.9.5", "4.3.1", "3.9.2", "processes", "none", "17");
     private static final String ANSWERED = "// zookeeper/node-kinds, answered for draw 42\n/predict after-delete 9\n";
 
     @Test
     void answersAreJudgedWithTheValuesThatTheyAreAbout() {
-        Roll roll = roll(learner("ana", ANSWERED), learner("ben", "/predict after-delete $created\n"));
+        WorkPlan plan = plan(learner("ana", ANSWERED), learner("ben", "/predict after-delete $created\n"));
 
-        assertThat(roll.papers())
+        assertThat(plan.papers())
                 .extracting(Paper::seed)
                 .containsExactly(42L, Paper.seed(7, "ben", "zookeeper/node-kinds"));
-        assertThat(roll.shared(List.of())).isEmpty();
+        assertThat(plan.shared(List.of())).isEmpty();
     }
 
     @Test
     void whoHandsInTheSameAttemptIsNamed() {
-        Roll roll = roll(learner("ana", ANSWERED), learner("ben", ANSWERED + "zk close\n"), learner("cleo", ""));
+        WorkPlan plan = plan(learner("ana", ANSWERED), learner("ben", ANSWERED + "zk close\n"), learner("cleo", ""));
 
-        assertThat(roll.shared(List.of()))
+        assertThat(plan.shared(List.of()))
                 .containsExactly("ana, ben: they handed in zookeeper/node-kinds of draw 42, which is one attempt. "
                         + "All but one may have copied it, if they are no pair and not one person.");
     }
@@ -43,17 +45,17 @@ class RollTest {
     void whoHandsInWhatAnotherHandedInEarlierIsNamed() {
         List<AttemptResult> earlier = List.of(result("ana", 42), result("ben", 42), result("cleo", 43));
 
-        assertThat(roll(learner("dora", ANSWERED)).shared(earlier))
+        assertThat(plan(learner("dora", ANSWERED)).shared(earlier))
                 .singleElement()
                 .asString()
                 .startsWith("ana, ben, dora: they handed in zookeeper/node-kinds of draw 42");
-        assertThat(roll(learner("ana", ANSWERED + "zk close\n")).shared(List.of(result("ana", 42))))
+        assertThat(plan(learner("ana", ANSWERED + "zk close\n")).shared(List.of(result("ana", 42))))
                 .as("the same learner once more")
                 .isEmpty();
-        assertThat(roll(learner("dora", "")).shared(earlier))
-                .as("who is not on this roll")
+        assertThat(plan(learner("dora", "")).shared(earlier))
+                .as("who is not in this plan")
                 .isEmpty();
-        assertThat(roll(learner("dora", "")).everShared(earlier))
+        assertThat(plan(learner("dora", "")).everShared(earlier))
                 .as("what stays in the remarks")
                 .singleElement()
                 .asString()
@@ -66,8 +68,8 @@ class RollTest {
                 .result();
     }
 
-    private static Roll roll(Intake... learners) {
-        return Roll.of(
+    private static WorkPlan plan(Intake... learners) {
+        return WorkPlan.of(
                 List.of(learners),
                 List.of(LessonId.of("zookeeper/node-kinds")),
                 7,

@@ -1,4 +1,4 @@
-package quorumbook.repl.cli;
+package quorumbook.repl.batch;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import quorumbook.labs.history.Sentence;
 import quorumbook.labs.kit.Headline;
 import quorumbook.labs.kit.Message;
@@ -33,17 +32,12 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
 /** Gives a classroom the grades that its learners may see. */
-record GradeRelease(
-        ClassRecords classroom,
-        ClassGrades grades,
-        Function<AttemptResult, List<CheckResult>> translatableChecks,
-        Function<AttemptResult, List<String>> translatableLimits,
-        Function<AttemptResult, Stored> stored) {
+public record GradeRelease(ClassRecords classroom, ClassGrades grades, StoredAttempts attempts) {
     /** Keeps a whole term's feedback within the size of one response. */
     private static final int LONGEST_TEXT = 500;
 
     /** Releases these assignments, and warns of others whose released grades differ from the present ones. */
-    Page release(Term term, List<Assignment> released) throws IOException {
+    public Page release(Term term, List<Assignment> released) throws IOException {
         if (term.equals(Term.NONE)) {
             return Page.empty();
         }
@@ -108,16 +102,16 @@ record GradeRelease(
     private Feedback.GradedExercise exercise(Scored scored, boolean isReleased) {
         // Finding the templates reads the history and judges it again.
         List<CheckResult> checks = isReleased && scored.result().verdict() != Outcome.PASS
-                ? translatableChecks.apply(scored.result())
+                ? attempts.translatableChecks(scored.result())
                 : scored.result().checks();
         Stored receipt = isReleased && scored.result().verdict() == Outcome.FAIL
-                ? stored.apply(scored.result())
+                ? attempts.stored(scored.result())
                 : Stored.NOTHING;
         List<Sentence> notes = new ArrayList<>();
         if (scored.result().nothingHandedIn()) {
             notes.add(Feedback.NOTHING_HANDED_IN);
         }
-        translatableLimits.apply(scored.result()).forEach(limit -> notes.add(sentence(limit)));
+        attempts.translatableLimits(scored.result()).forEach(limit -> notes.add(sentence(limit)));
         scored.points().capped().ifPresent(why -> notes.add(sentence(why)));
         notes.addAll(scored.adjustment().notes());
         return new Feedback.GradedExercise(

@@ -1,4 +1,4 @@
-package quorumbook.repl.grading.run;
+package quorumbook.repl.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static quorumbook.repl.classroom.Fixtures.BOOK;

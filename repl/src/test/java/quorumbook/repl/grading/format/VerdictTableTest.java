@@ -1,4 +1,4 @@
-package quorumbook.repl.grading.run;
+package quorumbook.repl.grading.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package quorumbook.repl.cli;
+package quorumbook.repl.batch;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import quorumbook.labs.kit.Message;
 import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.result.AttemptResult;
@@ -18,8 +19,9 @@ import quorumbook.repl.grading.store.Store;
  * What was said before anything was judged: by the morning it has left the screen, and who is {@code ana@monday} with it. A
  * remark on a learner stays as long as their verdicts do, until they are there again.
  */
-record Remarks(Path file, List<String> lines) {
-    static final String FILE = "remarks.txt";
+public record Remarks(Path file, List<String> lines) {
+    public static final String FILE = "remarks.txt";
+    private static final int MOST_NAMES = 12;
 
     /**
      * Keeps them in the output folder, behind those of earlier runs that still tell something.
@@ -40,9 +42,7 @@ record Remarks(Path file, List<String> lines) {
                     .filter(line -> absent.contains(learner(line)))
                     .forEach(lines::add);
         }
-        lines.addAll(now);
-        store.keep(FILE, String.join("\n", lines) + "\n");
-        return new Remarks(file, List.copyOf(lines));
+        return new Remarks(file, lines).and(now, store);
     }
 
     /** No learner's name has a colon in it. */
@@ -50,10 +50,16 @@ record Remarks(Path file, List<String> lines) {
         return line.substring(0, Math.max(0, line.indexOf(": ")));
     }
 
-    /** Adds those that could only be made after judging. */
+    /** Adds these, and stores all. */
     Remarks and(List<String> more, Store store) throws IOException {
         List<String> all = Stream.concat(lines.stream(), more.stream()).toList();
         store.keep(FILE, String.join("\n", all) + "\n");
         return new Remarks(file, all);
+    }
+
+    static String some(List<String> names) {
+        return names.size() <= MOST_NAMES
+                ? String.join(", ", names)
+                : Message.of("{0} and {1} more", names.subList(0, MOST_NAMES), names.size() - MOST_NAMES);
     }
 }

@@ -1,4 +1,4 @@
-package quorumbook.repl.grading.run;
+package quorumbook.repl.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,13 +17,13 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
 import quorumbook.repl.grading.result.Engine;
 
-class MarksTest {
+class StaleVerdictsTest {
     private static final String TREE = "zookeeper/tree";
     private static final String ACKS = "kafka/acks";
 
     @Test
     void nothingIsSaidWhereThePagesTellOfWhatIsHandedIn() {
-        Marks marks = marks(of("ana", TREE, "1"), of("ana", ACKS, "2"), of("ben", TREE, ""));
+        StaleVerdicts marks = marks(of("ana", TREE, "1"), of("ana", ACKS, "2"), of("ben", TREE, ""));
         List<Intake> now = List.of(learner("ana", Map.of(TREE, "1", ACKS, "2")), learner("ben", Map.of()));
 
         assertThat(marks.exercises()).containsExactly(TREE, ACKS);
@@ -33,7 +33,7 @@ class MarksTest {
 
     @Test
     void whoHasHandedInSomethingElseOrForTheFirstTimeIsNamed() {
-        Marks marks = marks(of("ana", TREE, "1"), of("ana", ACKS, "2"), of("ben", TREE, ""));
+        StaleVerdicts marks = marks(of("ana", TREE, "1"), of("ana", ACKS, "2"), of("ben", TREE, ""));
         List<Intake> now = List.of(
                 learner("ana", Map.of(TREE, "1", ACKS, "other")),
                 learner("ben", Map.of(TREE, "3")),
@@ -48,7 +48,7 @@ class MarksTest {
 
     @Test
     void whoseVerdictStaysAlthoughNothingIsThereAnyMoreIsNamed() {
-        Marks marks = marks(of("ana", TREE, "1"), of("ana", ACKS, "2"), of("docs", TREE, ""));
+        StaleVerdicts marks = marks(of("ana", TREE, "1"), of("ana", ACKS, "2"), of("docs", TREE, ""));
         List<Intake> now = List.of(learner("ana", Map.of(ACKS, "2")));
 
         assertThat(marks.left(now))
@@ -60,7 +60,7 @@ class MarksTest {
 
     @Test
     void whoseWholeSubmissionCannotBeOpenedHasNotHandedInTheExercise() {
-        Marks marks = marks(of("ana", TREE, "1"), of("ben", TREE, ""));
+        StaleVerdicts marks = marks(of("ana", TREE, "1"), of("ben", TREE, ""));
         Map<String, Handed> cutOff = Map.of(TREE, new Handed.Unopened("The zip is damaged."));
         List<Intake> now = List.of(new Intake("ana", cutOff, List.of()), new Intake("ben", cutOff, List.of()));
 
@@ -77,8 +77,8 @@ class MarksTest {
         assertThat(marks(all).left(List.of()).orElseThrow()).contains(": zookeeper/tree of 40 learners.");
     }
 
-    private static Marks marks(AttemptResult... results) {
-        return new Marks(List.of(results));
+    private static StaleVerdicts marks(AttemptResult... results) {
+        return new StaleVerdicts(List.of(results));
     }
 
     private static Intake learner(String name, Map<String, String> texts) {

@@ -1,0 +1,125 @@
+package quorumbook.repl.batch;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.file.Places;
+import quorumbook.repl.grading.format.Format;
+import quorumbook.repl.grading.format.VerdictTable;
+import quorumbook.repl.grading.gradebook.ClassGrades;
+import quorumbook.repl.grading.gradebook.GradebookFormat;
+import quorumbook.repl.grading.gradebook.MoodleFeedback;
+import quorumbook.repl.grading.report.ClassInfo;
+import quorumbook.repl.grading.report.KnownMistakes;
+import quorumbook.repl.grading.report.ReportPages;
+import quorumbook.repl.grading.rubric.Scored;
+import quorumbook.repl.grading.store.Progress;
+import quorumbook.repl.grading.term.Overrides;
+import quorumbook.repl.i18n.Translator;
+
+/** What is written beside the receipts once a run is over: the table of verdicts, the pages, the formats asked for. */
+public record GradeOutputs(GradeRequest request, StoredAttempts attempts) {
+
+    /**
+     * @param files those that a person would open, the page of the class first
+     * @param notes what to know before a file is imported
+     */
+    public record Written(List<Path> files, List<String> notes) {}
+
+    Written write(ClassScores scores, List<String> remarks, GradeListener.Step step) throws IOException {
+        GradebookFormat.Exercises exercises = scores.exercises();
+        ClassInfo info = new ClassInfo(
+                exercises.assigned(),
+                Set.copyOf(exercises.assigned()),
+                scores.grades().names(),
+                Stream.concat(scores.findings().stream(), remarks.stream()).toList(),
+                exercises.assignments());
+        List<String> notes = new ArrayList<>(scores.notes());
+        List<Path> files = files(scores, info, notes, step);
+        long open = scores.grades().open();
+        if (open > 0) {
+            notes.add("Points are open in %d of the results; %s says why. You can set them in %s."
+                    .formatted(open, files.get(0), request.out().resolve(Overrides.FILE)));
+        }
+        return new Written(files, notes);
+    }
+
+    private List<Path> files(ClassScores scores, ClassInfo info, List<String> notes, GradeListener.Step step)
+            throws IOException {
+        Path out = request.out();
+        ClassGrades grades = scores.grades();
+        GradebookFormat.Exercises exercises = scores.exercises();
+        List<Scored> scored = grades.results();
+        List<Path> files = new ArrayList<>();
+        try (Translator.Scope ignored = request.book().translator().selectForThread()) {
+            files.add(pages(scored, info, step));
+            step.next("writing the tables");
+            MoodleFeedback.write(
+                            out,
+                            grades,
+                            exercises.current(),
+                            entry -> ReportPages.handOut(
+                                    entry.of(exercises.current()).toList(), info, attempts::stored))
+                    .ifPresent(files::add);
+        }
+        files.add(VerdictTable.write(out, scored.stream().map(Scored::result).toList()));
+        for (Format format : request.formats().results()) {
+            step.next(Message.of("writing the format {0}", format.name()));
+            // A file for each attempt would fill the screen.
+            Path folder = out.resolve(format.name());
+            List<Path> written = format.write(folder, scored, exercises.totals());
+            Leftovers.remove(folder, written);
+            files.add(written.size() == 1 ? written.get(0) : folder);
+        }
+        for (GradebookFormat format : request.formats().gradebooks()) {
+            step.next(Message.of("writing the format {0}", format.name()));
+            Path folder = out.resolve(format.name());
+            GradebookFormat.Written written = format.write(folder, grades, exercises);
+            Leftovers.remove(folder, List.of(written.file()));
+            files.add(written.file());
+            written.notes().forEach(note -> notes.add(format.name() + ": " + note));
+        }
+        return files;
+    }
+
+    private Path pages(List<Scored> results, ClassInfo info, Progress progress) throws IOException {
+        int shown = (int) results.stream()
+                .filter(each -> info.assigned().contains(each.result().exercise()))
+                .count();
+        AtomicInteger done = new AtomicInteger();
+        Path answers = Places.ofThisUser().home().resolve("answers");
+        Optional<KnownMistakes> own =
+                request.book().course().flatMap(course -> known(course.root().resolve("answers")));
+        List<Path> pages = ReportPages.write(
+                request.out(),
+                results,
+                info,
+                result -> {
+                    progress.reached(done.getAndIncrement(), shown);
+                    return attempts.stored(result);
+                },
+                known(answers)
+                        .map(builtIn -> own.map(builtIn::and).orElse(builtIn))
+                        .or(() -> own));
+        Leftovers.remove(request.out().resolve(ReportPages.LEARNERS), pages.subList(1, pages.size()));
+        return pages.get(0);
+    }
+
+    /** The names of wrong answers, where answers are installed beside the program. */
+    static Optional<KnownMistakes> known(Path answers) {
+        try {
+            return Files.isDirectory(answers) ? Optional.of(KnownMistakes.in(answers)) : Optional.empty();
+        } catch (IllegalArgumentException | UncheckedIOException e) {
+            // Pages on which no mistake has a name are better than no pages, after a night of grading.
+            return Optional.empty();
+        }
+    }
+}

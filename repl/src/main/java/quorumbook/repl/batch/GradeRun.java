@@ -1,0 +1,138 @@
+package quorumbook.repl.batch;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import quorumbook.repl.grading.intake.Intake;
+import quorumbook.repl.grading.intake.Learners;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.Results;
+import quorumbook.repl.grading.run.Spent;
+import quorumbook.repl.grading.run.StoreLedger;
+import quorumbook.repl.grading.store.Store;
+
+/** One run of {@code grade}: it reads the submissions, judges them, scores the results and writes the outputs. */
+public record GradeRun(GradeRequest request, GradeInput input, GradeListener listener) {
+    private static final String NOTING = "noting what was not handed in";
+
+    /** Gives each submission its receipt, on this machine or through a queue. */
+    public interface Judge {
+        StoreLedger ledger();
+
+        /** Gets the machine ready, and returns what creates results in its name. */
+        Results prepare();
+
+        /** Empty if it was stopped. */
+        Optional<Judged> judge(List<Paper> papers, Results results) throws IOException, InterruptedException;
+    }
+
+    /** @param standstill why other submissions were not judged, if servers could no longer be started */
+    public record Judged(List<AttemptResult> results, Spent spent, Optional<String> standstill) {}
+
+    public record Finished(
+            Judged judged,
+            ClassScores scores,
+            GradeOutputs.Written written,
+            Remarks remarks,
+            StaleVerdicts.Found stale) {}
+
+    /**
+     * Finds the submissions, and writes nothing.
+     *
+     * @throws GradeRequest.InvalidException if there are none, or the paths cannot be used
+     */
+    public static GradeRun read(GradeRequest request, GradeListener listener) throws IOException {
+        try {
+            return new GradeRun(request, GradeInput.read(request), listener);
+        } catch (IllegalArgumentException e) {
+            throw new GradeRequest.InvalidException(e);
+        }
+    }
+
+    /**
+     * Returns the remarks on the teacher's files. Call it before opening the store, which writes to the folder.
+     *
+     * @throws GradeRequest.InvalidException for a mistake in one of them
+     */
+    public List<String> checkFiles() throws IOException {
+        return listener.during(
+                "finding the students",
+                step -> group(Store.learners(request.out())).fileRemarks());
+    }
+
+    /** Empty if judging was stopped. The receipts so far are stored, and the next run continues from them. */
+    public Optional<Finished> grade(Judge judge, List<String> optionRemarks) throws IOException, InterruptedException {
+        Store store = judge.ledger().store();
+        List<AttemptResult> before = store.all();
+        GradeClass group = listener.during("recording the hand-ins", step -> recordHandIns(before, store));
+        List<String> lines = new ArrayList<>(optionRemarks);
+        lines.addAll(group.remarks(intakes()));
+        lines.addAll(input.intakes().allRemarks());
+        lines.addAll(store.remarks());
+        listener.warn(lines);
+
+        Results results = judge.prepare();
+        long seed = RunSeed.in(request.out(), store, request.seed());
+        WorkPlan plan = listener.during("listing the work", step -> group.plan(intakes(), seed, results));
+        List<AttemptResult> handedIn =
+                before.stream().filter(each -> !each.submitted().isEmpty()).toList();
+        listener.warn(plan.shared(handedIn));
+        lines.addAll(plan.everShared(handedIn));
+        Remarks remarks = Remarks.keep(request.out(), store, lines, before, intakes());
+
+        Optional<Judged> judged = judge(plan, judge, results);
+        return judged.isEmpty() ? Optional.empty() : Optional.of(scoreAndWrite(judged.get(), group, remarks, store));
+    }
+
+    public List<Intake> intakes() {
+        return input.intakes().learners();
+    }
+
+    private GradeClass group(Collection<String> earlierLearners) {
+        try {
+            return GradeClass.read(request, input.people(earlierLearners, request.roster()));
+        } catch (IllegalArgumentException e) {
+            throw new GradeRequest.InvalidException(e);
+        }
+    }
+
+    /** Stores what later runs need to know of this one. It comes before judging, which may be interrupted. */
+    private GradeClass recordHandIns(List<AttemptResult> before, Store store) throws IOException {
+        GradeClass group =
+                group(before.stream().map(AttemptResult::learner).distinct().toList());
+        store.keep(Learners.FILE, input.learners().json());
+        List<AttemptResult> earlier = store.latest();
+        NamedExercises.keep(request.out(), store, request.named());
+        group.handIns().record(intakes(), earlier, store);
+        group.overrides().record(intakes(), earlier, request.out(), store);
+        return group;
+    }
+
+    private Optional<Judged> judge(WorkPlan plan, Judge judge, Results results)
+            throws IOException, InterruptedException {
+        if (!plan.unjudged().isEmpty()) {
+            listener.announce(NOTING);
+        }
+        List<AttemptResult> notRun =
+                listener.during(NOTING, step -> judge.ledger().keepUnjudged(plan.unjudged(), step));
+        return judge.judge(plan.papers(), results)
+                .map(run -> new Judged(plan.latest(notRun, run.results()), run.spent(), run.standstill()));
+    }
+
+    private Finished scoreAndWrite(Judged judged, GradeClass group, Remarks remarks, Store store) throws IOException {
+        List<AttemptResult> latest = listener.during("updating the index", step -> store.settle(judged.results()));
+        ClassScores scores =
+                listener.during("computing the points", step -> ClassScores.of(latest, group, intakes(), store, step));
+        GradeOutputs outputs = new GradeOutputs(request, new StoredAttempts(store, request.book()));
+        GradeOutputs.Written written =
+                listener.during("writing the pages", step -> outputs.write(scores, remarks.lines(), step));
+        listener.warn(scores.findings());
+        Remarks all = remarks.and(scores.findings(), store);
+        StaleVerdicts shown = new StaleVerdicts(group.ofMembers(latest));
+        StaleVerdicts.Found stale = listener.during("looking for newer submissions", step -> shown.find(request));
+        return new Finished(judged, scores, written, all, stale);
+    }
+}

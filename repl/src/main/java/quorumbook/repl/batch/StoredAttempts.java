@@ -1,0 +1,79 @@
+package quorumbook.repl.batch;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import quorumbook.labs.Report;
+import quorumbook.labs.history.History;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.grading.report.Stored;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.CheckResult;
+import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.run.LimitNotes;
+import quorumbook.repl.grading.run.Limits;
+import quorumbook.repl.grading.run.Results;
+import quorumbook.repl.grading.store.Receipt;
+import quorumbook.repl.grading.store.Store;
+
+/** Reads from the receipts what pages and feedback show besides a result. */
+public record StoredAttempts(Store store, Book book) {
+    Stored stored(AttemptResult result) {
+        if (result.submitted().isEmpty()) {
+            return Stored.NOTHING;
+        }
+        try {
+            return store.receipt(result.attempt())
+                    .map(receipt -> stored(result, receipt))
+                    .orElse(Stored.NOTHING);
+        } catch (IOException e) {
+            // The verdict can be shown without the receipt.
+            return Stored.NOTHING;
+        }
+    }
+
+    private Stored stored(AttemptResult result, Receipt receipt) {
+        Optional<History> history = receipt.history().flatMap(StoredAttempts::history);
+        return new Stored(
+                history,
+                receipt.submission(),
+                history.filter(any -> !book.translator().isEnglish())
+                        .map(each -> Results.translatable(book, LessonId.of(result.exercise()), each))
+                        .orElse(Map.of()),
+                note -> LimitNotes.translatable(note, receipt.submission().orElse(""), Limits.of(receipt)),
+                history.filter(any -> result.verdict() != Outcome.PASS)
+                        .flatMap(
+                                each -> book.lab(LessonId.of(result.exercise())).map(lab -> Report.of(lab, each))));
+    }
+
+    /** The result's checks, with templates where its history still gives the same texts. */
+    List<CheckResult> translatableChecks(AttemptResult result) {
+        Map<CheckResult, CheckResult> translatable = stored(result)
+                .history()
+                .map(history -> Results.translatable(book, LessonId.of(result.exercise()), history))
+                .orElse(Map.of());
+        return result.checks().stream()
+                .map(check -> Stored.withTemplates(check, translatable))
+                .toList();
+    }
+
+    List<String> translatableLimits(AttemptResult result) {
+        return result.limits().isEmpty()
+                ? List.of()
+                : result.limits().stream()
+                        .map(stored(result).translatableLimit())
+                        .toList();
+    }
+
+    private static Optional<History> history(Path file) {
+        try {
+            return Optional.of(Receipt.readHistory(file));
+        } catch (IOException e) {
+            // A page without its timeline is better than no page.
+            return Optional.empty();
+        }
+    }
+}
