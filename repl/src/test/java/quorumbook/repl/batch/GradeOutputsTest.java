@@ -147,7 +147,8 @@ class GradeOutputsTest {
         Files.write(wrong.resolve("odd.jsh"), new byte[] {(byte) 0xff, 0});
         Files.writeString(wrong.resolve("odd.page.txt"), "✗ it holds  it-holds\n  expected  a\n  actual  b\n");
 
-        assertThat(GradeOutputs.known(temp.resolve("answers"))).isEmpty();
+        assertThat(GradeOutputs.known(temp.resolve("answers")).orElseThrow().byDigest("zookeeper/tree"))
+                .isEmpty();
     }
 
     @Test
