@@ -265,7 +265,9 @@ public sealed interface Fault
      * so. A request that is refused does not count.
      *
      * @param below a path: only requests about it, or a path that begins so, count
+     * @deprecated use {@code Disturbance.lostReply()} in a search
      */
+    @Deprecated
     record LostReply(ClientLink link, RequestKind kind, String below) implements OnClientLink {
         /** Whatever the request is about. */
         public LostReply(ClientLink link, RequestKind kind) {
@@ -288,7 +290,9 @@ public sealed interface Fault
      * were lost.
      *
      * @param below a path: only requests about it, or a path that begins so, count
+     * @deprecated use {@code Disturbance.lostRequest()} in a search
      */
+    @Deprecated
     record LostRequest(ClientLink link, RequestKind kind, String below) implements OnClientLink {
         @Override
         public String words() {
@@ -305,7 +309,9 @@ public sealed interface Fault
      * The answer to the next request of that kind is held, so that something happens before its client asks again.
      *
      * @param below a path: only requests about it, or a path that begins so, count
+     * @deprecated use {@code Disturbance.change} in a search
      */
+    @Deprecated
     record ReplyHeld(ClientLink link, RequestKind kind, String below) implements OnClientLink {
         @Override
         public String words() {

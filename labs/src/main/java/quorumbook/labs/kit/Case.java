@@ -258,7 +258,8 @@ public final class Case extends Trial {
         charge(claim.id(), action);
     }
 
-    /** The same for the check with that id. */
+    /** @deprecated use {@link #charge(Claim, Trial.Action)} */
+    @Deprecated
     public void charge(String check, Action action) throws Exception {
         String outer = charged.put(Thread.currentThread(), check);
         try {

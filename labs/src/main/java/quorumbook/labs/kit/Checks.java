@@ -35,7 +35,12 @@ public final class Checks {
         });
     }
 
-    /** For an exercise's first check: fails if the trial could not call one of these methods, and otherwise asks {@code then}. */
+    /**
+     * For an exercise's first check: fails if the trial could not call one of these methods, and otherwise asks {@code then}.
+     *
+     * @deprecated use {@link Claim#calling}
+     */
+    @Deprecated
     public static Judge callable(String signatures, Judge then) {
         return evidence -> {
             requireCallable(evidence, signatures);
@@ -63,7 +68,12 @@ public final class Checks {
         };
     }
 
-    /** For a check that fails only through {@link Case#charge}: passes if these phases completed, and is skipped if one did not. */
+    /**
+     * For a check that fails only through {@link Case#charge}: passes if these phases completed, and is skipped if one did not.
+     *
+     * @deprecated use {@link Search#alsoTests}
+     */
+    @Deprecated
     public static Judge testedIn(String... phases) {
         return evidence -> {
             for (String phase : phases) {

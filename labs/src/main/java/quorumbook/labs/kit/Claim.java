@@ -77,6 +77,7 @@ public final class Claim {
      *
      * @param phase completes "when …" in messages
      */
+    @SuppressWarnings("deprecation") // This is its successor.
     public Search holdsWhen(String phase, Search.Scenario... scenarios) {
         return Search.when(phase, scenarios).proving(this);
     }

@@ -296,10 +296,12 @@ public abstract class Exercise implements Lab {
         }
 
         /**
-         * {@code /check} runs a scenario. Prefer {@link #experiment} or {@link #program}.
+         * {@code /check} runs a scenario.
          *
          * @param jvms how many workers it runs at once; their JVMs are started ahead
+         * @deprecated use {@link #experiment}, or {@link #program} with {@link #script}
          */
+        @Deprecated
         public Builder trial(int jvms, Step<Trial> scenario) {
             workers = jvms;
             procedure = (lab, bench) -> Trial.run(lab, bench, scenario);
@@ -307,10 +309,12 @@ public abstract class Exercise implements Lab {
         }
 
         /**
-         * {@code /check} runs these searches in order, until a case fails. Prefer {@link #program}.
+         * {@code /check} runs these searches in order, until a case fails.
          *
          * @param jvms the most workers in one case
+         * @deprecated use {@link #program} with {@link #searches}
          */
+        @Deprecated
         public Builder search(int jvms, Search... searches) {
             return trial(jvms, trial -> trial.search(searches));
         }

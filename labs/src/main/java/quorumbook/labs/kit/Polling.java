@@ -60,11 +60,18 @@ public final class Polling {
         return new Result(first, link.requests() - first, whole.waited());
     }
 
-    /** Listens to the worker and records the result for {@link #isAbsent}. */
+    /**
+     * Listens to the worker and records the result for {@link #isAbsent}.
+     *
+     * @deprecated use {@link #expectNone(Case, Worker)}
+     */
+    @Deprecated
     public static void listen(Trial trial, Worker worker) throws InterruptedException {
         listen(trial, worker.link(), SILENCE, () -> false).record(trial);
     }
 
+    /** @deprecated use {@link #expectNone(Case, Worker)} */
+    @Deprecated
     public static Verdict isAbsent(Evidence evidence) {
         return evidence.get(REQUESTS) > 0
                 ? evidence.expected("no requests while nothing changes")

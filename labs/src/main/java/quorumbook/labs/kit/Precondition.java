@@ -19,6 +19,7 @@ public interface Precondition {
     }
 
     /** The learner has predicted the result, which the experiment would give away. */
+    @SuppressWarnings("deprecation") // This is its successor.
     static Precondition answered(Question<?>... questions) {
         return trial -> trial.isAnswered(questions);
     }

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.Check;
 
 /** Derives the checks of a program exercise from its claims and searches, and refuses a definition in which they do not fit. */
+@SuppressWarnings("deprecation") // Claims are built on the judges that they replace for authors.
 final class ProgramChecks {
     private ProgramChecks() {}
 

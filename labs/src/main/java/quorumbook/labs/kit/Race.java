@@ -12,6 +12,7 @@ import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.program.NotRunnableException;
 
 /** Implements {@link Trial#race}. */
+@SuppressWarnings("deprecation") // It implements the deprecated Trial.race.
 final class Race {
     /** Longer than a correct program needs between two reads, and far shorter than a session timeout. */
     private static final Duration TIMEOUT = Duration.ofSeconds(2);

@@ -60,10 +60,12 @@ public final class Search {
     }
 
     /**
-     * A search that a check names by its phase. Prefer {@link Claim#holdsWhen}.
+     * A search that a check names by its phase.
      *
      * @param phase completes "when …" in messages
+     * @deprecated use {@link Claim#holdsWhen}
      */
+    @Deprecated
     public static Search when(String phase, Scenario... scenarios) {
         return new Search(
                 phase,

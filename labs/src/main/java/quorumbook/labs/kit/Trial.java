@@ -283,7 +283,8 @@ public sealed class Trial permits Case {
         return passes(Stream.of(checks).map(Check::id).toArray(String[]::new));
     }
 
-    /** The same for the checks with these ids. */
+    /** @deprecated use {@link #holds(Claim...)} or {@link #holds(Check...)} */
+    @Deprecated
     public boolean passes(String... checks) {
         History history = bench.history();
         return lab.checks().stream()
@@ -293,7 +294,12 @@ public sealed class Trial permits Case {
                 == checks.length;
     }
 
-    /** Whether each question has a readable answer. A long experiment can be left out until then. */
+    /**
+     * Whether each question has a readable answer. A long experiment can be left out until then.
+     *
+     * @deprecated use {@link Precondition#answered}
+     */
+    @Deprecated
     public boolean isAnswered(Question<?>... questions) {
         History history = bench.history();
         return Stream.of(questions)
@@ -393,7 +399,10 @@ public sealed class Trial permits Case {
     /**
      * Makes one call in each worker so that they collide. Their reads of {@code path} and below advance in lockstep, so all have read
      * before any writes. The lockstep ends if one waits for something else, such as a lock.
+     *
+     * @deprecated use {@link Case#interleave}
      */
+    @Deprecated
     public void race(List<Worker> racers, String path, Function<Worker, Call> call)
             throws NotRunnableException, InterruptedException {
         Race.run(racers, path, call);

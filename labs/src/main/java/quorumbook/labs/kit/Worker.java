@@ -96,7 +96,12 @@ public final class Worker implements AutoCloseable {
         return proxy.links().to(server);
     }
 
-    /** From now on runs the action whenever the server has answered such a request, before the program gets the answer. */
+    /**
+     * From now on runs the action whenever the server has answered such a request, before the program gets the answer.
+     *
+     * @deprecated use {@link Case#disturbAlways} with {@link Disturbance#change}
+     */
+    @Deprecated
     public void beforeReply(RequestKind kind, String path, Trial.Action action) {
         proxy.beforeReply(kind, path, action);
     }
@@ -233,12 +238,22 @@ public final class Worker implements AutoCloseable {
         expectations.awaitEqual(subject, expected, actual, timeout);
     }
 
-    /** Requires that the current call is still running when the program has sent its requests and is waiting. */
+    /**
+     * Requires that the current call is still running when the program has sent its requests and is waiting.
+     *
+     * @deprecated after {@link Case#settle}, use {@link Case#expect} to require that {@link #end} is empty
+     */
+    @Deprecated
     public void expectBlocked() throws InterruptedException {
         expectations.expectBlocked(call, requestsBeforeCall);
     }
 
-    /** Waits until the program has a watch on that znode. After a timeout the trial ends and its phase fails. */
+    /**
+     * Waits until the program has a watch on that znode. After a timeout the trial ends and its phase fails.
+     *
+     * @deprecated use {@link Polling#expectWatch}, or {@link Case#await} on {@link #watches} for one znode
+     */
+    @Deprecated
     public void awaitWatch(String path) throws InterruptedException {
         expectations.awaitWatch(path);
     }
@@ -321,7 +336,10 @@ public final class Worker implements AutoCloseable {
     /**
      * Puts a change between two requests of the program. After {@code trigger}, which must not wait for this worker, the reply to its
      * next such request is held until {@code change} has run. If it sends no such request, the change is made anyway.
+     *
+     * @deprecated use {@link Case#disturb} with {@link Disturbance#change}
      */
+    @Deprecated
     public void interleave(RequestKind kind, String path, Trial.Action trigger, Trial.Action change) throws Exception {
         proxy.interleave(kind, path, trigger, change);
     }

@@ -15,6 +15,7 @@ import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Polling;
 
 /** Judges revision 1 of {@code zookeeper/configuration}. */
+@SuppressWarnings("deprecation") // A frozen judge keeps the API that it was written with.
 final class ConfigurationJudges {
     private static final String OVERLAP = "reads and writes overlap";
     private static final String STALE = "an old revision is published again";

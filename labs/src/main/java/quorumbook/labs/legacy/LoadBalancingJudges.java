@@ -20,6 +20,7 @@ import quorumbook.labs.kit.Subtree;
 import quorumbook.labs.kit.Typos;
 
 /** Judges revision 1 of {@code zookeeper/load-balancing}. */
+@SuppressWarnings("deprecation") // A frozen judge keeps the API that it was written with.
 final class LoadBalancingJudges {
     private static final Question<Long> SHARE = new Question<>(
             "requests-to-the-new-one",

@@ -6,6 +6,7 @@ import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Polling;
 
 /** Judges revision 1 of {@code zookeeper/membership}. */
+@SuppressWarnings("deprecation") // A frozen judge keeps the API that it was written with.
 final class MembershipJudges {
     private MembershipJudges() {}
 

@@ -23,6 +23,7 @@ import quorumbook.labs.kit.Typos;
 import quorumbook.labs.kit.Worker;
 
 /** Judges revision 1 of {@code zookeeper/one-shot-watches}. */
+@SuppressWarnings("deprecation") // A frozen judge keeps the API that it was written with.
 record OneShotWatchesJudges(Evidence trial, List<String> written, List<Event.Noted> reports, List<Sample> samples) {
     static final int GAPS = 5;
     static final int BURSTS = 45;

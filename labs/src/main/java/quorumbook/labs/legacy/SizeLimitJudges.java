@@ -13,6 +13,7 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Judge;
 
 /** Judges revision 1 of {@code zookeeper/size-limit}. */
+@SuppressWarnings("deprecation") // A frozen judge keeps the API that it was written with.
 final class SizeLimitJudges {
     private static final int MAX_PACKET_BYTES = 0xfffff;
     private static final String FIRST = "a document of 3 MB was stored";

@@ -9,6 +9,7 @@ import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.NodeId;
 
 /** Fails if a fault is reworded so that checks would no longer recognize it. */
+@SuppressWarnings("deprecation") // The older API is released, so it stays tested.
 class FaultKindTest {
 
     private static List<FaultKind> kinds(Fault fault) {

@@ -17,6 +17,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.search.Plan;
 import quorumbook.labs.search.Trace;
 
+@SuppressWarnings("deprecation") // The older API is released, so it stays tested.
 class CasePoolTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Plan PLAN = Plan.undisturbed(0);

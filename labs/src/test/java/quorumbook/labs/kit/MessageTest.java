@@ -9,6 +9,7 @@ import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 
+@SuppressWarnings("deprecation") // The older API is released, so it stays tested.
 class MessageTest {
 
     @Test

@@ -16,6 +16,7 @@ import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Sentence;
 
+@SuppressWarnings("deprecation") // The older API is released, so it stays tested.
 class ProgramChecksTest {
     private static final Instant AT = Instant.EPOCH;
     private static final Claim SELLS = Claim.of("sells", "buy sells a ticket").calling("buy()");

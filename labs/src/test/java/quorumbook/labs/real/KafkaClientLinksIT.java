@@ -37,6 +37,7 @@ import quorumbook.labs.history.invariant.NoRecordTwice;
 import quorumbook.labs.workload.KafkaSender;
 
 /** Producers and consumers by way of links to a real broker, and what becomes of records when an answer is lost. */
+@SuppressWarnings("deprecation") // The older API is released, so it stays tested.
 class KafkaClientLinksIT {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final NodeId BROKER = NodeId.kafka(1);

@@ -41,6 +41,7 @@ import quorumbook.labs.search.FailedCase;
 
 /** The fault search itself, on a real server. Each scripted program increments a counter, and has a bug at a known place. */
 @Tag("ci")
+@SuppressWarnings("deprecation") // The older API is released, so it stays tested.
 class SearchIT {
     private static final String PHASE = "the counter is incremented";
     /** Each attempt draws other paths, since the znodes of a failed case stay. */
