@@ -68,9 +68,9 @@ public final class Submission {
     }
 
     /** The text with an empty comment in place of each line of a header. */
-    public static String withoutHeader(String text) {
+    public static String withoutHeader(String exercise, String text) {
         return text.replaceAll(
-                "(?m)^// (?:[a-z][a-z0-9-]*/[a-z][a-z0-9-]*(?:" + DRAW + "\\d+)?|/answer opened: \\w+)$", "//");
+                "(?m)^// (?:" + Pattern.quote(exercise) + "(?:" + DRAW + "\\d+)?|/answer opened: \\w+)$", "//");
     }
 
     /** What one types in a shell to have the file judged as a teacher would. */

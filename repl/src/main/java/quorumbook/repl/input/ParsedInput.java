@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
  */
 public record ParsedInput(String text, Set<String> keys, Set<String> uses) {
     public static ParsedInput of(String input) {
-        String text = input.strip();
+        // A class with a package comes with the comments above it, which may be the task.
+        String text = input.replaceFirst("\\A(?:\\s*+//(?!// file ).*+)++", "").strip();
         if (Language.of(text) != Language.JAVA) {
             return new ParsedInput(text, Set.of(), Set.of());
         }

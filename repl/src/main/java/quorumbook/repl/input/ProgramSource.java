@@ -27,11 +27,12 @@ public final class ProgramSource {
         this.reader = reader;
         this.lines = text.lines().toList();
         for (InputReader.Input each : reader.numbered(text)) {
-            int start = Math.min(lines.size(), each.line());
+            ParsedInput input = ParsedInput.of(each.text());
             int end = Math.min(
                     lines.size(),
-                    start + (int) each.text().stripTrailing().lines().count());
-            placed.add(new Placed(ParsedInput.of(each.text()), start, end));
+                    each.line() + (int) each.text().stripTrailing().lines().count());
+            placed.add(new Placed(
+                    input, Math.max(0, end - (int) input.text().lines().count()), end));
         }
         placed.sort(Comparator.comparingInt(Placed::start));
     }
@@ -44,8 +45,22 @@ public final class ProgramSource {
         return placed.stream().map(Placed::input).toList();
     }
 
+    /** What a check needs. A variable below a statement or a command is one of the {@link #actions}, unless other code uses it. */
     public List<ParsedInput> declarations() {
-        return inputs().stream().filter(ParsedInput::isDeclaration).toList();
+        List<ParsedInput> all =
+                inputs().stream().filter(ParsedInput::isDeclaration).toList();
+        List<ParsedInput> leading =
+                inputs().stream().takeWhile(ParsedInput::isDeclaration).toList();
+        List<ParsedInput> used = ParsedInput.neededBy(
+                all.stream().filter(each -> !each.isVariable()).toList(), all);
+        return all.stream()
+                .filter(each -> !each.isVariable() || leading.contains(each) || used.contains(each))
+                .toList();
+    }
+
+    /** The other inputs, which run in their order. */
+    public List<ParsedInput> actions() {
+        return inputs().stream().filter(Predicate.not(declarations()::contains)).toList();
     }
 
     /** @param line counted from 1 */

@@ -69,7 +69,10 @@ public final class SolutionFiles {
     public static String submission(String name, String text, Neighbours neighbours) {
         boolean isJava = name.toLowerCase(Locale.ROOT).endsWith(JavaFile.SUFFIX);
         JavaFile first = isJava ? new JavaFile(name, text) : JavaFile.unnamed(text);
-        if (!(isJava ? first.isCompilationUnit() : first.usesWorkbookClass())
+        if (!(isJava
+                        ? first.isCompilationUnit()
+                        : first.usesWorkbookClass()
+                                && SubmittedProgram.of(text).program().equals(text))
                 || text.lines().anyMatch(JavaSources::beginsFile)) {
             return text;
         }

@@ -1,6 +1,7 @@
 package quorumbook.repl.workbook;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -48,8 +49,8 @@ public final class LearnerProgram {
     private @Nullable ProgramSource latest;
     private @Nullable Set<String> requiredNames;
 
-    /** The last text of each other file that was opened, by its name. */
-    private final Map<String, String> opened = new HashMap<>();
+    /** The last text of each other file that was opened. */
+    private final Map<Path, String> opened = new HashMap<>();
 
     /** The text that was last copied from another file, with that file's name. */
     private Map<String, String> copied = Map.of();
@@ -171,8 +172,8 @@ public final class LearnerProgram {
     }
 
     /** Returns the text with which that file was last opened, or an empty one. */
-    String noteOpened(String name, String text) {
-        return Objects.requireNonNullElse(opened.put(name, text), "");
+    String noteOpened(Path other, String text) {
+        return Objects.requireNonNullElse(opened.put(other, text), "");
     }
 
     void noteCopied(String from, ProgramSource program) {

@@ -1,6 +1,7 @@
 package quorumbook.repl.workbook;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -67,9 +68,13 @@ public final class ProgramEdits {
         return entered.contains(input) || entered.contains(input + ";");
     }
 
-    /** Returns false if this attempt has run that line of the file before. */
-    public boolean noteRun(String action) {
-        return run.add(action);
+    /** Returns those of the file's actions that are new since the last call. */
+    public List<String> noteRun(List<String> actions) {
+        List<String> added =
+                actions.stream().filter(each -> !run.contains(each)).toList();
+        run.clear();
+        run.addAll(actions);
+        return added;
     }
 
     /** Whether the file holds this input, or a later version of it. Running it again would undo the learner's edits. */
@@ -85,20 +90,22 @@ public final class ProgramEdits {
     /** Loads the saved program if the input uses it. Returns false if the input must not run, because the program has errors. */
     boolean beforeJava(String source) throws InterruptedException {
         ParsedInput input = ParsedInput.of(source);
-        if (opening.contains(input)) {
+        if (!opening.isEmpty()) {
             return true;
         }
         ProgramSource saved = program.saved();
         List<ParsedInput> users = Stream.concat(Stream.of(input), program.helpersOf(List.of(input)).stream())
                 .toList();
-        boolean usesProgram = Stream.concat(saved.declarations().stream(), program.loader().fromFile(lesson).stream())
+        List<ParsedInput> used = Stream.concat(
+                        saved.declarations().stream(), program.loader().fromFile(lesson).stream())
                 .filter(each -> !input.redefines(each) && users.stream().anyMatch(user -> user.needs(each)))
-                .anyMatch(each -> !reading.isExample(source) || !(each.isImport() || reading.examplesDeclare(each)));
-        // A declaration may be the repair of the errors.
-        boolean isRepair = usesProgram
-                && belongsToFile(input)
-                && !program.compileErrors(saved).isEmpty();
-        boolean canRun = !usesProgram || isRepair || program.load(session, saved);
+                .filter(each -> !reading.isExample(source) || !(each.isImport() || reading.examplesDeclare(each)))
+                .toList();
+        // A declaration may be the repair of the errors, and an import with a star may not be needed at all.
+        boolean runsDespiteErrors = belongsToFile(input) || used.stream().allMatch(ParsedInput::isImport);
+        boolean canRun = used.isEmpty()
+                || (runsDespiteErrors && !program.compileErrors(saved).isEmpty())
+                || program.load(session, saved);
         wasLoaded = program.isLoaded(session, saved);
         return canRun;
     }
@@ -108,6 +115,8 @@ public final class ProgramEdits {
 
         if (opening.remove(input)) {
             program.loader().noteDefined(lesson, List.of(input));
+            wasLoaded &= evaluation.succeeded();
+            noteLoadedIfComplete(program.saved());
         } else if (!reading.isExample(source) && !run.contains(input.text())) {
             snippetsOf(input, evaluation).stream()
                     .filter(each ->
@@ -151,17 +160,20 @@ public final class ProgramEdits {
         });
         added.forEach(each -> entered.add(each.terminated()));
         program.loader().noteDefined(lesson, added);
-        // Loading the file again would reset the variables that the learner is working with.
-        if (wasLoaded
-                && evaluation.succeeded()
-                && program.loader().fromFile(lesson).equals(Set.copyOf(after.declarations()))) {
-            program.loader().noteLoaded(session, after.declarations());
-        }
+        wasLoaded &= evaluation.succeeded();
+        noteLoadedIfComplete(after);
         if (!hasNamedFile && session.screen().isAttended()) {
             hasNamedFile = true;
             show(Span.faint(Texts.of(
                     "This is now part of your program, {0}. /edit shows it.",
                     program.file().name())));
+        }
+    }
+
+    /** Loading the file again would run the initializers again, and reset the variables that the learner is working with. */
+    private void noteLoadedIfComplete(ProgramSource saved) {
+        if (wasLoaded && program.loader().fromFile(lesson).equals(Set.copyOf(saved.declarations()))) {
+            program.loader().noteLoaded(session, saved.declarations());
         }
     }
 
@@ -176,7 +188,7 @@ public final class ProgramEdits {
                 .toList();
     }
 
-    /** A method of the starter, or one with errors, also gives way to one with other parameters and to one in a class. */
+    /** A class with all of the task's methods replaces them. A method of the starter, or one with errors, also gives way to an overload. */
     private Predicate<ParsedInput> supersededBy(ParsedInput declaration, ProgramSource text) {
         Set<String> methods = new HashSet<>(declaration.methods());
         if (!declaration.isMethod()) {
@@ -187,9 +199,10 @@ public final class ProgramEdits {
                 && (isFromStarter(old)
                         || (!old.needs(declaration)
                                 && !declaration.needs(old)
-                                && program.compileErrors(text).stream()
-                                        .anyMatch(error ->
-                                                text.inputAt(error.line()).equals(Optional.of(old)))));
+                                && (!declaration.isMethod()
+                                        || program.compileErrors(text).stream()
+                                                .anyMatch(error -> text.inputAt(error.line())
+                                                        .equals(Optional.of(old))))));
     }
 
     private boolean isFromStarter(ParsedInput declaration) {
@@ -208,24 +221,34 @@ public final class ProgramEdits {
      * Prepares for running another file. If that is a whole program, it replaces this one and keeps its line numbers. Otherwise its
      * declarations are added as they run, like typed ones.
      */
-    public void beforeOpening(String name, String text) throws InterruptedException {
-        String earlierVersion = program.noteOpened(name, text);
+    public void beforeOpening(Path file, String text) throws InterruptedException {
+        String earlierVersion = program.noteOpened(file.toAbsolutePath().normalize(), text);
         setPastedText(text);
         ProgramSource opened = program.parse(SubmittedProgram.of(text).program());
-        program.parse(earlierVersion).declarations().forEach(each -> entered.add(each.terminated()));
+        List<ParsedInput> earlier = program.parse(earlierVersion).declarations();
+        earlier.forEach(each -> entered.add(each.terminated()));
         if (!isWholeProgram(opened, earlierVersion)) {
+            // What was deleted from that file must not be checked.
+            write(
+                    saved -> saved.without(each -> earlier.contains(each)
+                            && opened.declarations().stream().noneMatch(each::redefines)),
+                    (before, after) -> true);
             return;
         }
         session.awaitReady();
         // Commands and statements run once. After a syntax error, what looks like a statement may be part of a method.
+        List<ParsedInput> declarations = opened.declarations();
         boolean keepsAllJava = isBroken(opened);
-        ProgramSource code = opened.map(each ->
-                each.isDeclaration() || (keepsAllJava && Language.of(each.text()) == Language.JAVA) ? each.text() : "");
+        ProgramSource code = opened.map(
+                each -> declarations.contains(each) || (keepsAllJava && Language.of(each.text()) == Language.JAVA)
+                        ? each.text()
+                        : "");
         write(any -> code, (before, after) -> !before.text().lines().allMatch(earlierVersion::contains));
         program.unloadFor(code);
         session.interpreters().files().add(program.file().name(), code.text());
         opening.addAll(code.declarations());
-        program.noteCopied(name, code);
+        wasLoaded = true;
+        program.noteCopied(String.valueOf(file.getFileName()), code);
         code.declarations().forEach(each -> entered.add(each.terminated()));
     }
 
@@ -262,8 +285,9 @@ public final class ProgramEdits {
         write(any -> program.parse(program.starter().withTask(code)), (before, after) -> true);
     }
 
-    public void replaceWithStarter() {
-        replaceWith(program.starter().code());
+    /** In a later stage of a project, that is the program of the stage before. */
+    public void replaceWithStarter() throws IOException {
+        replaceWith(program.file().renewStart());
     }
 
     private ProgramSource change(UnaryOperator<ProgramSource> change) {

@@ -86,6 +86,14 @@ public final class ProgramFile {
         return read().equals(Saved.of(isOnDisk ? SavedText.read(startCopy()) : origin.start()));
     }
 
+    /** Returns the text that a new file would have now, which from now on counts as untouched. */
+    synchronized String renewStart() throws IOException {
+        create();
+        String start = origin.start();
+        AtomicFiles.write(startCopy(), start);
+        return start;
+    }
+
     /** An untouched file may be older than the learner's changes to the stage before it. */
     synchronized String forNextStage() throws IOException {
         return isUntouched() ? origin.start() : read().text();

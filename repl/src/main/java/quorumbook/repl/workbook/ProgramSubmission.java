@@ -29,11 +29,21 @@ record ProgramSubmission(LearnerProgram program, AttemptSession session, Reading
                 Stream.concat(code.inputs().stream(), typed.stream()).toList());
         // A hand-in that was opened again has an outdated header.
         String body = Submission.withoutHeader(
-                code.map(each -> general(List.of(each)).get(0)).text());
+                reading.id().toString(), code.map(each -> written(each, code)).text());
         String all = new SubmittedProgram(body, InputReader.write(general(helpers)), InputReader.write(general(typed)))
                 .text();
         String free = "//\n//\n";
         return all.startsWith(free) ? header + all.substring(free.length()) : all + "\n" + header;
+    }
+
+    /** An action that has run becomes a comment. It is among the typed inputs, in the order in which it ran. */
+    private String written(ParsedInput input, ProgramSource code) {
+        boolean hasRun = session.typed().all().stream()
+                .anyMatch(typed ->
+                        typed.text().equals(input.text()) || typed.text().startsWith(input.text() + " //"));
+        return hasRun && code.actions().contains(input)
+                ? input.text().replaceAll("(?m)^", "// ")
+                : general(List.of(input)).get(0);
     }
 
     private List<String> general(List<ParsedInput> inputs) {
@@ -60,8 +70,7 @@ record ProgramSubmission(LearnerProgram program, AttemptSession session, Reading
                         || !(reading.isExample(each) || ONLY_READS.matcher(each).lookingAt()))
                 .map(ParsedInput::of)
                 .filter(each -> !each.isDeclaration() || each.isVariable())
-                .filter(each -> !code.inputs().contains(each)
-                        && implementations.stream().noneMatch(each::needs))
+                .filter(each -> implementations.stream().noneMatch(each::needs))
                 .filter(each -> Stream.concat(code.declarations().stream(), helpers.stream())
                         .noneMatch(each::redefines))
                 .toList();

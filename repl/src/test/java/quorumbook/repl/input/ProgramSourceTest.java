@@ -3,6 +3,7 @@ package quorumbook.repl.input;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ProgramSourceTest {
@@ -38,6 +39,22 @@ class ProgramSourceTest {
     void theImplementationThatWasTypedLastComesLast() {
         assertThat(with("void f() {}\nclass A { void f() {} }\n", "void f() { }"))
                 .isEqualTo("class A { void f() {} }\n\nvoid f() { }\n");
+    }
+
+    @Test
+    void aClassWithAPackageIsReplacedWithoutTheCommentsAboveIt() {
+        assertThat(with("// task\n\npackage p;\nclass A {}\n", "package p;\nclass A { }"))
+                .isEqualTo("// task\n\npackage p;\nclass A { }\n");
+    }
+
+    @Test
+    void aSubmissionWithAnIdesClassAndCommandsStaysAScript() {
+        String text = new SubmittedProgram(
+                        "package p;\nimport static quorumbook.Workbook.*;\nclass A {}", "", "/predict a b")
+                .text();
+
+        assertThat(SolutionFiles.submission("acks.jsh", text, path -> Optional.empty()))
+                .isEqualTo(text);
     }
 
     @Test

@@ -106,12 +106,12 @@ final class CompareCommand implements CommandHandler<Workbook> {
         List<String> inputs = new InputReader(workbook.session().interpreters()::isUnfinished).split(code);
         List<String> current = DeclaredNames.withoutReplaced(inputs, lab.programs() > 0);
         return current.equals(inputs)
-                ? (lab.programs() > 0 ? withoutHeader(code) : OtherSolution.code(code))
+                ? (lab.programs() > 0 ? withoutHeader(lab, code) : OtherSolution.code(code))
                 : InputReader.write(current).stripTrailing();
     }
 
-    private static String withoutHeader(String program) {
-        return Submission.withoutHeader(Starter.withoutTask(program))
+    private static String withoutHeader(Lab lab, String program) {
+        return Submission.withoutHeader(lab.id().toString(), Starter.withoutTask(program))
                 .replaceAll("\\A(?://\n)+|(?://\n)+\\z", "")
                 .strip();
     }

@@ -65,7 +65,13 @@ final class EditCommand implements CommandHandler<Workbook> {
         if (workbook.openProgram().isEmpty()) {
             return Reply.refused("Only a programming exercise has a starter.");
         }
-        workbook.lesson().edits().orElseThrow().replaceWithStarter();
+        try {
+            workbook.lesson().edits().orElseThrow().replaceWithStarter();
+        } catch (IOException e) {
+            return Reply.refused(Texts.of(
+                    "Cannot write {0} ({1}).",
+                    workbook.openProgram().orElseThrow().file().path(), Submission.why(e)));
+        }
         workbook.lesson().offer("/edit");
         return Reply.done(Page.of(Span.good("Your program is the starter again. /edit opens it.")));
     }

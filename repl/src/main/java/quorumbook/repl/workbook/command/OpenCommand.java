@@ -65,7 +65,7 @@ final class OpenCommand implements CommandHandler<Workbook> {
     /** Lets the program take over the file's code, and failures name its lines. */
     static void beforeRunning(Workbook workbook, Path file, String text) throws InterruptedException {
         if (workbook.openProgram().isPresent()) {
-            workbook.lesson().edits().orElseThrow().beforeOpening(String.valueOf(file.getFileName()), text);
+            workbook.lesson().edits().orElseThrow().beforeOpening(file, text);
         }
         workbook.session().interpreters().files().add(file, text);
         ResourceFolder.advice(file, text).ifPresent(workbook.screen()::show);

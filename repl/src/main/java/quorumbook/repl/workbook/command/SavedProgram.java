@@ -76,13 +76,12 @@ final class SavedProgram {
      * @param allStatements whether Java runs again, to try the changed code
      */
     String actions(boolean allStatements) {
-        return InputReader.write(source.inputs().stream()
-                .filter(each -> !each.isDeclaration())
-                .map(ParsedInput::text)
+        List<String> all = ParsedInput.texts(source.actions());
+        List<String> added = lesson.edits().orElseThrow().noteRun(all);
+        return InputReader.write(all.stream()
                 .filter(text -> Language.of(text) != Language.COMMAND
                         || Command.in(text).filter(Command::isSaved).isPresent())
-                .filter(text -> lesson.edits().orElseThrow().noteRun(text)
-                        || (allStatements && Language.of(text) == Language.JAVA))
+                .filter(text -> added.contains(text) || (allStatements && Language.of(text) == Language.JAVA))
                 .toList());
     }
 

@@ -133,6 +133,25 @@ class ProgramIT extends AtThePrompt {
         Files.writeString(mine, PUT + READ);
         assertThat(type("/open " + mine + "\n/check")).contains("Solved");
         assertThat(file.resolveSibling("java-client.2.jsh")).doesNotExist();
+        Files.writeString(mine, PUT);
+        assertThat(type("/open " + mine + "\n/check")).contains("cannot be checked yet");
+    }
+
+    @Test
+    void theFilesCommandsAndStatementsAreHandedInAsTheyRan() throws Exception {
+        String code = "import java.sql.*;\n// read/write\n" + PUT + READ;
+        type("zk create /mine");
+        Files.writeString(file, code + "zk set /mine wrong\n");
+        type("/open " + file);
+        Files.writeString(file, code + "zk set /mine right\nput(\"/x\", \"hi\");\nString s = read(\"/x\");\n");
+        assertThat(type("/check")).containsSubsequence("s ==> \"hi\"", "Solved");
+
+        SubmittedProgram submission = SubmittedProgram.of(workbook.lesson().submission());
+        assertThat(submission.program()).startsWith(code + "// zk set /mine right\n// put(");
+        assertThat(submission.typed()).startsWith("zk create /mine\nzk set /mine wrong\nzk set /mine right\n\n");
+
+        Files.writeString(file, code + "int typo = ;");
+        assertThat(type("1 + 1")).contains("==> 2");
     }
 
     @Test
