@@ -2,6 +2,7 @@ package quorumbook.repl.engine.shell;
 
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.PrimitiveTypeTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import java.util.ArrayList;
@@ -70,8 +71,7 @@ final class Signatures {
 
     private static String argument(VariableTree parameter) {
         Tree type = parameter.getType();
-        return ARGUMENTS.getOrDefault(
-                type.toString(), type.getKind() == Tree.Kind.PRIMITIVE_TYPE ? "(" + type + ")0" : "null");
+        return ARGUMENTS.getOrDefault(type.toString(), type instanceof PrimitiveTypeTree ? "(" + type + ")0" : "null");
     }
 
     private static CompileProblem error(Method wanted, ProgramText program, List<String> givenNames) {
