@@ -83,7 +83,7 @@ final class ZkDialect {
                 ? Optional.empty()
                 : Optional.of(Texts.of(
                         isSet
-                                ? "set stores only the first word, \"{1}\". A value with spaces needs quotes: \"{0}\""
+                                ? "set stores only the first word, \"{1}\".\nA value with spaces needs quotes: \"{0}\""
                                 : "A value with spaces needs quotes: \"{0}\"",
                         String.join(" ", operands.subList(1, operands.size())),
                         operands.get(1)));
