@@ -40,7 +40,7 @@ public record ParsedMembers(CompilationUnitTree unit, SourcePositions positions,
 
     /** The source with spaces in place of its package declaration and imports. */
     public static String blankHeader(String source) {
-        return HEADER.matcher(source).replaceAll(found -> found.group().replaceAll(".", " "));
+        return HEADER.matcher(source).replaceAll(found -> found.group().replaceAll("\\S", " "));
     }
 
     /** The trees around that offset, the innermost first. */
