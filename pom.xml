@@ -173,7 +173,7 @@
             <dependency>
                 <!-- No module uses it. Kafka 4 has no such artifact, so Dependabot proposes only 3.9 patches for this property. -->
                 <groupId>org.apache.kafka</groupId>
-                <artifactId>kafka-log4j-appender</artifactId>
+                <artifactId>kafka_2.12</artifactId>
                 <version>${kafka-zk.version}</version>
             </dependency>
             <dependency>

@@ -6,7 +6,7 @@ updates:
       interval: monthly
     exclude-paths:
       # Kafka 3.9 is the last that runs on ZooKeeper, and its libraries must fit it.
-      # Its own patches are proposed through kafka-log4j-appender in pom.xml.
+      # Its own patches are proposed through kafka_2.12 in pom.xml.
       - labs/servers/kafka-3/**
     groups:
       servers: # Run .ci/upgrade on this pull request: see docs/testing.md.
