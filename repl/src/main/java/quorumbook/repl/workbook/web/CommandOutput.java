@@ -25,6 +25,10 @@ final class CommandOutput {
         OutputLine.of(part).forEach(this::keep);
     }
 
+    void remove(Part part) {
+        lines.removeAll(OutputLine.of(part));
+    }
+
     void print(String text) {
         harmless.pass(text).chars().forEach(character -> {
             if (character == '\n') {

@@ -12,7 +12,6 @@ import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.MutedScreen;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Part;
-import quorumbook.repl.workbook.LearnerProgram;
 import quorumbook.repl.workbook.Workbook;
 
 /**
@@ -22,7 +21,7 @@ import quorumbook.repl.workbook.Workbook;
 final class Outputs implements MutedScreen.Listener {
     static final String CHECK = "check";
     static final String HINTS = "hints";
-    /** What a move through the course says beside the lesson's text. */
+    /** What a move through the course says beside the lesson's text, or what an action on a server says. */
     static final String NOTICE = "notice";
 
     private static final String NOWHERE = "";
@@ -64,7 +63,15 @@ final class Outputs implements MutedScreen.Listener {
         }
     }
 
-    synchronized void inputEnded() {
+    /** Call it on the prompt's thread. */
+    void inputEnded() {
+        boolean namesFile = isRunning(NOTICE) && workbook.lesson().reading().isAtTask();
+        end(namesFile ? workbook.lesson().programSummary() : Page.empty());
+    }
+
+    /** @param aboutFile tells how to open the program, which the page has in its editor */
+    private synchronized void end(Page aboutFile) {
+        output(NOTICE).ifPresent(notice -> aboutFile.parts().forEach(notice::remove));
         isRunning = false;
         if (slot.equals(CHECK)) {
             afterCheck = workbook.session().latestReport();
@@ -100,25 +107,17 @@ final class Outputs implements MutedScreen.Listener {
                     case CHECK -> CHECK;
                     case HINT -> HINTS;
                     case NEXT, BACK, RESET -> NOTICE;
-                    default -> NOWHERE;
+                    default -> command.controlsServers() ? NOTICE : NOWHERE;
                 })
                 .orElse(NOWHERE);
     }
 
     @Override
     public synchronized void shown(Page page) {
-        output(slot).ifPresent(output -> (slot.equals(NOTICE) ? notices(page) : page.parts()).forEach(output::add));
-    }
-
-    /** The page has the lesson's text already, and its editor replaces the lines about the program's file. */
-    private List<Part> notices(Page page) {
-        Page aboutFile = workbook.openProgram()
-                .filter(any -> workbook.lesson().reading().isAtTask())
-                .map(LearnerProgram::summary)
-                .orElse(Page.empty());
-        return page.parts().stream()
-                .filter(part -> part instanceof Part.Line && !aboutFile.parts().contains(part))
-                .toList();
+        output(slot)
+                .ifPresent(output -> page.parts().stream()
+                        .filter(part -> !slot.equals(NOTICE) || part instanceof Part.Line)
+                        .forEach(output::add));
     }
 
     @Override

@@ -34,6 +34,7 @@ class SolvingInBrowserIT extends PageInBrowser {
             next();
         }
         awaitText("#editor", "is not written yet");
+        await("!obstacle.textContent && !notice.innerText.trim()");
 
         type("int helperFromThePrompt() { return 1; }");
         write("void follow(String path) { helperFr");
