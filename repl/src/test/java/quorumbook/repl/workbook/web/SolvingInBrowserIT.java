@@ -36,7 +36,7 @@ class SolvingInBrowserIT extends PageInBrowser {
         awaitText("#editor", "is not written yet");
         await("!obstacle.textContent && !notice.innerText.trim()");
 
-        type("int helperFromThePrompt() { return 1; }");
+        type("int helperFromThePrompt = 1;");
         write("void follow(String path) { helperFr");
         press("Tab");
         awaitText(".cm-tooltip-autocomplete", "helperFromThePrompt");
