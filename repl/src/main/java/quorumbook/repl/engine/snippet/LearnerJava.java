@@ -154,7 +154,11 @@ public final class LearnerJava implements AutoCloseable {
     public boolean drop(String name) {
         return locked(() -> {
             compiled.clear();
-            return shell.dropOwn(name);
+            boolean dropped = shell.dropOwn(name);
+            if (dropped && Predefined.NAMES.contains(name)) {
+                preloader.declareAgain(name);
+            }
+            return dropped;
         });
     }
 

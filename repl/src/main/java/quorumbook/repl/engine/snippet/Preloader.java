@@ -13,6 +13,7 @@ import quorumbook.repl.engine.jvm.JvmExitedException;
 import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.engine.shell.Shell;
 import quorumbook.repl.input.JavaSources;
+import quorumbook.repl.input.ParsedInput;
 
 /**
  * Declares each {@link Predefined} name when a source first needs it, and connects the JVM to the current cluster.
@@ -107,6 +108,14 @@ final class Preloader {
         if (source.contains("report")) {
             preloadOnce(Predefined.REPORT);
         }
+    }
+
+    /** Brings back a predefined name, after the learner's own definition of it has been dropped. */
+    void declareAgain(String name) {
+        opened.removeIf(variable -> variable.name().equals(name));
+        preload(Predefined.declarations(applied).stream()
+                .filter(each -> ParsedInput.of(each).names().contains(name))
+                .toList());
     }
 
     private void preloadOnce(List<String> sources) {

@@ -55,13 +55,7 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
             return reply;
         }
         if (!passed) {
-            if (workbook.openProgram().isPresent()
-                    && workbook.session()
-                            .latestReport()
-                            .filter(report -> report.outcome() == Verdict.Outcome.FAIL)
-                            .isPresent()) {
-                workbook.lesson().offer("/edit");
-            }
+
             Page offer = FailureOffer.make(workbook, BrowserLauncher.hasDesktop());
             return new Reply(reply.page().then(offer), reply.turn(), reply.scripts());
         }

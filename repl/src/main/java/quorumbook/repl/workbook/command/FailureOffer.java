@@ -30,6 +30,7 @@ final class FailureOffer {
             workbook.lesson().offer(COMMAND);
             return Page.of(Span.strong("Press Enter to step through the failing case in your browser."));
         }
+        workbook.openProgram().ifPresent(any -> workbook.lesson().offer("/edit"));
         try {
             Path file = AtomicFiles.write(workbook.failureFile(), failure.get().document());
             // Wrapping would break the address.

@@ -155,6 +155,16 @@ class ProgramIT extends AtThePrompt {
     }
 
     @Test
+    void aPredefinedNameIsBackWhenTheFileNoLongerDeclaresIt() throws IOException {
+        Files.writeString(file, "ZooKeeper zk;\nString given(String name) { return \"\"; }\n" + PUT + READ);
+        assertThat(type("read(\"/\")")).contains("NullPointerException");
+
+        Files.writeString(file, PUT + READ);
+        assertThat(type("put(given(\"app\"), \"hi\")\nread(given(\"app\"))\n/check"))
+                .contains("==> \"hi\"", "Solved");
+    }
+
+    @Test
     void codeThatTheDiskRefusesIsCheckedAndWrittenLater() throws IOException {
         Path lock = folder.resolve("data/programs/.lock");
         Files.delete(lock);
