@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -14,6 +15,10 @@ import java.util.stream.Collectors;
  * @param uses a method's name ends with an opening parenthesis
  */
 public record ParsedInput(String text, Set<String> keys, Set<String> uses) {
+    /** Packages whose classes this JVM has too. */
+    private static final Pattern KNOWN_PACKAGE = Pattern.compile(
+            "(?:java|javax\\.sql|org\\.apache\\.(?:zookeeper|kafka\\.clients|kafka\\.common))[a-z.]*\\*");
+
     public static ParsedInput of(String input) {
         // A class with a package comes with the comments above it, which may be the task.
         String text = input.replaceFirst("\\A(?:\\s*+//(?!// file ).*+)++", "").strip();
@@ -87,12 +92,22 @@ public record ParsedInput(String text, Set<String> keys, Set<String> uses) {
         return !Collections.disjoint(keys, other.keys);
     }
 
-    /** It compares names, so all overloads count. An import that ends in a star always counts. */
+    /** It compares names, so all overloads count.  */
     public boolean needs(ParsedInput other) {
         return other.keys.stream()
-                .anyMatch(key -> key.endsWith("*")
+                .anyMatch(key -> (key.endsWith("*") && mayUse(name(key)))
                         || uses.contains(key.contains("(") ? name(key) + "(" : name(key))
                         || (other.isImport() && uses.contains(name(key) + "(")));
+    }
+
+    /** Any other import with a star counts as used. */
+    private boolean mayUse(String starImport) {
+        return !KNOWN_PACKAGE.matcher(starImport).matches()
+                || uses.stream()
+                        .filter(name -> Character.isUpperCase(name.charAt(0)))
+                        .anyMatch(name -> ClassLoader.getSystemResource(
+                                        starImport.replace('.', '/').replace("*", name + ".class"))
+                                != null);
     }
 
     /** The candidates that the users need, directly or through other candidates, in their given order. */

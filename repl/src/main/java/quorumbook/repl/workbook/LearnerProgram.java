@@ -18,6 +18,8 @@ import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.CompileErrors;
 import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.engine.Connections;
+import quorumbook.repl.engine.Predefined;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.engine.result.Result;
@@ -139,8 +141,10 @@ public final class LearnerProgram {
 
     /** Reads from the session what the program may use. */
     List<ParsedInput> availableHelpers() {
+        List<String> predefined = Predefined.importsFor(
+                Connections.ofShape(starter.book().lab(lesson).orElseThrow().cluster()));
         List<ParsedInput> available = loader.helpers(lesson).stream()
-                .filter(each -> !hasRequiredName(each))
+                .filter(each -> !hasRequiredName(each) && !predefined.contains(each.text()))
                 .toList();
         helpers = ParsedInput.texts(available);
         return available;

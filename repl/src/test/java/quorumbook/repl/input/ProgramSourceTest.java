@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ProgramSourceTest {
@@ -55,6 +56,17 @@ class ProgramSourceTest {
 
         assertThat(SolutionFiles.submission("acks.jsh", text, path -> Optional.empty()))
                 .isEqualTo(text);
+    }
+
+    @Test
+    void anImportWithAStarIsNeededUnlessItIsKnownToHaveNoneOfTheNames() {
+        List<ParsedInput> imports = Stream.of("java.sql", "java.time", "org.apache.kafka.common.errors", "com.acme")
+                .map(each -> ParsedInput.of("import " + each + ".*;"))
+                .toList();
+
+        assertThat(ParsedInput.neededBy(
+                        List.of(ParsedInput.of("void f(Instant at) throws WakeupException {}")), imports))
+                .isEqualTo(imports.subList(1, 4));
     }
 
     @Test

@@ -155,7 +155,7 @@ public final class LearnerJava implements AutoCloseable {
         return locked(() -> {
             compiled.clear();
             boolean dropped = shell.dropOwn(name);
-            if (dropped && Predefined.NAMES.contains(name)) {
+            if (dropped) {
                 preloader.declareAgain(name);
             }
             return dropped;

@@ -110,11 +110,12 @@ final class Preloader {
         }
     }
 
-    /** Brings back a predefined name, after the learner's own definition of it has been dropped. */
+    /** Brings back a predefined name or import, after the learner's own definition of it has been dropped. */
     void declareAgain(String name) {
         opened.removeIf(variable -> variable.name().equals(name));
         preload(Predefined.declarations(applied).stream()
-                .filter(each -> ParsedInput.of(each).names().contains(name))
+                .filter(each ->
+                        each.contains(name) && ParsedInput.of(each).names().contains(name))
                 .toList());
     }
 

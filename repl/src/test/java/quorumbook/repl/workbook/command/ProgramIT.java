@@ -98,7 +98,8 @@ class ProgramIT extends AtThePrompt {
 
     @Test
     void typedCodeJoinsTheFileAndHelpersOfOtherLessonsStayUsable() throws Exception {
-        type("/goto tree\nint any() { return -1; }\nint unused() { return 0; }\n/goto java-client");
+        type(
+                "/goto tree\nimport java.sql.*;\nimport org.apache.zookeeper.*;\nint any() { return -1; }\nint unused() { return 0; }\n/goto java-client");
         type("int version = any()\n// Mine.\n" + PUT.replace("-1", "version")
                 + READ.replace("String path", "string path") + READ + "zk create /mine");
         assertThat(file)
@@ -156,7 +157,10 @@ class ProgramIT extends AtThePrompt {
 
     @Test
     void aPredefinedNameIsBackWhenTheFileNoLongerDeclaresIt() throws IOException {
-        Files.writeString(file, "ZooKeeper zk;\nString given(String name) { return \"\"; }\n" + PUT + READ);
+        Files.writeString(
+                file,
+                "import org.apache.zookeeper.*;\nZooKeeper zk;\nString given(String name) { return \"\"; }\n" + PUT
+                        + READ);
         assertThat(type("read(\"/\")")).contains("NullPointerException");
 
         Files.writeString(file, PUT + READ);
