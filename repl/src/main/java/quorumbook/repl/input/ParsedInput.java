@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * An input with what it declares and what it uses.
  *
  * @param keys see {@link DeclaredNames#of}; empty for a statement or a command
- * @param uses a method's name ends with an opening parenthesis
+ * @param uses see {@link UsedNames#in}
  */
 public record ParsedInput(String text, Set<String> keys, Set<String> uses) {
     /** Packages whose classes this JVM has too. */
@@ -90,6 +90,30 @@ public record ParsedInput(String text, Set<String> keys, Set<String> uses) {
 
     public boolean redefines(ParsedInput other) {
         return !Collections.disjoint(keys, other.keys);
+    }
+
+    public boolean overloads(ParsedInput other) {
+        return isMethod() && other.isMethod() && !redefines(other) && !Collections.disjoint(names(), other.names());
+    }
+
+    /**
+     * Whether the program replaces this definition, or has its own overloads for all calls of it. JShell would bind a call to this
+     * one if the program's own comes further down.
+     */
+    public boolean isHiddenBy(List<ParsedInput> program) {
+        if (program.stream().noneMatch(this::overloads)) {
+            return program.stream().anyMatch(this::redefines);
+        }
+        return program.stream().anyMatch(each -> each.calls().containsAll(calls()))
+                || program.stream().allMatch(each -> Collections.disjoint(each.uses, calls()));
+    }
+
+    /** How calls of its methods appear in {@link #uses}. */
+    private List<String> calls() {
+        return keys.stream()
+                .filter(key -> key.contains("("))
+                .map(key -> name(key) + "(" + (key.endsWith("()") ? 0 : key.split(",").length))
+                .toList();
     }
 
     /** It compares names, so all overloads count.  */

@@ -74,7 +74,7 @@ public final class ProgramSource {
     /**
      * The program with that declaration in place of its earlier versions, or else added.
      *
-     * @param comments the lines to put above it; if there are none, those of the earlier version stay
+     * @param comments the lines to put above it, below those of the earlier version
      * @param alsoReplaced selects further declarations that it replaces
      */
     public ProgramSource with(ParsedInput declaration, List<String> comments, Predicate<ParsedInput> alsoReplaced) {
@@ -83,12 +83,21 @@ public final class ProgramSource {
         int place =
                 Math.max(old.isEmpty() ? usualPlace(declaration) : old.get(0).start, earliestPlace(declaration, old));
         boolean staysInPlace = !old.isEmpty() && place == old.get(0).start;
+        List<String> above =
+                old.isEmpty() ? List.of() : lines.subList(startOfComments(lines, old.get(0).start), old.get(0).start);
         List<String> result = linesWithout(old, 0, place);
+        // Comments at the very top are the task.
+        boolean movesComments = !staysInPlace && !old.isEmpty() && above.size() < old.get(0).start;
+        if (movesComments) {
+            int first = old.get(0).start - above.size();
+            result.subList(lines.get(first - 1).isBlank() ? first - 1 : first, old.get(0).start)
+                    .clear();
+        }
         if (!staysInPlace && !result.isEmpty() && !result.get(result.size() - 1).isBlank()) {
             result.add("");
         }
-        List<String> above = lines.subList(startOfComments(lines, place), place);
-        comments.stream().filter(line -> !staysInPlace || !above.contains(line)).forEach(result::add);
+        result.addAll(movesComments ? above : List.of());
+        comments.stream().filter(line -> !above.contains(line)).forEach(result::add);
         result.add(declaration.terminated());
         List<String> rest = linesWithout(old, place, lines.size());
         if (!staysInPlace
@@ -111,11 +120,15 @@ public final class ProgramSource {
                 .orElse(declared.isEmpty() ? lines.size() : declared.get(declared.size() - 1).end);
     }
 
-    /** An initializer needs what it uses above it. Of two implementations of a method, a check calls the later one. */
+    /** JShell accepts few forward references, except to a method without overloads. Of two implementations of a method, a check calls the later one. */
     private int earliestPlace(ParsedInput declaration, List<Placed> replaced) {
         Set<String> methods = declaration.methods();
-        List<ParsedInput> needed =
-                declaration.isVariable() ? ParsedInput.neededBy(List.of(declaration), declarations()) : List.of();
+        List<ParsedInput> needed = declaration.isVariable()
+                ? ParsedInput.neededBy(List.of(declaration), declarations())
+                : declarations().stream()
+                        .filter(each -> declaration.needs(each)
+                                && (!each.isMethod() || inputs().stream().anyMatch(each::overloads)))
+                        .toList();
         return matching(each -> needed.contains(each)
                         || declaration.redefines(each)
                         || (!(declaration.isMethod() && each.isMethod())

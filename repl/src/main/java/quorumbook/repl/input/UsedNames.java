@@ -31,7 +31,7 @@ final class UsedNames extends TreeScanner<@Nullable Void, Set<String>> {
 
     private UsedNames() {}
 
-    /** A method's name ends with an opening parenthesis. In text with a syntax error, every word counts. */
+    /** A call such as {@code f(a, b)} gives {@code f(} and {@code f(2}. In text with a syntax error, every word counts. */
     static Set<String> in(String java) {
         for (String wrapper : List.of("class W {%s\n;}", "class W {{%s\n;}}", "class W { Object w = %s\n;}", "%s\n;")) {
             FileStructure parsed = FileStructure.parse(wrapper.replace("%s", java));
@@ -51,6 +51,7 @@ final class UsedNames extends TreeScanner<@Nullable Void, Set<String>> {
     public @Nullable Void scan(@Nullable Tree tree, Set<String> local) {
         if (tree instanceof MethodInvocationTree call && call.getMethodSelect() instanceof IdentifierTree method) {
             used.add(method.getName() + "(");
+            used.add(method.getName() + "(" + call.getArguments().size());
             return scan(call.getArguments(), local);
         }
         if (tree instanceof IdentifierTree name

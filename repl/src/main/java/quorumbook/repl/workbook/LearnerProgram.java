@@ -46,7 +46,7 @@ public final class LearnerProgram {
 
     // The live page reads these from its own threads.
     private volatile Optional<ProgramFile.Saved> checked = Optional.empty();
-    private volatile List<String> helpers = List.of();
+    private volatile List<ParsedInput> helpers = List.of();
 
     private @Nullable ProgramSource latest;
     private @Nullable Set<String> requiredNames;
@@ -146,7 +146,7 @@ public final class LearnerProgram {
         List<ParsedInput> available = loader.helpers(lesson).stream()
                 .filter(each -> !hasRequiredName(each) && !predefined.contains(each.text()))
                 .toList();
-        helpers = ParsedInput.texts(available);
+        helpers = available;
         return available;
     }
 
@@ -155,13 +155,13 @@ public final class LearnerProgram {
         return ParsedInput.neededBy(
                 inputs,
                 availableHelpers().stream()
-                        .filter(each -> inputs.stream().noneMatch(each::redefines))
+                        .filter(each -> !each.isHiddenBy(inputs))
                         .toList());
     }
 
     /** The definitions from outside the file that it may use. Any thread may call it, and it never blocks. */
     public List<String> helpers() {
-        return helpers;
+        return ParsedInput.texts(helpers);
     }
 
     /** The text that the last check ran. Any thread may call it. */
@@ -195,7 +195,11 @@ public final class LearnerProgram {
 
     /** Why a check could not call this text: compile errors, or else wrong signatures. Any thread may call it. */
     public List<CompileProblem> errors(String text) {
-        return errors(text, helpers);
+        List<ParsedInput> own = new ProgramSource(text, InputReader.FOR_VALID_JAVA).inputs();
+        return errors(
+                text,
+                ParsedInput.texts(
+                        helpers.stream().filter(each -> !each.isHiddenBy(own)).toList()));
     }
 
     /** The same, with the session's present helpers. */

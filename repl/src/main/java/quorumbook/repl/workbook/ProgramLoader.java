@@ -14,6 +14,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.Interpreters;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.engine.Predefined;
 import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.SealedOrder;
@@ -106,11 +107,21 @@ final class ProgramLoader {
     /** Removes what came from the file, and what the next declarations replace. Imports that stay are kept, because each one recompiles all snippets. */
     void unload(LessonId lesson, List<ParsedInput> next, List<ParsedInput> helpers, Predicate<ParsedInput> obsolete) {
         loaded = Optional.empty();
-        Stream.concat(
+        List<String> predefined = Predefined.allImports();
+        List<ParsedInput> removed = Stream.concat(
                         fromFile(lesson).stream(),
-                        inSession().stream()
-                                .filter(obsolete.or(each -> next.stream().anyMatch(each::redefines))))
-                .filter(each -> !(each.isImport() && next.contains(each)))
+                        inSession().stream().filter(obsolete.or(each -> each.isHiddenBy(next))))
+                .filter(each -> !(each.isImport() && (next.contains(each) || predefined.contains(each.text()))))
+                .toList();
+        // JShell can crash when it recompiles a method whose parameter's type is gone, so such methods go first.
+        Stream<ParsedInput> dependent = inSession().stream()
+                .filter(each -> each.isMethod()
+                        && removed.stream()
+                                .anyMatch(type -> !type.isMethod() && !type.isVariable() && each.needs(type)));
+        Stream.concat(removed.stream(), dependent)
+                .sorted(Comparator.comparing((ParsedInput each) -> !each.isMethod())
+                        .thenComparing(each -> !each.isVariable())
+                        .thenComparing(ParsedInput::isImport))
                 .flatMap(each -> each.names().stream())
                 .distinct()
                 .forEach(java::drop);

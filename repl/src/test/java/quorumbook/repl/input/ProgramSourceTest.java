@@ -70,10 +70,35 @@ class ProgramSourceTest {
     }
 
     @Test
+    void aCallerMovesBelowAllOverloadsOfWhatItCalls() {
+        assertThat(with("void g() {}\nvoid f() {}\nvoid g(int n) {}\n", "void f() { g(1); }"))
+                .endsWith("void g(int n) {}\n\nvoid f() { g(1); }\n");
+    }
+
+    @Test
+    void aProgramHidesAnOverloadFromElsewhereUnlessItCallsIt() {
+        List<ParsedInput> program = List.of(ParsedInput.of("void lead(Term term) { lead(); lead(term); }"));
+
+        assertThat(Stream.of(
+                                "void lead() {}",
+                                "void lead(String path) {}",
+                                "void lead(int a, int b) {}",
+                                "void other() {}")
+                        .map(helper -> ParsedInput.of(helper).isHiddenBy(program)))
+                .containsExactly(false, true, true, false);
+    }
+
+    @Test
+    void aMethodMovesBelowAVariableThatItNowUsesAndKeepsItsComment() {
+        assertThat(with("// task\n\n// about f\nvoid f() {}\n\nint n;\n", "void f() { n++; }"))
+                .isEqualTo("// task\n\nint n;\n\n// about f\nvoid f() { n++; }\n");
+    }
+
+    @Test
     void localVariablesAndMembersAreNotNeededFromOutside() {
         assertThat(ParsedInput.of("void f(int path) { { int a = path; } var stat = a; map.put(stat, read()); }")
                         .uses())
-                .containsExactlyInAnyOrder("a", "map", "read(");
+                .containsExactlyInAnyOrder("a", "map", "read(", "read(0");
     }
 
     @Test

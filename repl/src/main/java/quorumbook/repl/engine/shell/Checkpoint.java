@@ -2,6 +2,7 @@ package quorumbook.repl.engine.shell;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import jdk.jshell.MethodSnippet;
 import jdk.jshell.Snippet;
@@ -39,6 +40,8 @@ record Checkpoint(List<Snippet> active, List<String> sources, boolean hadWaiting
         List<Snippet> added = new ArrayList<>(of(code).active());
         added.removeAll(active);
         Collections.reverse(added);
+        // JShell can crash when it recompiles a method whose parameter's type is gone.
+        added.sort(Comparator.comparing(each -> !(each instanceof MethodSnippet)));
         return added;
     }
 

@@ -12,6 +12,7 @@ import jdk.jshell.MethodSnippet;
 import jdk.jshell.PersistentSnippet;
 import jdk.jshell.Snippet;
 import jdk.jshell.VarSnippet;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.repl.engine.declaration.CallTargets;
 import quorumbook.repl.engine.declaration.DeclarationLog;
 import quorumbook.repl.engine.declaration.Definition;
@@ -78,7 +79,15 @@ record LearnerCode(JShell shell, WaitingDeclarations waiting, SourceClasses sour
                         && definition.name().equals(name))
                 .toList();
         waiting.remove(name);
-        named.forEach(shell::drop);
+        for (Snippet each : named) {
+            try {
+                shell.drop(each);
+            } catch (AssertionError e) {
+                // The snippet is dropped by then. javac throws this while it recompiles overloads that have lost a
+                // parameter's type.
+                Unexpected.log("JShell failed after it dropped " + name + ".", e);
+            }
+        }
         boolean wasSource = sources.remove(name);
         return log.forgetErrorsOf(name) || wasSource || !named.isEmpty();
     }

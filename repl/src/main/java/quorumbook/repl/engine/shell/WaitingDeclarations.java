@@ -23,8 +23,8 @@ import quorumbook.repl.engine.advice.Advice;
  */
 final class WaitingDeclarations {
 
-    /** For {@code Later.Nested}, javac says that there is no such package. */
-    private static final Pattern CLASS_TAKEN_FOR_A_PACKAGE = Pattern.compile("package (\\p{Lu}[\\w$]*)");
+    /** For {@code Later.Nested} and {@code later.field.method()}, javac says that there is no such package. */
+    private static final Pattern NAME_TAKEN_FOR_A_PACKAGE = Pattern.compile("package (\\p{Lu}[\\w$]*|[\\w$]+(?= ))");
 
     private static final Pattern SYMBOL = Pattern.compile("symbol:(.*)");
 
@@ -68,10 +68,10 @@ final class WaitingDeclarations {
         boolean isBeyondJShell = snippet instanceof VarSnippet;
         for (Diag error : shell.diagnostics(snippet).filter(Diag::isError).toList()) {
             String message = error.getMessage(Locale.ROOT);
-            Matcher type = CLASS_TAKEN_FOR_A_PACKAGE.matcher(message);
+            Matcher type = NAME_TAKEN_FOR_A_PACKAGE.matcher(message);
             Matcher symbol = SYMBOL.matcher(message);
             if (error.getCode().equals("compiler.err.doesnt.exist") && type.lookingAt()) {
-                missing.add("class " + type.group(1));
+                missing.add((Character.isUpperCase(type.group(1).charAt(0)) ? "class " : "variable ") + type.group(1));
                 isBeyondJShell = true;
             } else if (Advice.AFTER_UNRESOLVED.contains(error.getCode().replace("compiler.err.", ""))) {
                 isBeyondJShell = true;

@@ -313,8 +313,9 @@ public final class LearnerJava implements AutoCloseable {
                 result = Optional.of(run.aborted(snippet.strip()));
             }
             result.ifPresent(results::add);
-            if (result.filter(each ->
-                            each instanceof Result.Declared || each.source().startsWith("import"))
+            if (result.filter(each -> each instanceof Result.Declared
+                            || each instanceof Result.Value
+                            || each.source().startsWith("import"))
                     .isPresent()) {
                 results.addAll(shell.retryWaiting());
             }

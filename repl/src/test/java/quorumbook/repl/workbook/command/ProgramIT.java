@@ -169,6 +169,22 @@ class ProgramIT extends AtThePrompt {
     }
 
     @Test
+    void aProgramWithTypesOverloadsAndForwardReferencesLoadsAgainAfterEachEdit() throws IOException {
+        type("/goto tree\nint size(String other) { return 0; }\n/goto java-client");
+        for (int version = 1; version <= 3; version++) {
+            Files.writeString(file, """
+                    int total() { return size(new Box(1)) + shelf.name.length(); }
+                    record Box(int apples) {}
+                    int size(Box box) { return box.apples(); }
+                    int size(Box box, int times) { return times * box.apples(); }
+                    class Shelf { String name = "x".repeat(%d); }
+                    Shelf shelf = new Shelf();
+                    """.formatted(version));
+            assertThat(type("total()")).contains("==> " + (1 + version));
+        }
+    }
+
+    @Test
     void codeThatTheDiskRefusesIsCheckedAndWrittenLater() throws IOException {
         Path lock = folder.resolve("data/programs/.lock");
         Files.delete(lock);
