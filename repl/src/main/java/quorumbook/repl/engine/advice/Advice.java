@@ -140,7 +140,7 @@ public final class Advice {
     }
 
     /** JShell puts each method into a class of its own, where its name hides the others of that name. */
-    private Optional<String> hiddenOverload(Result result) {
+    public Optional<String> hiddenOverload(Result result) {
         boolean mayBeMethod = result instanceof Result.Rejected
                 || (result instanceof Result.Declared declared
                         && declared.name().endsWith(")"));

@@ -113,6 +113,19 @@ final class ProgramCompilerTest {
     }
 
     @Test
+    void aCallFromOneOverloadToAnotherIsExplained() {
+        assertThat(COMPILER.errors("a.jsh", "void f() {}\nvoid f(int n) { f(); }", List.of()))
+                .singleElement()
+                .satisfies(error -> assertThat(error.advice()).contains("put both into a class"));
+    }
+
+    @Test
+    void aVariableMayBeDeclaredBelowItsUse() {
+        assertThat(errors("int f() { return box.name.length(); }\nclass Box { String name; }\nBox box = new Box();"))
+                .isEmpty();
+    }
+
+    @Test
     void theCallerOfABrokenMethodHasNoErrorOfItsOwn() {
         assertThat(
                         errors(
