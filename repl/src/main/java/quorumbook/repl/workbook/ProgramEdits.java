@@ -113,6 +113,9 @@ public final class ProgramEdits {
     void afterJava(String source, Evaluation evaluation) {
         ParsedInput input = ParsedInput.of(source);
 
+        if (evaluation.succeeded()) {
+            program.loader().noteReplaced(lesson, input);
+        }
         if (opening.remove(input)) {
             program.loader().noteDefined(lesson, List.of(input));
             wasLoaded &= evaluation.succeeded();

@@ -143,6 +143,13 @@ final class ProgramLoader {
                 .forEach(fromFile(lesson)::add);
     }
 
+    /** What this input has declared in the session no longer comes from the file. */
+    void noteReplaced(LessonId lesson, ParsedInput input) {
+        if (fromFile(lesson).removeIf(input::redefines)) {
+            loaded = Optional.empty();
+        }
+    }
+
     void noteLoaded(AttemptSession attempt, List<ParsedInput> declarations) {
         loaded = Optional.of(new Loaded(attempt, declarations));
     }

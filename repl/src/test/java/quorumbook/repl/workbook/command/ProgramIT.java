@@ -182,6 +182,8 @@ class ProgramIT extends AtThePrompt {
                     """.formatted(version));
             assertThat(type("total()")).contains("==> " + (1 + version));
         }
+        assertThat(type("/edit --starter\nint shelf = 7\n/vars\nshelf + 1")).contains("==> 8");
+        assertThat(type(READ + "read(\"/\")\nshelf + 2")).contains("==> 9");
     }
 
     @Test
