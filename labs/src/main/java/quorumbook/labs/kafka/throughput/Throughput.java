@@ -230,6 +230,11 @@ public final class Throughput extends Exercise {
                 "the machine is too noisy: the defaults and the lab's tuned producer are not clearly apart");
         long goal = (slow + fast) / 2;
         long yours = median(phase, Producer.LEARNERS).p50Micros();
+        // On a busy machine, two producers with equal settings differ by a share of their latency.
+        require(
+                yours <= goal || yours > goal + fast / 3,
+                "the machine is too noisy: your latency is too close to the goal of {0} ms",
+                Measurement.millis(goal));
         return yours <= goal
                 ? pass(
                         "a median of {0} ms; the goal on this machine was {1} ms",

@@ -88,7 +88,8 @@ class ThroughputTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"7 3 2, PASS", "7 6 2, FAIL", "13 9 8, PASS", "4 4 2, UNKNOWN", "45 45 40, UNKNOWN"})
+    @CsvSource({"7 3 2, PASS", "7 6 2, FAIL", "13 9 8, PASS", "4 4 2, UNKNOWN", "18 15 11, UNKNOWN", "45 45 40, UNKNOWN"
+    })
     void latencyIsJudgedAgainstTheBaselinesOfTheSameTrial(String medians, Outcome expected) {
         assertThat(outcome("latency-is-low", "50 50 50 300 300 300 400 400 400", medians))
                 .isEqualTo(expected);
