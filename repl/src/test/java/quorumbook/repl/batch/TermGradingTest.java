@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +50,7 @@ import quorumbook.repl.grading.term.Overrides;
 import quorumbook.repl.grading.term.Term;
 
 /** From hand-in to feedback, with a real classroom and store. In place of a trial, a submission "// N" passes N of five checks. */
+@Tag("slow")
 class TermGradingTest {
     private static final Instant DUE = Instant.parse("2097-03-04T22:59:00Z");
     private static final List<String> KNOWN = BOOK.exerciseIds();

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import quorumbook.repl.grading.intake.Intakes;
 import quorumbook.repl.input.JavaSources;
 import quorumbook.repl.input.SolutionFiles;
 
+@Tag("slow")
 class IdeProjectTest {
     private static final Path HOME = Path.of(System.getProperty("quorumbook.home"));
     private static final Book BOOK = Book.in(HOME);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import quorumbook.lessons.LessonId;
@@ -11,6 +12,7 @@ import quorumbook.repl.course.Book;
 import quorumbook.repl.input.JavaWords;
 import quorumbook.repl.page.look.Columns;
 
+@Tag("slow")
 class StarterTest {
     private static final Book BOOK = Book.in(Path.of(System.getProperty("quorumbook.home")));
 
