@@ -29,7 +29,9 @@ public enum RequestKind {
     SHARE_ACKNOWLEDGE(78, 79),
     DELETE_RECORDS(21),
     /** Only the classic group protocol has it. It is no request of a search. */
-    JOIN_GROUP(11);
+    JOIN_GROUP(11),
+    /** It follows {@link #JOIN_GROUP}, and its reply ends the rebalance for that member. It is no request of a search either. */
+    SYNC_GROUP(14);
 
     private final Set<Integer> codes;
 

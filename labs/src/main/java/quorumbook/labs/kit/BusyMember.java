@@ -2,6 +2,8 @@ package quorumbook.labs.kit;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.fault.RequestKind;
@@ -25,6 +27,9 @@ public final class BusyMember {
 
     private static final Duration REBALANCE_TIMEOUT = Duration.ofSeconds(45);
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(200);
+
+    /** New records arrive before each probe. */
+    private static final Duration SEVERAL_BATCHES = PROBE_INTERVAL.multipliedBy(5);
 
     /** Enough to make a program with a bounded queue pause its partitions. */
     private static final int FIRST_BACKLOG = 24;
@@ -97,6 +102,40 @@ public final class BusyMember {
         catchUp();
     }
 
+    /**
+     * For a cooperative assignor of the classic protocol. A second member joins. The rebalance refuses some commits of the first, and
+     * ends in the middle of a batch, whose commit then succeeds. Only the commits are judged: the member may repeat records, or throw.
+     */
+    public void finishRebalanceDuringABatch() throws Exception {
+        records.judgeOnlyCommits();
+        group.evict(first, member -> false);
+        Worker second = group.member("member 2").prepare();
+        endRebalancesDuringARecord();
+        slowUntil = System.nanoTime() + REBALANCE_TIMEOUT.toNanos();
+        run.faultStep("{0} starts", () -> second.start(records.call(second, "b")), second.name());
+        Recovery.attempt(run, first, () -> {
+            awaitOwners(2);
+            catchUp();
+        });
+    }
+
+    /** The client's heartbeat thread reads the reply while the record is in work. */
+    private void endRebalancesDuringARecord() {
+        AtomicBoolean awaitsRecord = new AtomicBoolean();
+        records.slowDownFirst(() -> {
+            if (awaitsRecord.getAndSet(false)) {
+                run.describe("the rebalance ends while member 1 processes a record");
+                delay(SLOW_REQUEST);
+            }
+        });
+        first.link(NodeId.kafka(1)).meanwhile(RequestKind.SYNC_GROUP, "", () -> {
+            delay(SEVERAL_BATCHES);
+            awaitsRecord.set(true);
+            delayWhile(SEVERAL_BATCHES, awaitsRecord::get);
+            awaitsRecord.set(false);
+        });
+    }
+
     private void slowDown(Slow slow, Duration eachRecord) {
         slowUntil = System.nanoTime() + MAX_SLOW_TIME.toNanos();
         if (slow == Slow.RECORDS) {
@@ -126,8 +165,12 @@ public final class BusyMember {
     }
 
     private void delay(Duration longest) {
+        delayWhile(longest, this::isSlow);
+    }
+
+    private static void delayWhile(Duration longest, BooleanSupplier condition) {
         try {
-            Eventually.holds(longest, () -> !isSlow());
+            Eventually.holds(longest, () -> !condition.getAsBoolean());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -2,6 +2,7 @@ package quorumbook.labs.kit;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -11,10 +12,12 @@ import quorumbook.labs.fault.ClientLink;
 import quorumbook.labs.fault.ClientRequest;
 import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.search.Commit;
+import quorumbook.labs.search.inject.Injector;
 
 /**
  * The extended check's searches for a consumer on one broker. After the fault, the member must go on or throw. If it throws, it stays
- * alive with whatever it has left open, and a replacement must be able to finish the work.
+ * alive with whatever it has left open, and a replacement must be able to finish the work. If it goes on, it meets an exception
+ * or an eviction once more.
  */
 public final class KafkaFaults {
     /** More than the usual limits of three, five or ten retries. */
@@ -69,6 +72,7 @@ public final class KafkaFaults {
     /** False for a consumer that uses {@code assign}. */
     private volatile boolean wasMember;
 
+    private volatile boolean wasEvictedAtACommit;
     private boolean hasThrown;
 
     private KafkaFaults(Case run, Service service) {
@@ -122,11 +126,16 @@ public final class KafkaFaults {
         if (runUntilTheFault()) {
             // Later records make a program that has skipped the failed one commit past it.
             expectRecovery(() -> {});
+            String operation = Objects.requireNonNull(failed.get()).operation();
+            repeatAfterRecovery(
+                    service.whileProcessing(failure)
+                            .where(step -> step.operation().equals(operation)),
+                    () -> {});
         }
     }
 
     private void evictAlone() throws Exception {
-        evictAnywhere(
+        Disturbance eviction = evictAnywhere(
                 "{0} is evicted from the group",
                 () -> {
                     group.remove(member -> true);
@@ -135,6 +144,8 @@ public final class KafkaFaults {
         if (runUntilTheFault()) {
             run.stopDisturbing();
             expectRecovery(this::awaitRejoin);
+            repeatAfterRecovery(
+                    wasEvictedAtACommit ? atACommit(eviction) : service.whileProcessing(eviction), this::awaitRejoin);
         }
     }
 
@@ -167,19 +178,37 @@ public final class KafkaFaults {
         }
     }
 
-    private void evictAnywhere(String description, Trial.Action action) {
-        Disturbance eviction = Disturbance.change(
-                        description,
-                        () -> {
-                            wasMember = !group.memberIds().isEmpty();
-                            action.run();
-                        },
-                        first.name())
-                .where(request -> !run.wasDisturbed());
-        run.disturb(
-                first,
-                service.whileProcessing(eviction),
-                eviction.beforeRequest().on(RequestKind.OFFSET_COMMIT));
+    /** Returns the eviction without a place. */
+    private Disturbance evictAnywhere(String description, Trial.Action action) {
+        Disturbance eviction = Disturbance.changeAt(
+                description,
+                request -> {
+                    wasEvictedAtACommit = request.is(RequestKind.OFFSET_COMMIT);
+                    wasMember = !group.memberIds().isEmpty();
+                    action.run();
+                },
+                first.name());
+        Disturbance once = eviction.where(request -> !run.wasDisturbed());
+        run.disturb(first, service.whileProcessing(once), atACommit(once));
+        return eviction;
+    }
+
+    private static Disturbance atACommit(Disturbance fault) {
+        return fault.beforeRequest().on(RequestKind.OFFSET_COMMIT);
+    }
+
+    /** A member that has gone on meets the fault again, in its next records. */
+    private void repeatAfterRecovery(Disturbance fault, Trial.Action beforeMoreRecords) throws Exception {
+        if (hasThrown) {
+            return;
+        }
+        Injector injector = run.runtime().injector();
+        int earlierFaults = injector.applied();
+        injector.arm(first.name(), fault.rule);
+        run.step("more records arrive", service::append);
+        unlessItThrows(() -> service.awaitDone(() -> injector.applied() > earlierFaults));
+        run.stopDisturbing();
+        expectRecovery(beforeMoreRecords);
     }
 
     /** Returns false if the first records were finished without a fault. */

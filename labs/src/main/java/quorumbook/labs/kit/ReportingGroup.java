@@ -40,6 +40,8 @@ public class ReportingGroup implements KafkaFaults.Service {
     /** Empty while any member may repeat any record. */
     private Optional<Predicate<String>> mayRepeat = Optional.empty();
 
+    private boolean judgesOnlyCommits;
+
     /** @param call gets the name of the topic and group, and that of the instance */
     public ReportingGroup(Case run, int partitions, BiFunction<String, String, Call> call) throws Exception {
         this.run = run;
@@ -130,6 +132,11 @@ public class ReportingGroup implements KafkaFaults.Service {
         mayRepeat = Optional.empty();
     }
 
+    /** A repeated record then counts only if an offset has moved back. */
+    void judgeOnlyCommits() {
+        judgesOnlyCommits = true;
+    }
+
     void allowRepeatsByANewOwner() {
         mayRepeat = Optional.of(value -> true);
     }
@@ -170,8 +177,9 @@ public class ReportingGroup implements KafkaFaults.Service {
             ofACommit = Optional.empty();
         }
         ofACommit
-                .or(() -> mayRepeat.flatMap(
-                        allowed -> CommitRules.repeated(evidence.reports(WorkerGroup.PROCESSED), allowed)))
+                .or(() -> mayRepeat
+                        .filter(allowed -> !judgesOnlyCommits)
+                        .flatMap(allowed -> CommitRules.repeated(evidence.reports(WorkerGroup.PROCESSED), allowed)))
                 .ifPresent(broken -> run.violated(broken.expected(), broken.actual(), Optional.empty()));
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
@@ -24,6 +25,9 @@ public final class ZooKeeperFaults {
     /** Programs often wait 10 s for a new connection, and then give up. */
     private static final Duration LONG_AFTER_EXPIRY = Duration.ofSeconds(11);
 
+    /** For a program that retries until the znode of its old session is gone. */
+    private static final Duration BETWEEN_OUTAGES = Duration.ofSeconds(1);
+
     /** More than the usual limits of three and five attempts. */
     private static final int LOSSES_IN_A_ROW = 6;
 
@@ -34,6 +38,8 @@ public final class ZooKeeperFaults {
     private final BiFunction<ZooKeeperFaults, Worker, List<Disturbance>> faults;
     private final Map<Worker, WorkerOutages> exposed = new ConcurrentHashMap<>();
     private final AtomicReference<Trial.Action> idleAction = new AtomicReference<>(() -> {});
+    private final AtomicBoolean isFirstRequest = new AtomicBoolean(true);
+    private volatile boolean repeatsAnOutage;
 
     /** Exposes a worker, calls it, and states what must hold whether it recovers or throws. */
     @FunctionalInterface
@@ -50,12 +56,13 @@ public final class ZooKeeperFaults {
     public static Search[] searches(Scenario... scenarios) {
         return new Search[] {
             search("any request or reply can be lost", 48, (faults, worker) -> losses(LOSSES_IN_A_ROW), scenarios),
-            search("an outage is shorter than the session", 30, ZooKeeperFaults::shortOutages, scenarios),
-            search("an outage is longer than the session", 30, ZooKeeperFaults::longOutages, scenarios),
+            search("an outage is shorter than the session", 33, ZooKeeperFaults::shortOutages, scenarios),
+            search("an outage is longer than the session", 33, ZooKeeperFaults::longOutages, scenarios),
             search(
                     "an outage continues long after Expired",
                     6,
-                    (faults, worker) -> List.of(faults.expiryWhileIdle(worker, LONG_AFTER_EXPIRY)),
+                    (faults, worker) -> faults.asFirstFault(
+                            faults.expiryWhileIdle(worker, LONG_AFTER_EXPIRY).once()),
                     scenarios)
         };
     }
@@ -90,6 +97,11 @@ public final class ZooKeeperFaults {
     private List<Disturbance> shortOutages(Worker worker) {
         Trial.Action outage = () -> outages(worker).keepingSessions(SHORT_OUTAGE, () -> {});
         long seconds = SHORT_OUTAGE.toSeconds();
+        IdleOutage idle = new IdleOutage(
+                worker,
+                "{0} cannot reach ZooKeeper for {1} s",
+                SHORT_OUTAGE,
+                meanwhile -> outages(worker).keepingSessions(SHORT_OUTAGE, meanwhile::run));
         return asFirstFault(
                 Disturbance.disconnection(
                         "this reply is lost, and ZooKeeper is unreachable for {0} s", outage, seconds),
@@ -98,37 +110,81 @@ public final class ZooKeeperFaults {
                                 "this request is lost, and ZooKeeper is unreachable for {0} s", outage, seconds)
                         .beforeRequest()
                         .on(RequestKind.WRITE),
-                Disturbance.change(
-                                "{0} cannot reach ZooKeeper for {1} s",
-                                () -> outages(worker).keepingSessions(SHORT_OUTAGE, this::runIdleAction),
-                                worker.name(),
-                                seconds)
-                        .duringReport(IDLE));
+                idle.once(),
+                idle.twice());
     }
 
     private List<Disturbance> longOutages(Worker worker) {
         Trial.Action outage = () -> outages(worker).losingSessions(AFTER_EXPIRY, () -> {});
+        String atReply = "this reply is lost, and an outage outlasts the session";
+        Trial.Action nowAndInTheRetry = () -> {
+            repeatsAnOutage = true;
+            outage.run();
+            run.runtime().injector().arm(worker.name(), Disturbance.disconnection(atReply, outage).rule);
+        };
+        IdleOutage idle = expiryWhileIdle(worker, AFTER_EXPIRY);
         List<Disturbance> all = new ArrayList<>(asFirstFault(
-                Disturbance.disconnection("this reply is lost, and an outage outlasts the session", outage),
+                Disturbance.disconnection(atReply, outage),
                 Disturbance.disconnection("this request is lost, and an outage outlasts the session", outage)
                         .beforeRequest()
-                        .on(RequestKind.WRITE)));
-        all.add(expiryWhileIdle(worker, AFTER_EXPIRY));
-        losses(1).forEach(loss -> all.add(loss.onlyInRecovery()));
+                        .on(RequestKind.WRITE),
+                idle.once()));
+        losses(1).forEach(loss -> all.add(loss.onlyInRecovery().where(request -> !repeatsAnOutage)));
+        all.addAll(asFirstFault(
+                idle.twice(),
+                Disturbance.disconnection(atReply, nowAndInTheRetry)
+                        .where(request -> isFirstRequest.getAndSet(false))));
         return all;
     }
 
-    private Disturbance expiryWhileIdle(Worker worker, Duration afterExpiry) {
-        return Disturbance.change(
-                        "{0} cannot reach ZooKeeper until {1} s after Expired",
-                        () -> outages(worker).losingSessions(afterExpiry, this::runIdleAction),
-                        worker.name(),
-                        afterExpiry.toSeconds())
-                .duringReport(IDLE)
-                .where(place -> !run.wasDisturbed());
+    private IdleOutage expiryWhileIdle(Worker worker, Duration afterExpiry) {
+        return new IdleOutage(
+                worker,
+                "{0} cannot reach ZooKeeper until {1} s after Expired",
+                afterExpiry,
+                meanwhile -> outages(worker).losingSessions(afterExpiry, meanwhile::run));
     }
 
-    /** A second outage in a case would double its time. */
+    /** An outage at an idle place. */
+    private final class IdleOutage {
+        private final Worker worker;
+        private final String description;
+        private final long seconds;
+        private final Exercise.Step<Trial.Action> outageAround;
+
+        IdleOutage(Worker worker, String description, Duration length, Exercise.Step<Trial.Action> outageAround) {
+            this.worker = worker;
+            this.description = description;
+            this.seconds = length.toSeconds();
+            this.outageAround = outageAround;
+        }
+
+        Disturbance once() {
+            return atIdlePlace(this::withIdleAction);
+        }
+
+        /** The idle action runs in the second outage, so a program that recovers only once misses it. */
+        Disturbance twice() {
+            return atIdlePlace(() -> {
+                repeatsAnOutage = true;
+                outageAround.run(() -> {});
+                run.bench().patience().holds(RECOVERY_TIME, outages(worker)::isReconnected);
+                run.bench().patience().pause(BETWEEN_OUTAGES, "the program finishes its recovery");
+                run.faultStep(description, this::withIdleAction, worker.name(), seconds);
+            });
+        }
+
+        private void withIdleAction() throws Exception {
+            outageAround.run(ZooKeeperFaults.this::runIdleAction);
+        }
+
+        private Disturbance atIdlePlace(Trial.Action action) {
+            return Disturbance.change(description, action, worker.name(), seconds)
+                    .duringReport(IDLE);
+        }
+    }
+
+    /** Outages take seconds, so the search does not combine them. Only a few chosen cases have two. */
     private List<Disturbance> asFirstFault(Disturbance... outages) {
         return Stream.of(outages)
                 .map(outage -> outage.where(request -> !run.wasDisturbed()))

@@ -29,6 +29,8 @@ final class ClickGroup extends ReportingGroup {
         BusyMember member = new BusyMember(run, this, BusyMember.Repeats.NONE);
         if (!ConsumeScenarios.usesCooperativeAssignor(run, group())) {
             member.loseAndRegainPartitions(slow, LONGEST_RECORD);
+        } else if (slow == BusyMember.Slow.COMMITS) {
+            member.finishRebalanceDuringABatch();
         }
     }
 

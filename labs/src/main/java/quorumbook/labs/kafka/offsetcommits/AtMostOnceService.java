@@ -12,7 +12,10 @@ import quorumbook.labs.kit.WorkerGroup;
 
 /** In the extended check, {@code atMostOnce} may lose the batch of a fault. It must process later records, and repeat none. */
 final class AtMostOnceService implements KafkaFaults.Service {
-    private static final int BATCH = 3;
+    /** More than one, so that a batch has records that a {@code seek} in the failed record's partition does not cover. */
+    static final int PARTITIONS = 2;
+
+    private static final int BATCH = 2 * PARTITIONS;
 
     private final Case run;
     private final WorkerGroup group;
@@ -20,7 +23,7 @@ final class AtMostOnceService implements KafkaFaults.Service {
 
     AtMostOnceService(Case run) throws Exception {
         this.run = run;
-        this.group = new WorkerGroup(run, Topics.fresh(run, "case", 1));
+        this.group = new WorkerGroup(run, Topics.fresh(run, "case", PARTITIONS));
     }
 
     @Override
@@ -41,7 +44,7 @@ final class AtMostOnceService implements KafkaFaults.Service {
     @Override
     public void append() throws Exception {
         written += BATCH;
-        Topics.append(run.bench(), group.id(), 1, lastBatch());
+        Topics.append(run.bench(), group.id(), PARTITIONS, lastBatch());
     }
 
     @Override

@@ -78,7 +78,10 @@ public final class OffsetCommits extends Exercise {
                                         run -> most(run).crashAnywhere().expectNoneRepeated())
                                 .budget(12))
                 .extended(KafkaFaults.searches(
-                        run -> new ReportingGroup(run, 1, (topic, instance) -> Call.of("atLeastOnce", topic, topic)),
+                        run -> new ReportingGroup(
+                                run,
+                                AtMostOnceService.PARTITIONS,
+                                (topic, instance) -> Call.of("atLeastOnce", topic, topic)),
                         AtMostOnceService::new)));
     }
 

@@ -1,5 +1,6 @@
 package quorumbook.labs.kafka.store;
 
+import java.util.List;
 import quorumbook.labs.kafka.store.StoreWalk.Stage;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Claim;
@@ -33,10 +34,13 @@ final class FailedPollScenarios {
                 .independent();
     }
 
+    /** Twice, because an instance may recover only once. */
     private void whileIdle() throws Exception {
-        Lag.refuseNextFetch(run, store.copy(2));
-        store.call(store.copy(1), store.put("x", "1"));
-        expectNothingStale(store.copy(2), "1");
+        for (String value : List.of("1", "2")) {
+            Lag.refuseNextFetch(run, store.copy(2));
+            store.call(store.copy(1), store.put("x", value));
+            expectNothingStale(store.copy(2), value);
+        }
     }
 
     private void duringACall() throws Exception {

@@ -21,6 +21,7 @@ import quorumbook.labs.kit.ZooKeeperFaults;
 final class DiscoverScenarios {
     private static final int LOSSES = 6;
     private static final int STEPS = 30;
+    private static final int LOOKS_PER_OUTAGE = 5;
 
     /** So many picks that a random choice misses one of five instances less than once in 10^18 runs. */
     private static final Call PICKS = Call.of("pick").as("""
@@ -110,7 +111,12 @@ final class DiscoverScenarios {
                                     known,
                                     picked);
                         })));
+        int requests = run.requests(worker).size();
         start(3);
+        // A caller may collect events before it reads. Calls of pick would collide with those in the outage.
+        run.bench()
+                .patience()
+                .holds(Worker.REACTION_TIMEOUT, () -> run.requests(worker).size() > requests);
         run.stopDisturbing();
     }
 
@@ -180,11 +186,15 @@ final class DiscoverScenarios {
         Recovery.attempt(run, worker, () -> worker.awaitResult(PICKS, instances.online()));
     }
 
-    /** Each refused connection fails one read, so the action runs when a whole refresh has had time to fail. */
-    private void outage(Trial.Action action) throws Exception {
+    /** Each refused connection fails one read, and a caller may react only after several. So one look would not be enough. */
+    private void outage(Trial.Action look) throws Exception {
         worker.cutOff(() -> {
             run.pauseForProgram(Idle.MOMENT, "a whole refresh fails");
-            action.run();
+            look.run();
+            for (int looks = 1; looks < LOOKS_PER_OUTAGE; looks++) {
+                run.bench().patience().pause(Idle.MOMENT, "the caller reacts to the outage");
+                look.run();
+            }
         });
     }
 

@@ -15,6 +15,7 @@ import quorumbook.labs.kit.EarlyExpiry;
 import quorumbook.labs.kit.Idle;
 import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Recovery;
+import quorumbook.labs.kit.SlowCreate;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Typos;
 import quorumbook.labs.kit.Walk;
@@ -54,7 +55,10 @@ final class LeadScenarios {
                         .holdsWhen("a leader keeps writing", run -> new LeadScenarios(run).writeRate())
                         .independent(),
                 LeaderFencing.TAKES_OVER
-                        .holdsWhen("candidates crash", run -> new LeadScenarios(run).crashes())
+                        .holdsWhen(
+                                "candidates crash",
+                                run -> new LeadScenarios(run).crashes(),
+                                run -> new LeadScenarios(run).olderSessionJoinsLater())
                         .budget(12)
                         .independent(),
                 LeaderFencing.TAKES_OVER
@@ -105,7 +109,7 @@ final class LeadScenarios {
                 this::currentWriters,
                 all -> all.size() == 1,
                 "exactly one candidate keeps writing",
-                "these wrote: {0}");
+                "once ZooKeeper was reachable, these kept writing: {0}");
         if (writers.contains(third.name())) {
             Recovery.attempt(run, second, () -> expectToSucceed(second, third));
         }
@@ -171,6 +175,19 @@ final class LeadScenarios {
         awaitOneLeader();
         run.stopDisturbing();
         crash(first);
+        awaitOneLeader();
+    }
+
+    /** Nothing that a candidate learns before its create, such as its session id, is a valid token. */
+    private void olderSessionJoinsLater() throws Exception {
+        Worker slow = run.worker("candidate 1");
+        Worker other = run.worker("candidate 2");
+        SlowCreate.letOvertake(run, slow, other, () -> join(other));
+        join(slow);
+        awaitOneLeader();
+        run.stopDisturbing();
+        awaitOneLeader();
+        crash(other);
         awaitOneLeader();
     }
 

@@ -2,6 +2,7 @@ package quorumbook.labs.zookeeper.scheduler;
 
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Recovery;
 import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Worker;
@@ -20,7 +21,16 @@ final class OutageScenario extends SchedulerScenario {
     }
 
     static Search[] searches(Stage stage) {
-        return ZooKeeperFaults.searches((run, faults) -> new OutageScenario(run, faults, stage).play());
+        Search[] outages = ZooKeeperFaults.searches((run, faults) -> new OutageScenario(run, faults, stage).play());
+        if (stage.compareTo(Stage.TAKE_OVER) < 0) {
+            return outages;
+        }
+        // The ordinary check promises that the first master is active before a second one starts.
+        Search overtaking = Claim.EXTENDED
+                .holdsWhen("two masters start at the same time", run -> new OlderSessionScenario(run).play())
+                .independent()
+                .addedLater();
+        return Stream.concat(Stream.of(overtaking), Stream.of(outages)).toArray(Search[]::new);
     }
 
     private void play() throws Exception {

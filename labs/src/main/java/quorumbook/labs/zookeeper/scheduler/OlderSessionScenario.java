@@ -1,0 +1,27 @@
+package quorumbook.labs.zookeeper.scheduler;
+
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.SlowCreate;
+import quorumbook.labs.kit.Worker;
+
+/** The master with the older session joins the election later, so it must wait although its session id is lower. */
+final class OlderSessionScenario extends SchedulerScenario {
+    OlderSessionScenario(Case run) throws Exception {
+        super(run);
+    }
+
+    void play() throws Exception {
+        join("w1");
+        submit();
+        Worker active = masters.add();
+        SlowCreate.letOvertake(run, first, active, () -> {
+            masters.start(active);
+            awaitAssigned(() -> false);
+        });
+        then(() -> masters.start(first));
+        then(run::stopDisturbing);
+        masters.kill(active);
+        submit();
+        masters.expectNoChange(first, 0, active);
+    }
+}
