@@ -1,5 +1,6 @@
 package quorumbook.labs;
 
+import java.util.function.Supplier;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -208,6 +209,25 @@ public final class Attempt implements AutoCloseable {
                 .after(report)
                 .map(shortage -> unjudged(report.history(), shortage))
                 .orElse(report);
+    }
+
+    /**
+     * For a grader: continues a definite failure with the exercise's {@link ScoringRun}, and returns any other report unchanged.
+     *
+     * @param trouble is asked afterwards whether the infrastructure has failed
+     */
+    public Report score(Report report, Supplier<Optional<String>> trouble) throws InterruptedException {
+        Optional<ScoringRun> run = lab.scoringRun();
+        boolean isDefiniteFail = report.ordinary().outcome() == Verdict.Outcome.FAIL
+                && report.judged().stream().noneMatch(each -> each.verdict() instanceof Verdict.Unknown);
+        if (run.isEmpty() || !isDefiniteFail) { return report; }
+        CleanUp.awaitLatest(bench);
+        History history = ScoringRun.appended(report.history(), run.get().run(bench, report));
+        Report scored = Report.of(lab, history);
+        return trouble.get()
+                .or(() -> new Shortages(cluster()).after(scored).map(Shortage::problem))
+                .map(why -> Report.of(lab, ScoringRun.withTrouble(history, bench.clock().instant(), why)))
+                .orElse(scored);
     }
 
     private Report unjudged(History history, Shortage shortage) {

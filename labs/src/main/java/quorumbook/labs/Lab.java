@@ -217,4 +217,7 @@ public interface Lab {
     default boolean canBeAnsweredAgain(String question) {
         return false;
     }
+
+    /** Empty if a grader judges as the prompt does, and all checks have equal shares. */
+    default Optional<ScoringRun> scoringRun() { return Optional.empty(); }
 }

@@ -23,7 +23,12 @@ public record Report(LabId lab, long seed, List<Judged> judged, History history)
 
     /** Judges a history, a kept one as well as one of now: nothing else is asked. */
     public static Report of(Lab lab, History history) {
-        Map<String, Judged> said = new HashMap<>();
+        if (ScoringRun.isIn(history)) {
+Report failed = of(lab, ScoringRun.before(history));
+List<Judged> scored = lab.scoringRun().map(run -> run.judge(failed, history.withoutOutput())).orElse(failed.judged());
+return new Report(lab.id(), failed.seed(), scored, history);
+}
+Map<String, Judged> said = new HashMap<>();
         List<Judged> judged = new ArrayList<>();
         History whole = history.withoutOutput();
         History evidence = ExtendedCheck.ordinaryPart(whole);
@@ -106,11 +111,11 @@ public record Report(LabId lab, long seed, List<Judged> judged, History history)
 
     /** Whether the check passes only because of a late or corrected answer. That changes how it is shown, and not what it counts. */
     public boolean passesLate(Judged each) {
-        List<Event> inTime = history.events().stream()
+        List<Event> inTime = ScoringRun.before(history).events().stream()
                 .filter(event -> !(event instanceof Event.Predicted answer && isLate(answer)))
                 .toList();
         if (!(each.verdict() instanceof Verdict.Pass)
-                || (inTime.size() == history.events().size() && !Corrections.areIn(history))) {
+                || (inTime.size() == ScoringRun.before(history).events().size() && !Corrections.areIn(history))) {
             return false;
         }
         try {

@@ -163,6 +163,9 @@ public final class Case extends Trial {
         charge(claim.id(), action);
     }
 
+    /** Like {@link #charge(Claim, Trial.Action)}, for a step that the scenario can do without. It is left out once the claim {@link #hasFailed}. */
+    public void detail(Claim claim, Action action) throws Exception { if (!hasFailed(claim)) { charge(claim, action); } }
+
     /** @deprecated use {@link #charge(Claim, Trial.Action)} */
     @Deprecated
     public void charge(String check, Action action) throws Exception {

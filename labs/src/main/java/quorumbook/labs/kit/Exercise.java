@@ -1,5 +1,6 @@
 package quorumbook.labs.kit;
 
+import quorumbook.labs.ScoringRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +54,12 @@ public abstract class Exercise implements Lab {
     public Optional<Check> extendedCheck() {
         return extendedCheck;
     }
+
+    /** Override this to have a grader try the other checks after a failure, and to weight them. */
+    protected Optional<PartialCredit> partialCredit() { return Optional.empty(); }
+
+    @Override
+    public Optional<ScoringRun> scoringRun() { return partialCredit().map(credit -> new ExerciseScoring(this, definition.program, credit)); }
 
     final ProgramTrial programTrial() {
         return definition.program;

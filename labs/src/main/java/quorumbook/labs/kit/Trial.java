@@ -1,5 +1,6 @@
 package quorumbook.labs.kit;
 
+import java.util.Set;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -73,9 +74,10 @@ public sealed class Trial permits Case {
     private final ScenarioContext context;
     private final Map<Class<?>, Object> shared;
     private final String suffix;
-    final AtomicInteger lastCaseNumber = new AtomicInteger();
+    final Set<String> failedClaims;
+final AtomicInteger lastCaseNumber = new AtomicInteger();
 
-    private Trial(Lab lab, Bench bench) {
+    Trial(Lab lab, Bench bench) { this.failedClaims = ConcurrentHashMap.newKeySet();
         this.lab = lab;
         this.number = bench.history().timesNoted(NUMBER.name()) + 1;
         this.random = new Random(bench.given().seed() + number);
@@ -86,7 +88,7 @@ public sealed class Trial permits Case {
 
     /** For a case. Its seed does not depend on the trial's number, so that the prompt and the grader try the same. */
     Trial(Trial parent, ScenarioContext context, int serial, long seed) {
-        this.lab = parent.lab;
+        this.lab = parent.lab; this.failedClaims = parent.failedClaims;
         this.number = parent.number;
         this.random = new Random(seed);
         this.shared = parent.shared;
@@ -106,7 +108,7 @@ public sealed class Trial permits Case {
         return bench.historyWith(trial.output().events());
     }
 
-    private End play(Exercise.Step<Trial> scenario) throws InterruptedException {
+    End play(Exercise.Step<Trial> scenario) throws InterruptedException {
         try {
             scenario.run(this);
             return End.WHOLE;
@@ -222,6 +224,12 @@ public sealed class Trial permits Case {
     public void continueIf(boolean condition) {
         context.continueIf(condition);
     }
+
+    /**
+     * Whether a mistake has already cost this claim. That is only so while a grader gives {@link PartialCredit}. A scenario then leaves
+     * out what belongs to that claim, so that the same mistake does not fail another one.
+     */
+    public boolean hasFailed(Claim claim) { return failedClaims.contains(claim.id()); }
 
     /** Whether these claims hold on what has been recorded so far. */
     public boolean holds(Claim... claims) {

@@ -31,7 +31,9 @@ final class TrialChecks {
         }
         // The failure has ended the trial, perhaps before the check that this one needs could pass.
         return Phases.isCharged(evidence, check.id())
-                ? new Check(check.id(), check.claim(), check.kind(), Optional.empty(), check.judge(), check.headlines())
+                ? withoutPrerequisite(check)
                 : check;
     }
+
+static Check withoutPrerequisite(Check check) { return new Check(check.id(), check.claim(), check.kind(), Optional.empty(), check.judge(), check.headlines()); }
 }

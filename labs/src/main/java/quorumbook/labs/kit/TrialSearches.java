@@ -1,5 +1,7 @@
 package quorumbook.labs.kit;
 
+import quorumbook.labs.search.run.SearchLog;
+import quorumbook.labs.SearchListener;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -56,11 +58,20 @@ final class TrialSearches implements AutoCloseable {
         Bench bench = trial.bench();
         SearchHistory history = new SearchHistory(trial, searches);
         List<SearchSpec> specs = searches.stream().map(search -> search.spec).toList();
-        var runner = new SearchRunner(specs, new CaseThreads(searches), history, bench.searchListener(), jvmsAreUsed);
+        var runner = new SearchRunner(specs, new CaseThreads(searches, (search, mode, result) -> result), history, bench.searchListener(), jvmsAreUsed);
         jvmsAreUsed = true;
         Optional<SearchRunner.Failure> failure = runner.run(bench.given().seed(), retryable);
         failure.ifPresent(history::failed);
         trial.continueIf(failure.isEmpty());
+    }
+
+    /** May replace the result of a case before it is judged. */
+    @FunctionalInterface interface CaseFilter { CaseResult apply(Search search, RunMode mode, CaseResult result); }
+
+    /** One round of a scoring run. It records nothing, and a failure does not end the trial. */
+    Optional<SearchRunner.Failure> runForPoints(List<Search> searches, SearchLog log, CaseFilter filter) throws Exception {
+        List<SearchSpec> specs = searches.stream().map(search -> search.spec).toList();
+        return new SearchRunner(specs, new CaseThreads(searches, filter), log, SearchListener.NONE, false).run(trial.bench().given().seed(), search -> false);
     }
 
     private CaseJvms newJvms() {
@@ -75,10 +86,11 @@ final class TrialSearches implements AutoCloseable {
     /** Each case has a thread, also one that runs alone, so that Ctrl-C cancels it and does not interrupt it. */
     private final class CaseThreads implements CaseExecutor {
         private final List<Search> searches;
-        private final Semaphore ended = new Semaphore(0);
+        private final CaseFilter filter;
+private final Semaphore ended = new Semaphore(0);
         private Pace pace = Pace.start();
 
-        CaseThreads(List<Search> searches) {
+        CaseThreads(List<Search> searches, CaseFilter filter) { this.filter = filter;
             this.searches = searches;
         }
 
@@ -93,8 +105,7 @@ final class TrialSearches implements AutoCloseable {
             DaemonThreads.start("quorumbook-case", () -> {
                 LOG.debug("The case {} of \"{}\" starts.", run.plan().id(), search.phase());
                 try {
-                    run.result()
-                            .complete(play(run, search.scenarios.get(run.plan().scenario())));
+                    CaseResult result = play(run, search.scenarios.get(run.plan().scenario())); run.result().complete(filter.apply(search, run.mode(), result));
                 } catch (RuntimeException | Error e) {
                     run.result().completeExceptionally(e);
                 }

@@ -1,5 +1,6 @@
 package quorumbook.labs.legacy;
 
+import quorumbook.labs.ScoringRun;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,7 +62,9 @@ public final class StoredHistories {
             return today.extendedCheck();
         }
 
-        @Override
+        @Override public Optional<ScoringRun> scoringRun() { return today.scoringRun(); }
+
+@Override
         protected List<Map<String, Judge>> earlierJudges() {
             return earlier;
         }

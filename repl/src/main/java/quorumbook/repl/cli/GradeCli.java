@@ -103,7 +103,10 @@ final class GradeCli implements Callable<Integer> {
             description = "How long one submission may run, after which it is ended and judged (default: 300).")
     private long seconds = Limits.usual().whole().toSeconds();
 
-    @Mixin
+    @Option(names = "--rejudge", description = "Judge failed submissions again if their points follow earlier rules for partial credit, or are open. Their points may rise or fall.")
+private boolean rejudge;
+
+@Mixin
     private final FormatOption formats = new FormatOption();
 
     @Option(names = "--rubric", paramLabel = "FILE", description = "Points per exercise and check. Default: 10 each.")
@@ -192,7 +195,7 @@ final class GradeCli implements Callable<Integer> {
         Book book = run.request().book();
         try (Store store = StepProgress.during(screen, "verifying the receipts", step -> Store.open(out, step));
                 Program program = Program.begin(Places.ofThisUser(), runtime.choice())) {
-            StoreLedger ledger = new StoreLedger(store, book, sandbox.word(), Duration.ofSeconds(seconds));
+            StoreLedger ledger = new StoreLedger(store, book, sandbox.word(), Duration.ofSeconds(seconds), rejudge);
             Optional<QueueGrading> workers = target.map(each -> new QueueGrading(
                     each, program, GraderVersion.of(Version.own(), book), out, Quorumbook.course(spec), screen));
             Optional<GradeRun.Finished> finished =

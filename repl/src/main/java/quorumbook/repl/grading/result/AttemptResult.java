@@ -1,5 +1,6 @@
 package quorumbook.repl.grading.result;
 
+import quorumbook.labs.ExtendedCheck;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -148,6 +149,12 @@ public record AttemptResult(
                 .filter(each -> check.needs().equals(Optional.of(each.id())) && each.verdict() != Outcome.PASS)
                 .findFirst();
     }
+
+    /** Whether it was judged with the exercise's rules for partial credit. */
+    public boolean hasShares() { return checks.stream().anyMatch(check -> check.shares().isPresent()); }
+
+    /** Whether an ordinary check has failed, so that those rules decide its points. */
+    public boolean failsOrdinaryCheck() { return checks.stream().anyMatch(check -> check.verdict() == Outcome.FAIL && !check.id().equals(ExtendedCheck.ID)); }
 
     /** Whether any check has that verdict. */
     public boolean has(Outcome outcome) {

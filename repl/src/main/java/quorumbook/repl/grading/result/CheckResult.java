@@ -1,5 +1,6 @@
 package quorumbook.repl.grading.result;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param hint the first rung of the lesson's ladder of hints, if it has one
  * @param needs the check that must pass before this one says anything
  * @param events indices into the events of the kept history that show where it broke
+ * @param shares its weight when it was judged; empty if the exercise declared none then, so that all checks weigh the same
  */
 public record CheckResult(
         String id,
@@ -26,8 +28,13 @@ public record CheckResult(
         String see,
         Optional<String> hint,
         Optional<String> needs,
-        List<Integer> events) {
+        List<Integer> events, @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Integer> shares) {
     public CheckResult {
         events = List.copyOf(events);
     }
+
+public CheckResult(String id, String claim, Outcome verdict, String why, String expected, String actual, String see, Optional<String> hint, Optional<String> needs, List<Integer> events) {
+this(id, claim, verdict, why, expected, actual, see, hint, needs, events, Optional.empty()); }
+
+public CheckResult withShares(Optional<Integer> count) { return new CheckResult(id, claim, verdict, why, expected, actual, see, hint, needs, events, count); }
 }

@@ -58,7 +58,7 @@ final class Formula {
         List<BigDecimal> shares = new ArrayList<>();
         Set<String> unnamed = new HashSet<>(worth.checks().keySet());
         for (CheckResult check : result.checks()) {
-            shares.add(worth.of(check.id()).shares());
+            shares.add(worth.sharesOf(check));
             unnamed.remove(check.id());
         }
         shares.add(missing(unnamed));

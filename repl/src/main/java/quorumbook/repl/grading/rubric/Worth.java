@@ -1,5 +1,6 @@
 package quorumbook.repl.grading.rubric;
 
+import quorumbook.repl.grading.result.CheckResult;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;
@@ -7,7 +8,7 @@ import java.util.Optional;
 import quorumbook.labs.ExtendedCheck;
 
 /** What a rubric says of one exercise: its points, and what it says of single checks. */
-record Worth(BigDecimal points, Map<String, Share> checks, boolean hasExtended) {
+record Worth(BigDecimal points, Map<String, Share> checks, boolean hasExtended, boolean setsShares) {
     static final BigDecimal DEFAULT = BigDecimal.TEN;
 
     Worth {
@@ -15,7 +16,7 @@ record Worth(BigDecimal points, Map<String, Share> checks, boolean hasExtended) 
     }
 
     Worth(BigDecimal points, Map<String, Share> checks) {
-        this(points, checks, false);
+        this(points, checks, false, !checks.isEmpty());
     }
 
     /** What is said of that exercise where no rubric says more than its points. */
@@ -28,12 +29,19 @@ record Worth(BigDecimal points, Map<String, Share> checks, boolean hasExtended) 
         Map<String, Share> checks = new HashMap<>();
         declared.safety().forEach(check -> checks.put(check, Share.SAFETY));
         checks.putAll(said);
-        return new Worth(points, checks, declared.hasExtended());
+        return new Worth(points, checks, declared.hasExtended(), false);
     }
 
     /** The extended check's share; empty unless the rubric asks for that check. */
     Optional<Share> extended() {
         return Optional.ofNullable(checks.get(ExtendedCheck.ID)).filter(any -> hasExtended);
+    }
+
+    /** For a rubric that sets shares. The checks that it does not name have one each, whatever the exercise declares. */
+    Worth settingShares() { return new Worth(points, checks, hasExtended, true); }
+
+    BigDecimal sharesOf(CheckResult check) {
+        return check.shares().filter(any -> !setsShares).map(count -> BigDecimal.valueOf(count)).orElse(of(check.id()).shares());
     }
 
     Share of(String check) {

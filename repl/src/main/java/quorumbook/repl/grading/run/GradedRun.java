@@ -1,5 +1,8 @@
 package quorumbook.repl.grading.run;
 
+import quorumbook.repl.grading.result.CheckResult;
+import java.util.List;
+import quorumbook.labs.ScoringRun;
 import quorumbook.labs.ExtendedCheck;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
@@ -28,10 +31,16 @@ public record GradedRun(RunRecord record, RunResult ending, Spent spent) {
                 && first.result().verdict() != Outcome.UNKNOWN;
         // A retry for the extended check must not cost the ordinary pass.
         boolean losesPass = first.hasReachedExtended() && !hasReachedExtended();
-        return knowsLess || losesPass ? first.insteadOf(this) : insteadOf(first);
+        // A retry for the scoring run must not change the fail, or cost a check that has passed.
+boolean losesPoints = first.record.history().filter(ScoringRun::isIn).isPresent() && !confirms(first);
+return knowsLess || losesPass || losesPoints ? first.insteadOf(this) : insteadOf(first);
     }
 
-    private boolean hasReachedExtended() {
+    private boolean confirms(GradedRun first) { return result().verdict() == Outcome.FAIL && passedChecks().containsAll(first.passedChecks()); }
+
+private List<String> passedChecks() { return result().checks().stream().filter(check -> check.verdict() == Outcome.PASS).map(CheckResult::id).toList(); }
+
+private boolean hasReachedExtended() {
         return result().trouble().isEmpty()
                 && record.history().filter(ExtendedCheck::isIn).isPresent();
     }

@@ -1,5 +1,6 @@
 package quorumbook.repl.grading.run;
 
+import quorumbook.labs.ScoringRun;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -73,8 +74,8 @@ public final class Results {
         List<CheckResult> checks = List.of();
         Optional<String> trouble = Optional.empty();
         if (report.lab().toString().equals(paper.exercise().toString())) {
-            checks = report.judged().stream()
-                    .map(judged -> check(judged, lesson))
+            Optional<ScoringRun> scoring = lab(paper).scoringRun();
+checks = report.judged().stream().map(judged -> check(judged, lesson).withShares(scoring.map(run -> run.shares(judged.check()))))
                     .toList();
         } else {
             trouble = Optional.of("another exercise was judged (" + report.lab() + "); please report this");

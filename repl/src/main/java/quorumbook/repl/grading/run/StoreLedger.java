@@ -1,5 +1,6 @@
 package quorumbook.repl.grading.run;
 
+import quorumbook.labs.Lab;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,13 +28,16 @@ import quorumbook.repl.grading.store.Task;
  *
  * @param sandbox what the learner's code is locked in
  * @param timeLimit how long one submission may run
+ * @param rejudges whether failures are judged again if they lack partial credit, or have open points
  */
-public record StoreLedger(Store store, Book book, String sandbox, Duration timeLimit) implements Grading.Ledger {
+public record StoreLedger(Store store, Book book, String sandbox, Duration timeLimit, boolean rejudges) implements Grading.Ledger {
     private static final String IN_DOUBT =
             "Something was judged earlier, and its receipt was changed since, so nobody can tell what it came to. "
                     + "Grade what was handed in then once more, or delete the receipt's folder.";
 
-    /** Trouble of ours is not finished: an engine that was down may be up again. A judge's unknown stands. */
+    public StoreLedger(Store store, Book book, String sandbox, Duration timeLimit) { this(store, book, sandbox, timeLimit, false); }
+
+/** Trouble of ours is not finished: an engine that was down may be up again. A judge's unknown stands. */
     @Override
     public Optional<AttemptResult> finished(Paper paper) {
         Task task = new Task(
@@ -46,8 +50,10 @@ public record StoreLedger(Store store, Book book, String sandbox, Duration timeL
         return store.finished(task)
                 .filter(result -> result.engine().course().equals(book.course().map(CourseFolder::digest)))
                 .filter(result -> result.trouble().isEmpty() || result.blame() != Blame.INFRASTRUCTURE)
-                .filter(result -> !paper.extended() || !lacksExtendedVerdict(result));
-    }
+                .filter(result -> !paper.extended() || !lacksExtendedVerdict(result)).filter(result -> !rejudges || !lacksPartialCredit(paper, result)); }
+
+private boolean lacksPartialCredit(Paper paper, AttemptResult result) {
+return result.failsOrdinaryCheck() && (!result.hasShares() || result.has(Outcome.UNKNOWN)) && book.lab(paper.exercise()).flatMap(Lab::scoringRun).isPresent(); }
 
     /** A submission that has not passed the ordinary check would not reach the extended one in another run either. */
     private static boolean lacksExtendedVerdict(AttemptResult result) {
@@ -57,7 +63,7 @@ public record StoreLedger(Store store, Book book, String sandbox, Duration timeL
     /** For a run whose workers each choose their own sandbox. */
     public Optional<AttemptResult> finishedInAnySandbox(Paper paper) {
         return Stream.of(Engine.CONTAINER, Engine.NO_SANDBOX)
-                .flatMap(each -> new StoreLedger(store, book, each, timeLimit).finished(paper).stream())
+                .flatMap(each -> new StoreLedger(store, book, each, timeLimit, rejudges).finished(paper).stream())
                 .findFirst();
     }
 

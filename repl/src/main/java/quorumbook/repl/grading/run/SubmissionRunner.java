@@ -59,7 +59,7 @@ public final class SubmissionRunner implements Runner {
     private final BiFunction<Station, Screen, Interpreters> interpreters;
     private final Limits limits;
     private final ScheduledExecutorService clock = DaemonThreads.scheduler("quorumbook-time-limit", 1);
-    private volatile boolean keepsSpare;
+    private volatile boolean keepsSpare; private volatile boolean givesPoints;
     private volatile SearchListener searchListener = SearchListener.NONE;
     private volatile String fileName = "";
     private volatile Translator transcriptLanguage = Translator.ENGLISH;
@@ -86,6 +86,9 @@ public final class SubmissionRunner implements Runner {
         keepsSpare = jobs.haveSpares();
         return this;
     }
+
+    /** Whether a failure is followed by the exercise's scoring run, which tries the other checks. */
+    public SubmissionRunner givingPoints(boolean wanted) { givesPoints = wanted; return this; }
 
     /** Failed checks name this file with its lines, instead of the lines alone. */
     public void nameFile(Path file) {
@@ -200,7 +203,11 @@ public final class SubmissionRunner implements Runner {
                 .or(() -> inputs.doubt()
                         .map(why -> Message.of(
                                 "A limit of time was reached, and nobody can tell by whose fault: {0}.", why)));
-        Duration took = Duration.ofNanos(System.nanoTime() - start);
+        if (givesPoints && doubt.isEmpty()) {
+report = attempt.score(report, session::infrastructureFailure);
+laps.lap(Stage.CHECKS);
+}
+Duration took = Duration.ofNanos(System.nanoTime() - start);
         if (report.outcome() != Outcome.PASS) {
             session.interpreters().explainFailure(submission, session.lab());
         }

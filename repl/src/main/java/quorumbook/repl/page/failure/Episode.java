@@ -1,5 +1,6 @@
 package quorumbook.repl.page.failure;
 
+import quorumbook.labs.ScoringRun;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,7 @@ record Episode(
         List<Event> events =
                 withOperationsThatMatter(all.subList(begin, indices.get(indices.size() - 1) + 1), named, history);
         List<Write> writes = all.subList(begin, all.size()).stream()
-                .filter(event -> isSearched && event instanceof Event.WritesSeen)
+                .filter(event -> isSearched && event instanceof Event.WritesSeen).limit(1)
                 .flatMap(event -> ((Event.WritesSeen) event).writes().stream())
                 .toList();
         Lane server = new Lane(Lane.Role.SERVER, system);
@@ -86,9 +87,9 @@ record Episode(
 
     /** Where the failing call threw; or else, if nothing else explains a timeout, where the program's threads were. */
     List<SourceLine> lastLines(History history) {
-        Event last = events.get(events.size() - 1);
+        Event last = events.get(events.size() - 1); History own = diagnosticsOfPhase(history);
         if (last instanceof Event.Called call && call.end() == Event.CallEnd.THREW) {
-            return history.all(Event.Output.class).stream()
+            return own.all(Event.Output.class).stream()
                     .filter(each ->
                             each.worker().equals(call.worker()) && each.entry().kind() == OutputEntry.Kind.CALL)
                     .reduce((earlier, later) -> later)
@@ -97,7 +98,7 @@ record Episode(
                     .flatMap(trace -> trace.frames().stream())
                     .toList();
         }
-        return history.all(Event.ThreadSeen.class).stream()
+        return own.all(Event.ThreadSeen.class).stream()
                 .filter(seen ->
                         Waited.timeoutOf(last).isPresent() && new Counterexample(steps).mayBeStuck(seen.worker()))
                 .filter(seen ->
@@ -105,6 +106,15 @@ record Episode(
                 .flatMap(seen -> seen.thread().frames().stream().limit(1))
                 .toList();
     }
+
+    /** With a scoring run, a history has several failures, whose workers have the same names. */
+private History diagnosticsOfPhase(History history) {
+if (!ScoringRun.isIn(history)) { return history; }
+Instant begin = events.get(0).at();
+Instant failure = events.get(events.size() - 1).at();
+Instant end = history.all(Event.Phase.class).stream().map(Event::at).filter(failure::isBefore).findFirst().orElse(Instant.MAX);
+return new History(history.given(), history.events().stream().filter(event -> !event.at().isBefore(begin) && event.at().isBefore(end)).toList());
+}
 
     /**
      * The proxy records a request with its reply, so a commit that never arrived is known only from its call. The proxy also leaves

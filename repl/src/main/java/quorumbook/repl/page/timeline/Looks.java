@@ -1,5 +1,6 @@
 package quorumbook.repl.page.timeline;
 
+import quorumbook.labs.ScoringRun;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
@@ -53,7 +54,8 @@ final class Looks {
         if (ExtendedCheck.BEGUN.matches(noted)) {
             return seen("the extended check begins");
         }
-        if (ConflictingCalls.NOTE.matches(noted)) {
+        if (ScoringRun.BEGUN.matches(noted)) { return seen("the other checks are tried for partial credit"); }
+if (ConflictingCalls.NOTE.matches(noted)) {
             return seen("found calls that no order fits");
         }
         // The stored name has the path with its placeholder.

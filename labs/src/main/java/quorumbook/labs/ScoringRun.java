@@ -1,0 +1,50 @@
+package quorumbook.labs;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
+import quorumbook.labs.history.Note;
+
+/**
+ * What a grader does after a failed trial: it tries the other checks too, so that a mistake costs only what it breaks. Its events follow
+ * the trial's in the history, and cannot change whether the exercise is passed.
+ */
+public interface ScoringRun {
+    Note<Boolean> BEGUN = Note.flag("scoring run begun");
+
+    /** Trouble of the machine or the servers. No failure that the scoring run has found counts then. */
+    Note<String> TROUBLE = Note.text("trouble in the scoring run");
+
+    /** How many shares of the points the check is worth, unless a rubric sets them. */
+    int shares(Check check);
+
+    /** Returns the new events, with the workers' diagnostics at their end. */
+    List<Event> run(Bench bench, Report failed) throws InterruptedException;
+
+    /** The verdicts that give the points. At least one is a fail. */
+    List<Report.Judged> judge(Report failed, History whole);
+
+    static boolean isIn(History history) {
+        return BEGUN.in(history).isPresent();
+    }
+
+    /** The history without its scoring run. */
+    static History before(History history) {
+        return history.untilLast(BEGUN.name());
+    }
+
+    static History withTrouble(History history, Instant at, String why) {
+        return appended(history, List.of(TROUBLE.event(at, why)));
+    }
+
+    /** Adds the events, and keeps all diagnostics at the end. */
+    static History appended(History history, List<Event> more) {
+        List<Event> events = new ArrayList<>(history.events());
+        List<Event> evidence = new History(history.given(), more).withoutOutput().events();
+        events.addAll(history.withoutOutput().events().size(), evidence);
+        events.addAll(more.subList(evidence.size(), more.size()));
+        return new History(history.given(), events);
+    }
+}

@@ -1,0 +1,63 @@
+package quorumbook.labs.kit;
+
+import java.util.ArrayList;
+import java.util.List;
+import quorumbook.labs.Bench;
+import quorumbook.labs.Check;
+import quorumbook.labs.Lab;
+import quorumbook.labs.Report;
+import quorumbook.labs.ScoringRun;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
+import quorumbook.labs.io.Unexpected;
+
+/** The scoring run of an exercise that declares {@link PartialCredit}. */
+record ExerciseScoring(Lab lab, ProgramTrial program, PartialCredit credit) implements ScoringRun {
+    ExerciseScoring {
+        credit.requireKnown(lab.checks());
+    }
+
+    @Override
+    public int shares(Check check) {
+        return check.isSafety() ? 0 : credit.shares.getOrDefault(check.id(), 1);
+    }
+
+    @Override
+    public List<Event> run(Bench bench, Report failed) throws InterruptedException {
+        int begin = bench.history().events().size();
+        Trial trial = new Trial(lab, bench);
+        trial.note(BEGUN, true);
+        OpenClaims claims = new OpenClaims(trial, credit, failed);
+        ScoringSearches searches = new ScoringSearches(trial, claims, failed);
+        try (AutoCloseable cleanUp = trial::close) {
+            for (PartialCredit.Script script : credit.scripts) {
+                runScript(trial, claims, script);
+            }
+            searches.run(credit, program.searches);
+        } catch (InterruptedException e) {
+            throw e;
+        } catch (Exception e) {
+            Unexpected.log("The scoring run of " + lab.id() + " ended early.", e);
+            trial.note(TROUBLE, TrialNotes.explain(lab, e));
+        }
+        List<Event> journal = bench.history().events();
+        List<Event> events = new ArrayList<>(journal.subList(begin, journal.size()));
+        events.addAll(trial.output().events());
+        return events;
+    }
+
+    private static void runScript(Trial trial, OpenClaims claims, PartialCredit.Script script)
+            throws InterruptedException {
+        List<String> ids = script.claims().stream().map(Claim::id).toList();
+        if (ids.stream().allMatch(claims::isOpen)) {
+            trial.note(ScoringVerdicts.SECTION, ids);
+            trial.note(Trial.END, trial.play(script.steps()));
+            trial.closeWorkers();
+        }
+    }
+
+    @Override
+    public List<Report.Judged> judge(Report failed, History whole) {
+        return new ScoringVerdicts(credit, program.claims, failed, whole).all();
+    }
+}

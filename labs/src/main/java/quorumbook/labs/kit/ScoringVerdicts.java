@@ -1,0 +1,172 @@
+package quorumbook.labs.kit;
+
+import static quorumbook.labs.kit.Verdicts.pass;
+import static quorumbook.labs.kit.Verdicts.skipped;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import quorumbook.labs.Check;
+import quorumbook.labs.Corrections;
+import quorumbook.labs.Report;
+import quorumbook.labs.Report.Judged;
+import quorumbook.labs.ScoringRun;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.io.Unexpected;
+import quorumbook.labs.text.Texts;
+
+/** Judges a history that has a scoring run. Like a check, this needs no cluster, so a receipt can be replayed. */
+final class ScoringVerdicts {
+    /** The events from here to the next such note decide these claims. */
+    static final Note<List<String>> SECTION = Note.words("checks tried for points", " ");
+
+    static final Note<Long> CASES_PASSED = Note.number("cases passed");
+
+    private final PartialCredit credit;
+    private final List<Claim> claims;
+    private final Report failed;
+    private final Optional<Verdict> trouble;
+    private final Map<String, Evidence> sections = new HashMap<>();
+
+    /** Before the conditions of {@link PartialCredit#onlyWith} are applied. */
+    private final Map<String, Judged> judged = new HashMap<>();
+
+    ScoringVerdicts(PartialCredit credit, List<Claim> claims, Report failed, History whole) {
+        this.credit = credit;
+        this.claims = claims;
+        this.failed = failed;
+        this.trouble = ScoringRun.TROUBLE.in(whole).map(ScoringVerdicts::unknown);
+        for (Evidence rest = Evidence.of(whole); rest.has(SECTION); rest = rest.before(SECTION)) {
+            Evidence section = rest.since(SECTION);
+            section.get(SECTION).forEach(claim -> sections.put(claim, section));
+        }
+    }
+
+    List<Judged> all() {
+        for (Claim basic : credit.basicWork) {
+            Verdict notTried = skipped("another mistake stopped the cases of this check");
+            decide(new Judged(Check.check(basic.id(), basic.text(), history -> notTried), notTried));
+        }
+        failed.judged().forEach(this::decide);
+        List<Judged> scored = failed.judged().stream()
+                .map(each -> withConditions(get(each.check().id())))
+                .toList();
+        if (scored.stream().anyMatch(each -> each.verdict() instanceof Verdict.Fail)) {
+            return scored;
+        }
+        // No claim was charged with the missing method, so the trial's own failure stands.
+        return failed.judged().stream()
+                .map(each -> each.verdict() instanceof Verdict.Fail ? each : withConditions(get(each.check().id())))
+                .toList();
+    }
+
+    private Judged get(String check) {
+        return Objects.requireNonNull(judged.get(check));
+    }
+
+    private void decide(Judged inTrial) {
+        Check check = inTrial.check();
+        Optional<Verdict> verdict = Optional.empty();
+        try {
+            Evidence section = sections.get(check.id());
+            if (section != null) {
+                Verdict found = ((Judge) evidence -> ofSection(check.id(), evidence)).verdict(section);
+                verdict = Optional.of(found instanceof Verdict.Pass ? found : trouble.orElse(found));
+            } else if (inTrial.verdict() instanceof Verdict.Skipped) {
+                verdict = fromTheTrial(check).or(() -> trouble);
+            }
+        } catch (RuntimeException e) {
+            verdict = Optional.of(Verdict.unknown(
+                    Texts.of("the judge of '{0}' stumbled: {1}", check.id(), e), Unexpected.loggedForResult(e)));
+        }
+        judged.put(check.id(), verdict.map(each -> replaced(check, each)).orElse(inTrial));
+    }
+
+    private Verdict ofSection(String claim, Evidence section) {
+        if (section.has(TrialNotes.ERROR)) {
+            return unknown(section.get(TrialNotes.ERROR));
+        }
+        claims.stream()
+                .flatMap(each -> each.signatures().stream())
+                .findFirst()
+                .ifPresent(signatures -> Checks.requireCallable(section, signatures));
+        if (section.all(Event.Searched.class).stream().anyMatch(Event.Searched::endedEarly)) {
+            return Phases.CHARGED_FAILURE.judge(section);
+        }
+        if (section.has(CASES_PASSED)) {
+            long cases = section.get(CASES_PASSED);
+            return cases > 0
+                    ? pass("as expected apart from the mistakes of other checks; cases passed: {0}", cases)
+                    : skipped("another mistake stopped the cases of this check");
+        }
+        return ofScript(claim, section);
+    }
+
+    private Verdict ofScript(String id, Evidence section) {
+        Claim claim = claims.stream().filter(each -> each.id().equals(id)).findFirst().orElseThrow();
+        Optional<Judged> unmet = claim.prerequisite()
+                .filter(earlier -> section.get(SECTION).contains(earlier.id()))
+                .map(earlier -> get(earlier.id()))
+                .filter(earlier -> !holds(earlier));
+        return unmet.isPresent()
+                ? skipped("the check \"{0}\" must pass first", unmet.get().check().claim())
+                : claim.judge().orElseThrow().judge(section);
+    }
+
+    /** Empty unless what the trial has recorded decides the check. */
+    private Optional<Verdict> fromTheTrial(Check check) {
+        Judge other = credit.judges.get(check.id());
+        boolean canBeJudged = other != null
+                || credit.independent.contains(check.id())
+                || check.needs().map(this::get).filter(ScoringVerdicts::holds).isPresent();
+        if (!canBeJudged) {
+            return Optional.empty();
+        }
+        Check chosen = other == null ? check : check.judgedBy(history -> other.verdict(Evidence.of(history)));
+        return Optional.of(Corrections.judge(chosen, failed.history()))
+                .filter(verdict -> verdict instanceof Verdict.Pass || verdict instanceof Verdict.Fail);
+    }
+
+    private Judged withConditions(Judged each) {
+        if (each.verdict() instanceof Verdict.Fail) {
+            return each;
+        }
+        Judged result = each;
+        for (PartialCredit.Condition condition : credit.conditionsOf(each.check().id())) {
+            List<Judged> others = condition.anyOf().stream().map(this::get).toList();
+            if (others.stream().anyMatch(ScoringVerdicts::holds)) {
+                continue;
+            }
+            Optional<Verdict> doubt = others.stream()
+                    .map(Judged::verdict)
+                    .filter(Verdict.Unknown.class::isInstance)
+                    .findFirst();
+            if (doubt.isEmpty()) {
+                String needed = others.stream()
+                        .map(other -> Message.of("\"{0}\"", other.check().claim()))
+                        .collect(Texts.joining(" or "));
+                return replaced(each.check(), skipped("this check earns points only together with {0}", needed));
+            }
+            result = replaced(each.check(), doubt.get());
+        }
+        return result;
+    }
+
+    private static boolean holds(Judged each) {
+        return each.verdict() instanceof Verdict.Pass;
+    }
+
+    /** Without the check's prerequisite, which is not the reason for this verdict. */
+    private static Judged replaced(Check check, Verdict verdict) {
+        return new Judged(TrialChecks.withoutPrerequisite(check), verdict);
+    }
+
+    private static Verdict unknown(String why) {
+        return Verdict.unknown(why, "grade this submission again");
+    }
+}

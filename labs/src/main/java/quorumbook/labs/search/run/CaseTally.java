@@ -1,0 +1,82 @@
+package quorumbook.labs.search.run;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.history.Event.CaseOutcome;
+
+/**
+ * Counts the cases that are evidence for a claim in a scoring run. A scenario is evidence only if more of its cases have passed than
+ * were {@linkplain CaseResult#excused excused}. So the undisturbed case cannot stand for faults that all ended in a known mistake.
+ */
+public final class CaseTally implements SearchLog {
+    private final Clock clock;
+    private final Instant deadline;
+    private final BiConsumer<Integer, Long> listener;
+    private final Map<Integer, Long> passed = new HashMap<>();
+    private final Map<Integer, Long> excused = new HashMap<>();
+    private int current;
+
+    /** @param listener gets the index and the count of each search that has ended without a failure */
+    public CaseTally(Clock clock, Instant deadline, BiConsumer<Integer, Long> listener) {
+        this.clock = clock;
+        this.deadline = deadline;
+        this.listener = listener;
+    }
+
+    public int currentSearch() {
+        return current;
+    }
+
+    @Override
+    public void begin(int search) {
+        current = search;
+        passed.clear();
+        excused.clear();
+    }
+
+    @Override
+    public void progress(int search, int finishedCases) {
+        requireTimeLeft();
+    }
+
+    @Override
+    public void confirming(int search, CaseResult first) {
+        requireTimeLeft();
+    }
+
+    private void requireTimeLeft() {
+        if (clock.instant().isAfter(deadline)) {
+            throw new ClusterException("The time for trying the remaining checks ran out.");
+        }
+    }
+
+    @Override
+    public void casePassed(CaseResult result, CaseOutcome outcome) {
+        int scenario = result.trace().plan().scenario();
+        if (result.isExcused()) {
+            excused.merge(scenario, 1L, Long::sum);
+        } else if (result.reached()) {
+            passed.merge(scenario, 1L, Long::sum);
+        }
+    }
+
+    @Override
+    public void searchPassed() {
+        listener.accept(
+                current,
+                passed.entrySet().stream()
+                        .filter(scenario -> scenario.getValue() > excused.getOrDefault(scenario.getKey(), 0L))
+                        .mapToLong(Map.Entry::getValue)
+                        .sum());
+    }
+
+    @Override
+    public void retrying(int search) {}
+
+    @Override
+    public void keepOutput(CaseResult result) {}
+}
