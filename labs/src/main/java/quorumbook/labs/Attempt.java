@@ -1,6 +1,5 @@
 package quorumbook.labs;
 
-import java.util.function.Supplier;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.KRaft;
@@ -220,13 +220,16 @@ public final class Attempt implements AutoCloseable {
         Optional<ScoringRun> run = lab.scoringRun();
         boolean isDefiniteFail = report.ordinary().outcome() == Verdict.Outcome.FAIL
                 && report.judged().stream().noneMatch(each -> each.verdict() instanceof Verdict.Unknown);
-        if (run.isEmpty() || !isDefiniteFail) { return report; }
+        if (run.isEmpty() || !isDefiniteFail) {
+            return report;
+        }
         CleanUp.awaitLatest(bench);
         History history = ScoringRun.appended(report.history(), run.get().run(bench, report));
         Report scored = Report.of(lab, history);
         return trouble.get()
                 .or(() -> new Shortages(cluster()).after(scored).map(Shortage::problem))
-                .map(why -> Report.of(lab, ScoringRun.withTrouble(history, bench.clock().instant(), why)))
+                .map(why -> Report.of(
+                        lab, ScoringRun.withTrouble(history, bench.clock().instant(), why)))
                 .orElse(scored);
     }
 

@@ -219,5 +219,7 @@ public interface Lab {
     }
 
     /** Empty if a grader judges as the prompt does, and all checks have equal shares. */
-    default Optional<ScoringRun> scoringRun() { return Optional.empty(); }
+    default Optional<ScoringRun> scoringRun() {
+        return Optional.empty();
+    }
 }

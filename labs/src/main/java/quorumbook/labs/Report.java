@@ -24,11 +24,13 @@ public record Report(LabId lab, long seed, List<Judged> judged, History history)
     /** Judges a history, a kept one as well as one of now: nothing else is asked. */
     public static Report of(Lab lab, History history) {
         if (ScoringRun.isIn(history)) {
-Report failed = of(lab, ScoringRun.before(history));
-List<Judged> scored = lab.scoringRun().map(run -> run.judge(failed, history.withoutOutput())).orElse(failed.judged());
-return new Report(lab.id(), failed.seed(), scored, history);
-}
-Map<String, Judged> said = new HashMap<>();
+            Report failed = of(lab, ScoringRun.before(history));
+            List<Judged> scored = lab.scoringRun()
+                    .map(run -> run.judge(failed, history.withoutOutput()))
+                    .orElse(failed.judged());
+            return new Report(lab.id(), failed.seed(), scored, history);
+        }
+        Map<String, Judged> said = new HashMap<>();
         List<Judged> judged = new ArrayList<>();
         History whole = history.withoutOutput();
         History evidence = ExtendedCheck.ordinaryPart(whole);

@@ -42,7 +42,8 @@ public interface ScoringRun {
     /** Adds the events, and keeps all diagnostics at the end. */
     static History appended(History history, List<Event> more) {
         List<Event> events = new ArrayList<>(history.events());
-        List<Event> evidence = new History(history.given(), more).withoutOutput().events();
+        List<Event> evidence =
+                new History(history.given(), more).withoutOutput().events();
         events.addAll(history.withoutOutput().events().size(), evidence);
         events.addAll(more.subList(evidence.size(), more.size()));
         return new History(history.given(), events);

@@ -164,7 +164,11 @@ public final class Case extends Trial {
     }
 
     /** Like {@link #charge(Claim, Trial.Action)}, for a step that the scenario can do without. It is left out once the claim {@link #hasFailed}. */
-    public void detail(Claim claim, Action action) throws Exception { if (!hasFailed(claim)) { charge(claim, action); } }
+    public void detail(Claim claim, Action action) throws Exception {
+        if (!hasFailed(claim)) {
+            charge(claim, action);
+        }
+    }
 
     /** @deprecated use {@link #charge(Claim, Trial.Action)} */
     @Deprecated

@@ -1,6 +1,5 @@
 package quorumbook.labs.kit;
 
-import quorumbook.labs.ScoringRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +11,7 @@ import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
 import quorumbook.labs.Lab;
 import quorumbook.labs.LabId;
+import quorumbook.labs.ScoringRun;
 import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Ensemble;
@@ -56,10 +56,14 @@ public abstract class Exercise implements Lab {
     }
 
     /** Override this to have a grader try the other checks after a failure, and to weight them. */
-    protected Optional<PartialCredit> partialCredit() { return Optional.empty(); }
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.empty();
+    }
 
     @Override
-    public Optional<ScoringRun> scoringRun() { return partialCredit().map(credit -> new ExerciseScoring(this, definition.program, credit)); }
+    public Optional<ScoringRun> scoringRun() {
+        return partialCredit().map(credit -> new ExerciseScoring(this, definition.program, credit));
+    }
 
     final ProgramTrial programTrial() {
         return definition.program;

@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import quorumbook.labs.Check;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.cluster.NodeId;
 
 /**
  * How a submission that has failed gets its points. An exercise opts in by overriding {@link Exercise#partialCredit}. A grader then runs
@@ -127,5 +129,11 @@ public final class PartialCredit {
 
     private static String[] ids(Claim... claims) {
         return Stream.of(claims).map(Claim::id).toArray(String[]::new);
+    }
+
+    /** For {@link #ifSkipped}: passes if the learner has done something to each of these servers, and is skipped otherwise. */
+    public static Judge actedOn(List<NodeId> servers) {
+        return evidence ->
+                evidence.actions().nodes().containsAll(servers) ? new Verdict.Pass("") : new Verdict.Skipped("");
     }
 }

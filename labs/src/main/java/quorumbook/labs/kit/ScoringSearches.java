@@ -73,7 +73,8 @@ final class ScoringSearches {
         List<Search> needed =
                 claimsToTry().flatMap(claim -> searchesOf(claim).stream()).toList();
         return searches.stream()
-                .filter(search -> needed.contains(search) && !casesPassed.containsKey(search) && !errors.containsKey(search))
+                .filter(search ->
+                        needed.contains(search) && !casesPassed.containsKey(search) && !errors.containsKey(search))
                 .toList();
     }
 
@@ -83,7 +84,9 @@ final class ScoringSearches {
                 .filter(search -> search.claim.equals(Optional.of(claim)))
                 .toList();
         return own.isEmpty()
-                ? searches.stream().filter(search -> search.alsoTested.contains(claim)).toList()
+                ? searches.stream()
+                        .filter(search -> search.alsoTested.contains(claim))
+                        .toList()
                 : own;
     }
 

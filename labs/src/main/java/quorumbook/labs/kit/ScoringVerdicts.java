@@ -61,7 +61,9 @@ final class ScoringVerdicts {
         }
         // No claim was charged with the missing method, so the trial's own failure stands.
         return failed.judged().stream()
-                .map(each -> each.verdict() instanceof Verdict.Fail ? each : withConditions(get(each.check().id())))
+                .map(each -> each.verdict() instanceof Verdict.Fail
+                        ? each
+                        : withConditions(get(each.check().id())))
                 .toList();
     }
 
@@ -108,13 +110,15 @@ final class ScoringVerdicts {
     }
 
     private Verdict ofScript(String id, Evidence section) {
-        Claim claim = claims.stream().filter(each -> each.id().equals(id)).findFirst().orElseThrow();
+        Claim claim =
+                claims.stream().filter(each -> each.id().equals(id)).findFirst().orElseThrow();
         Optional<Judged> unmet = claim.prerequisite()
                 .filter(earlier -> section.get(SECTION).contains(earlier.id()))
                 .map(earlier -> get(earlier.id()))
                 .filter(earlier -> !holds(earlier));
         return unmet.isPresent()
-                ? skipped("the check \"{0}\" must pass first", unmet.get().check().claim())
+                ? skipped(
+                        "the check \"{0}\" must pass first", unmet.get().check().claim())
                 : claim.judge().orElseThrow().judge(section);
     }
 
@@ -137,7 +141,8 @@ final class ScoringVerdicts {
             return each;
         }
         Judged result = each;
-        for (PartialCredit.Condition condition : credit.conditionsOf(each.check().id())) {
+        for (PartialCredit.Condition condition :
+                credit.conditionsOf(each.check().id())) {
             List<Judged> others = condition.anyOf().stream().map(this::get).toList();
             if (others.stream().anyMatch(ScoringVerdicts::holds)) {
                 continue;

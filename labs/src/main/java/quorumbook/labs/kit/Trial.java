@@ -1,6 +1,5 @@
 package quorumbook.labs.kit;
 
-import java.util.Set;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -75,9 +75,10 @@ public sealed class Trial permits Case {
     private final Map<Class<?>, Object> shared;
     private final String suffix;
     final Set<String> failedClaims;
-final AtomicInteger lastCaseNumber = new AtomicInteger();
+    final AtomicInteger lastCaseNumber = new AtomicInteger();
 
-    Trial(Lab lab, Bench bench) { this.failedClaims = ConcurrentHashMap.newKeySet();
+    Trial(Lab lab, Bench bench) {
+        this.failedClaims = ConcurrentHashMap.newKeySet();
         this.lab = lab;
         this.number = bench.history().timesNoted(NUMBER.name()) + 1;
         this.random = new Random(bench.given().seed() + number);
@@ -88,7 +89,8 @@ final AtomicInteger lastCaseNumber = new AtomicInteger();
 
     /** For a case. Its seed does not depend on the trial's number, so that the prompt and the grader try the same. */
     Trial(Trial parent, ScenarioContext context, int serial, long seed) {
-        this.lab = parent.lab; this.failedClaims = parent.failedClaims;
+        this.lab = parent.lab;
+        this.failedClaims = parent.failedClaims;
         this.number = parent.number;
         this.random = new Random(seed);
         this.shared = parent.shared;
@@ -229,7 +231,9 @@ final AtomicInteger lastCaseNumber = new AtomicInteger();
      * Whether a mistake has already cost this claim. That is only so while a grader gives {@link PartialCredit}. A scenario then leaves
      * out what belongs to that claim, so that the same mistake does not fail another one.
      */
-    public boolean hasFailed(Claim claim) { return failedClaims.contains(claim.id()); }
+    public boolean hasFailed(Claim claim) {
+        return failedClaims.contains(claim.id());
+    }
 
     /** Whether these claims hold on what has been recorded so far. */
     public boolean holds(Claim... claims) {

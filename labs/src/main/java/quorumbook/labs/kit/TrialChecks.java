@@ -30,10 +30,10 @@ final class TrialChecks {
             return new Check(check.id(), check.claim(), check.kind(), check.needs(), judge(check.id(), earlier));
         }
         // The failure has ended the trial, perhaps before the check that this one needs could pass.
-        return Phases.isCharged(evidence, check.id())
-                ? withoutPrerequisite(check)
-                : check;
+        return Phases.isCharged(evidence, check.id()) ? withoutPrerequisite(check) : check;
     }
 
-static Check withoutPrerequisite(Check check) { return new Check(check.id(), check.claim(), check.kind(), Optional.empty(), check.judge(), check.headlines()); }
+    static Check withoutPrerequisite(Check check) {
+        return new Check(check.id(), check.claim(), check.kind(), Optional.empty(), check.judge(), check.headlines());
+    }
 }

@@ -1,7 +1,5 @@
 package quorumbook.labs.kit;
 
-import quorumbook.labs.search.run.SearchLog;
-import quorumbook.labs.SearchListener;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +9,7 @@ import java.util.function.IntPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.Bench;
+import quorumbook.labs.SearchListener;
 import quorumbook.labs.await.Pace;
 import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.search.inject.CaseData;
@@ -20,6 +19,7 @@ import quorumbook.labs.search.run.CaseExecutor;
 import quorumbook.labs.search.run.CaseResult;
 import quorumbook.labs.search.run.CaseRun;
 import quorumbook.labs.search.run.RunMode;
+import quorumbook.labs.search.run.SearchLog;
 import quorumbook.labs.search.run.SearchRunner;
 import quorumbook.labs.search.run.SearchSpec;
 
@@ -58,7 +58,12 @@ final class TrialSearches implements AutoCloseable {
         Bench bench = trial.bench();
         SearchHistory history = new SearchHistory(trial, searches);
         List<SearchSpec> specs = searches.stream().map(search -> search.spec).toList();
-        var runner = new SearchRunner(specs, new CaseThreads(searches, (search, mode, result) -> result), history, bench.searchListener(), jvmsAreUsed);
+        var runner = new SearchRunner(
+                specs,
+                new CaseThreads(searches, (search, mode, result) -> result),
+                history,
+                bench.searchListener(),
+                jvmsAreUsed);
         jvmsAreUsed = true;
         Optional<SearchRunner.Failure> failure = runner.run(bench.given().seed(), retryable);
         failure.ifPresent(history::failed);
@@ -66,12 +71,17 @@ final class TrialSearches implements AutoCloseable {
     }
 
     /** May replace the result of a case before it is judged. */
-    @FunctionalInterface interface CaseFilter { CaseResult apply(Search search, RunMode mode, CaseResult result); }
+    @FunctionalInterface
+    interface CaseFilter {
+        CaseResult apply(Search search, RunMode mode, CaseResult result);
+    }
 
     /** One round of a scoring run. It records nothing, and a failure does not end the trial. */
-    Optional<SearchRunner.Failure> runForPoints(List<Search> searches, SearchLog log, CaseFilter filter) throws Exception {
+    Optional<SearchRunner.Failure> runForPoints(List<Search> searches, SearchLog log, CaseFilter filter)
+            throws Exception {
         List<SearchSpec> specs = searches.stream().map(search -> search.spec).toList();
-        return new SearchRunner(specs, new CaseThreads(searches, filter), log, SearchListener.NONE, false).run(trial.bench().given().seed(), search -> false);
+        return new SearchRunner(specs, new CaseThreads(searches, filter), log, SearchListener.NONE, false)
+                .run(trial.bench().given().seed(), search -> false);
     }
 
     private CaseJvms newJvms() {
@@ -87,10 +97,11 @@ final class TrialSearches implements AutoCloseable {
     private final class CaseThreads implements CaseExecutor {
         private final List<Search> searches;
         private final CaseFilter filter;
-private final Semaphore ended = new Semaphore(0);
+        private final Semaphore ended = new Semaphore(0);
         private Pace pace = Pace.start();
 
-        CaseThreads(List<Search> searches, CaseFilter filter) { this.filter = filter;
+        CaseThreads(List<Search> searches, CaseFilter filter) {
+            this.filter = filter;
             this.searches = searches;
         }
 
@@ -105,7 +116,9 @@ private final Semaphore ended = new Semaphore(0);
             DaemonThreads.start("quorumbook-case", () -> {
                 LOG.debug("The case {} of \"{}\" starts.", run.plan().id(), search.phase());
                 try {
-                    CaseResult result = play(run, search.scenarios.get(run.plan().scenario())); run.result().complete(filter.apply(search, run.mode(), result));
+                    CaseResult result =
+                            play(run, search.scenarios.get(run.plan().scenario()));
+                    run.result().complete(filter.apply(search, run.mode(), result));
                 } catch (RuntimeException | Error e) {
                     run.result().completeExceptionally(e);
                 }

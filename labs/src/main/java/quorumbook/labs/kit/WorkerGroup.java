@@ -39,6 +39,8 @@ public final class WorkerGroup {
     /** Many cases wait at once, and their questions must not keep the broker busy. */
     static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
+    private volatile boolean excusesOffByOne;
+    private volatile boolean wasOffByOne;
     private final Trial trial;
     private final String id;
     private final List<Worker> members = new CopyOnWriteArrayList<>();
@@ -173,7 +175,27 @@ public final class WorkerGroup {
                 () -> byPartition(
                         Eventually.holds(POLL_INTERVAL, excused::getAsBoolean)
                                 ? offsets
-                                : committed(topic, offsets.size())));
+                                : withOffByOneExcused(committed(topic, offsets.size()), offsets)));
+    }
+
+    /** For {@link PartialCredit}: {@link #awaitCommitted} also accepts the offsets of the last records, once that claim has failed. */
+    public WorkerGroup excusingOffByOneAfter(Claim claim) {
+        excusesOffByOne = trial.hasFailed(claim);
+        return this;
+    }
+
+    /** Whether such offsets were accepted. A successor then repeats one record of each partition. */
+    public boolean wasOffByOne() {
+        return wasOffByOne;
+    }
+
+    private List<Long> withOffByOneExcused(List<Long> committed, List<Long> expected) {
+        if (excusesOffByOne
+                && committed.stream().map(offset -> offset + 1).toList().equals(expected)) {
+            wasOffByOne = true;
+            return expected;
+        }
+        return committed;
     }
 
     /** For a message: the offsets that {@link #committed} returns, each with its partition. */

@@ -1,12 +1,12 @@
 package quorumbook.labs.legacy;
 
-import quorumbook.labs.ScoringRun;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import quorumbook.labs.Check;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
+import quorumbook.labs.ScoringRun;
 import quorumbook.labs.history.History;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Judge;
@@ -62,9 +62,12 @@ public final class StoredHistories {
             return today.extendedCheck();
         }
 
-        @Override public Optional<ScoringRun> scoringRun() { return today.scoringRun(); }
+        @Override
+        public Optional<ScoringRun> scoringRun() {
+            return today.scoringRun();
+        }
 
-@Override
+        @Override
         protected List<Map<String, Judge>> earlierJudges() {
             return earlier;
         }

@@ -62,7 +62,9 @@ public final class TrialOutput {
     }
 
     /** A scoring run keeps the output of each failing case. They ran one after the other, so their times tell them apart. */
-    public synchronized void addCase(List<Event.Diagnostic> output) { events.addAll(output); }
+    public synchronized void addCase(List<Event.Diagnostic> output) {
+        events.addAll(output);
+    }
 
     public synchronized List<Event.Diagnostic> events() {
         return Stream.concat(events.stream(), ofCase.stream())

@@ -50,7 +50,9 @@ public record ClassScores(
         ClassGrades grades = ClassGrades.of(results, group.people(), scoring);
         GradebookFormat.Exercises exercises = exercises(results, named, group);
         List<String> changed = changedSinceOverride(grades);
-        List<String> findings = new ArrayList<>(changed); findings.addAll(MixedPoints.remarks(grades.results().stream().map(each -> each.result()).toList()));
+        List<String> findings = new ArrayList<>(changed);
+        findings.addAll(MixedPoints.remarks(
+                grades.results().stream().map(each -> each.result()).toList()));
         step.next("comparing the programs");
         findings.addAll(samePrograms(grades, request.book(), store));
         for (String id : group.overrides().exercises()) {

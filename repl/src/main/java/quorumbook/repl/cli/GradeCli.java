@@ -103,10 +103,13 @@ final class GradeCli implements Callable<Integer> {
             description = "How long one submission may run, after which it is ended and judged (default: 300).")
     private long seconds = Limits.usual().whole().toSeconds();
 
-    @Option(names = "--rejudge", description = "Judge failed submissions again if their points follow earlier rules for partial credit, or are open. Their points may rise or fall.")
-private boolean rejudge;
+    @Option(
+            names = "--rejudge",
+            description =
+                    "Judge failed submissions again if their points follow earlier rules for partial credit, or are open. Their points may rise or fall.")
+    private boolean rejudge;
 
-@Mixin
+    @Mixin
     private final FormatOption formats = new FormatOption();
 
     @Option(names = "--rubric", paramLabel = "FILE", description = "Points per exercise and check. Default: 10 each.")

@@ -152,7 +152,9 @@ final class ReplayCli implements Callable<Integer> {
             Paper paper = Paper.of(
                             "", exercise, kept.submission().get(), kept.result().seed())
                     .withExtended(kept.result().check(ExtendedCheck.ID).isPresent());
-            Report report = runner.givingPoints(kept.result().hasShares()).runOnce(paper).report();
+            Report report = runner.givingPoints(kept.result().hasShares())
+                    .runOnce(paper)
+                    .report();
             screen.idle();
             return report;
         }

@@ -95,7 +95,9 @@ final class SandboxOption {
 
     /** A runner with servers of its own, for one of these jobs. */
     Runner runner(Program program, Book book, Limits limits, Jobs jobs) {
-        return new SubmissionRunner(program, book, interpreters(program), limits).withSparesFor(jobs).givingPoints(true);
+        return new SubmissionRunner(program, book, interpreters(program), limits)
+                .withSparesFor(jobs)
+                .givingPoints(true);
     }
 
     boolean isGiven() {

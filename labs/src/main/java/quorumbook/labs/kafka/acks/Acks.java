@@ -1,13 +1,18 @@
 package quorumbook.labs.kafka.acks;
 
 import java.util.List;
+import java.util.Optional;
+import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Claim;
+import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
+import quorumbook.labs.kit.Verdicts;
 
 /**
  * What an acknowledgement means when the leader dies. The followers are paused, records are acknowledged, and the leader is killed.
@@ -53,6 +58,26 @@ public final class Acks extends Exercise {
                         "send reports every record that was acknowledged, also when the leader dies",
                         "send did not report some records that were acknowledged.")
                 .script(trial -> new AcksScript(trial).run()));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(5, NONE_LOST)
+                .shares(2, TOPIC, PREDICTED)
+                .script(trial -> new AcksScript(trial).runOnANewTopic(), ACKNOWLEDGED, NONE_LOST)
+                .ifSkipped(PREDICTED.id(), Acks::usualLosses));
+    }
+
+    /** The rounds need a program that works. Without one, the answers are compared with what the rounds always show. */
+    private static Verdict usualLosses(Evidence evidence) {
+        return Verdicts.firstFailureOf(
+                SETTINGS,
+                acks -> question(acks)
+                        .answer(evidence)
+                        .compare(
+                                !acks.equals("all"),
+                                "only acks=all keeps every acknowledged record when the leader dies"));
     }
 
     static Question<Boolean> question(String acks) {

@@ -20,7 +20,9 @@ import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Replication;
+import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.Trial;
+import quorumbook.labs.observe.MetadataLog;
 import quorumbook.labs.probe.ReplicaProbe;
 import quorumbook.labs.probe.TopicProbe;
 import quorumbook.labs.program.NotRunnableException;
@@ -66,6 +68,20 @@ final class AcksScript {
                     .ifPresent(minimum -> trial.note(MINIMUM, minimum));
         }
         trial.continueIf(trial.holds(Acks.TOPIC));
+        runProgram(seen);
+    }
+
+    /** For partial credit: the program is judged on a topic that is as the task requires, whatever the learner's was like. */
+    void runOnANewTopic() throws Exception {
+        if (!TopicProbe.current(bench, topic).partitions().isEmpty()) {
+            bench.admin().deleteTopics(List.of(topic)).all().get();
+        }
+        Topics.createOn(bench, topic, Map.of(0, List.of(1, 2, 3)), Map.of("min.insync.replicas", "2"));
+        MetadataLog.isKnownToAll(bench.admin(), TIMEOUT);
+        runProgram(TopicProbe.current(bench, topic));
+    }
+
+    private void runProgram(Event.TopicSeen seen) throws Exception {
         awaitInSync(List.of(topic));
         Map<TopicPartition, Long> begins = TopicProbe.ends(bench.admin(), seen);
         trial.continueIf(sendsWithoutFaults());
@@ -124,7 +140,8 @@ final class AcksScript {
                 .toList();
         Sender survivor = sender("sender 2", "b", round);
         Sender victim = sender("sender 3", "c", round);
-        try (ReferenceProducers ours = new ReferenceProducers(bench, Integer.toString(trial.number()), round)) {
+        try (ReferenceProducers ours =
+                new ReferenceProducers(bench, Trial.NUMBER.in(bench.history()).orElseThrow(), round)) {
             List<String> topics =
                     Stream.concat(ours.topics().stream(), Stream.of(topic)).toList();
             survivor.prepare(NodeId.kafka(leader), smallBuffer);

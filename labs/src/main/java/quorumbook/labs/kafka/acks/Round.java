@@ -121,7 +121,7 @@ record Round(int number, Evidence until, Evidence within) {
 
     /** The topic of the lab's own producer with that setting. */
     String referenceTopic(String acks) {
-        return ReferenceProducers.topic(acks, until.find(Trial.NUMBER).orElse(""), number);
+        return ReferenceProducers.topic(acks, until.whole().find(Trial.NUMBER).orElse(""), number);
     }
 
     int lost(String acks) {

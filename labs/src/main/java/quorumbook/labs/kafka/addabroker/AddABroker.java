@@ -35,6 +35,7 @@ import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Failure;
 import quorumbook.labs.kit.Load;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Replication;
 import quorumbook.labs.kit.Topics;
@@ -78,6 +79,16 @@ public final class AddABroker extends Exercise {
                 .setUp(AddABroker::setUp)
                 .asks(AT_FIRST)
                 .inspect(AddABroker::inspect));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(4, "replicas-are-balanced")
+                .shares(2, "leaders-are-balanced")
+                .independent("topic-was-kept", "replicas-are-balanced", "leaders-are-balanced", "throttle-was-removed")
+                .onlyWith("topic-was-kept", "replicas-are-balanced", "leaders-are-balanced")
+                .onlyWith("throttle-was-removed", "replicas-are-balanced", "leaders-are-balanced"));
     }
 
     private static void setUp(Bench bench) throws Exception {

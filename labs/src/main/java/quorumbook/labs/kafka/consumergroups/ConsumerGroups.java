@@ -1,11 +1,13 @@
 package quorumbook.labs.kafka.consumergroups;
 
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.BusyMember;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.KafkaFaults;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.WorkerGroup;
@@ -80,6 +82,11 @@ public final class ConsumerGroups extends Exercise {
                                 .addedLater())
                 .extended(KafkaFaults.searches(
                         run -> new ClickGroup(run, "classic"), run -> new ClickGroup(run, "consumer"))));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit().shares(3, NO_REPEAT, TRACKED).shares(2, PROCESSED, JOINS));
     }
 
     private static Builder withHeadlines(Builder exercise) {

@@ -2,6 +2,7 @@ package quorumbook.labs.kafka.controllerelection;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -17,6 +18,7 @@ import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Judge;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Topics;
 
@@ -69,6 +71,18 @@ public final class ControllerElection extends Exercise {
                 .asks(RULE, AFTER_KILL, AFTER_DELETE, EPOCH, NEW_LEADER)
                 .setUp(ControllerElection::setUp)
                 .inspect(bench -> new ControllerZnodes(bench).settled()));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(2, "another-took-over", "deleted-by-hand", "you-know-who-is-next")
+                .independent(
+                        "deleted-by-hand",
+                        "you-know-who-is-next",
+                        "you-foretold-the-waits",
+                        "you-foretold-the-epoch",
+                        "you-foretold-the-leader"));
     }
 
     @Override

@@ -7,6 +7,7 @@ import static quorumbook.labs.kit.Verdicts.pass;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import quorumbook.labs.Check;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.Capability;
@@ -19,6 +20,7 @@ import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Measurement;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Replication;
 import quorumbook.labs.kit.Topics;
@@ -87,6 +89,11 @@ public final class CrashRecovery extends Exercise {
                         trial -> new OutageScript(trial).run(),
                         holds(trial -> trial.note(DOWN, Replication.brokersDown(trial.bench())), ALL_RUN),
                         holds(Topics.record("$safe"), SHAPE, ANSWERED)));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit().shares(4, "losses-were-predicted", "topic-survives"));
     }
 
     private static Case question(

@@ -1,9 +1,11 @@
 package quorumbook.labs.kafka.databaseoffsets;
 
 import java.util.List;
+import java.util.Optional;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.KafkaFaults;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.WorkerGroup;
 
@@ -59,6 +61,12 @@ public final class DatabaseOffsets extends Exercise {
                         KafkaFaults.eviction(AddPaymentsScenarios::new)
                                 .budget(9)
                                 .parallelism(PARALLELISM)));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(
+                new PartialCredit().shares(5, CRASH).shares(3, ZOMBIE).shares(2, ADDED));
     }
 
     private static Builder withHeadlines(Builder exercise) {

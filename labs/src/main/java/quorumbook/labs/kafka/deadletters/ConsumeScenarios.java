@@ -61,7 +61,7 @@ final class ConsumeScenarios implements KafkaFaults.Service {
         this.run = run;
         this.topic = Topics.fresh(run, "case", PARTITIONS);
         this.deadLetters = Topics.fresh(run, "dead", PARTITIONS);
-        this.group = new WorkerGroup(run, topic);
+        this.group = new WorkerGroup(run, topic).excusingOffByOneAfter(DeadLetters.PARKED);
         this.first = group.member("consumer 1");
         this.consume = Call.of(
                 "consume",
@@ -221,6 +221,10 @@ final class ConsumeScenarios implements KafkaFaults.Service {
                     "only invalid records are parked",
                     "{0} is parked too",
                     value);
+            if (run.hasFailed(DeadLetters.PARKED)) {
+                // The key and the headers belong to that claim.
+                continue;
+            }
             String key = letter.key().orElse("null");
             run.expect(
                     key.equals(key(value)), "{0} is parked with its key {1}", "its key is {2}", value, key(value), key);

@@ -1,9 +1,11 @@
 package quorumbook.labs.kafka.deadletters;
 
 import java.util.List;
+import java.util.Optional;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.KafkaFaults;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.WorkerGroup;
 
@@ -12,7 +14,7 @@ public final class DeadLetters extends Exercise {
     /** More than the usual limits of three, five or ten retries. */
     private static final int LONG_OUTAGE = 12;
 
-    private static final Claim PARKED = Claim.of(
+    static final Claim PARKED = Claim.of(
                     "invalid-records-are-parked",
                     "valid records are processed, and invalid ones are parked with their origin")
             .calling(
@@ -50,7 +52,7 @@ public final class DeadLetters extends Exercise {
                         NONE_LOST
                                 .holdsWhen(
                                         "consume crashes",
-                                        run -> new ConsumeScenarios(run, 1)
+                                        run -> new ConsumeScenarios(run, run.hasFailed(RETRIED) ? 0 : 1)
                                                 .crashAnywhere()
                                                 .expectProcessedOrParked())
                                 .budget(15),
@@ -58,6 +60,11 @@ public final class DeadLetters extends Exercise {
                                 .holdsWhen("the broker refuses a dead letter", ConsumeScenarios::refuseADeadLetter)
                                 .startedEarly())
                 .extended(KafkaFaults.searches(run -> new ConsumeScenarios(run, 1))));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit().shares(4, NONE_LOST).shares(3, PARKED, RETRIED));
     }
 
     private static Builder withHeadlines(Builder exercise) {

@@ -1,14 +1,16 @@
 package quorumbook.labs.kafka.firstclient;
 
+import java.util.Optional;
 import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.WorkerGroup;
 
 /** The first producer and consumer: a send is asynchronous, and a poll returns only some of the records. */
 public final class FirstClient extends Exercise {
-    private static final Claim SENT = Claim.of("records-are-sent", "sendAll writes each key and value to the topic")
+    static final Claim SENT = Claim.of("records-are-sent", "sendAll writes each key and value to the topic")
             .calling("void sendAll(String topic, Map<String, String> records) and "
                     + "List<String> readAll(String topic, String group, int count)");
     private static final Claim WAITS = Claim.of(
@@ -45,5 +47,10 @@ public final class FirstClient extends Exercise {
                 .onFailure(
                         "readAll returns {0} values, of which two are equal",
                         "Two records had the same value, and readAll did not return one value for each record."));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit().shares(4, ALL_READ).shares(3, SENT, WAITS));
     }
 }

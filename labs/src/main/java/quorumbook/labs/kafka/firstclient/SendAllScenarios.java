@@ -98,8 +98,11 @@ final class SendAllScenarios {
 
     private void expectRecords(List<String> found) {
         List<String> values = expected.stream().map(SendAllScenarios::value).toList();
+        // Wrong keys have already cost the first claim.
+        boolean hasEnough = run.hasFailed(FirstClient.SENT)
+                && found.size() >= values.stream().distinct().count();
         run.expect(
-                found.equals(expected),
+                found.equals(expected) || hasEnough,
                 "after sendAll the topic has {0}",
                 "it has {1}",
                 expected,

@@ -17,6 +17,7 @@ import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Deadline;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Replication;
 import quorumbook.labs.observe.Observation;
@@ -38,6 +39,14 @@ public final class HighWatermark extends Exercise {
                 .setUp(UnevenLogs::setUp)
                 .asks(READABLE, TRUNCATES_TO)
                 .inspect(UnevenLogs::inspect));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(4, "reading-was-predicted", "truncation-was-predicted")
+                .shares(2, "kafka2-took-over")
+                .independent("reading-was-predicted", "truncation-was-predicted"));
     }
 
     @Override

@@ -1,9 +1,11 @@
 package quorumbook.labs.kafka.idempotence;
 
+import java.util.Optional;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Topics;
 
 /** An idempotent producer's own retries create no duplicates. A second send by the application does. */
@@ -51,6 +53,11 @@ public final class Idempotence extends Exercise {
                                         Message.of("requests are lost for over {0} s", Outage.LENGTH.toSeconds()),
                                         run -> new PublishScenarios(run).loseAllRequests())
                                 .startedEarly()));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit().shares(4, NO_DUPLICATE).shares(2, WRITTEN, WAITS, NO_GAP));
     }
 
     private static Builder withHeadlines(Builder exercise) {

@@ -25,6 +25,7 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Failure;
 import quorumbook.labs.kit.Load;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.observe.Members;
 import quorumbook.labs.observe.Observation;
@@ -48,6 +49,14 @@ public final class KRaftMigration extends Exercise {
                 .setUp(ReplicaWatch::start)
                 .asks(LAST_REVERSIBLE)
                 .inspect(bench -> new MigrationProbe(bench).inspect()));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(5, "migration-is-complete")
+                .shares(3, "metadata-was-copied")
+                .shares(2, "rollback-limit-was-found"));
     }
 
     @Override

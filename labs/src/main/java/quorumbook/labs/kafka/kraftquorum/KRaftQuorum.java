@@ -15,6 +15,7 @@ import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Prediction;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Replication;
@@ -60,6 +61,27 @@ public final class KRaftQuorum extends Exercise {
                         allNodesRun(),
                         holds(trial -> new QuorumScript(trial).recordVoters(), VOTERS_WERE_FOUND),
                         answered(CREATE_WITH_TWO, CREATE_WITH_ONE, WRITE_AND_READ, NEW_LEADER)));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(5, "outage-was-predicted")
+                .shares(3, "failover-was-predicted")
+                .shares(2, "voters-were-found")
+                .ifSkipped("failover-was-predicted", evidence -> usual(evidence, CREATE_WITH_TWO, true))
+                .ifSkipped(
+                        "outage-was-predicted",
+                        evidence -> firstFailure(
+                                () -> usual(evidence, CREATE_WITH_ONE, false),
+                                () -> usual(evidence, WRITE_AND_READ, true),
+                                () -> usual(evidence, NEW_LEADER, false))));
+    }
+
+    /** Another wrong or missing answer has kept the experiment from running, so this compares with its usual outcome. */
+    private static Verdict usual(Evidence evidence, Question<Boolean> question, boolean outcome) {
+        return question.answer(evidence)
+                .compare(outcome, "metadata changes need a majority of the controllers, and reads and writes do not");
     }
 
     private static Question<Boolean> yesOrNo(String id, String text) {

@@ -9,6 +9,7 @@ import static quorumbook.labs.kit.Verdicts.require;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
 import quorumbook.labs.Verdict;
@@ -17,6 +18,7 @@ import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Prediction;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Replication;
@@ -56,6 +58,13 @@ public final class MinInSync extends Exercise {
                         allNodesRun(),
                         holds(Topics.record("$orders"), SHAPE),
                         answered(SLOW_FOLLOWER, ACKS_1)));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(4, "single-copy-is-rejected")
+                .shares(3, "writes-were-predicted", "one-failure-is-tolerated"));
     }
 
     @Override

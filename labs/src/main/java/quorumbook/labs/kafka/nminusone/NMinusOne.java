@@ -18,6 +18,7 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 
 /**
@@ -129,6 +130,14 @@ public final class NMinusOne extends Exercise {
                         holds(
                                 trial -> new Replicas(trial.bench()).record(trial),
                                 PRECONDITIONS.toArray(Check[]::new))));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(4, "table-is-as-foretold")
+                .shares(2, "two-died-by-your-hand", "loss-is-as-foretold")
+                .independent("minimum-is-as-asked", "two-died-by-your-hand"));
     }
 
     private static Row row(String id, boolean writes, Topic topic, String text) {

@@ -140,6 +140,15 @@ final class CommitScenarios {
         return this;
     }
 
+    void expectAnyCommit() throws Exception {
+        run.await(
+                COMMIT_TIMEOUT,
+                this::committed,
+                offset -> !offset.equals("none"),
+                "atLeastOnce commits an offset",
+                "it has committed none");
+    }
+
     /** It waits, since a thread pool may finish the last record before the others. */
     void expectNoneLost() throws Exception {
         run.await(

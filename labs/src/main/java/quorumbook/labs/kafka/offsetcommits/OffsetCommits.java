@@ -1,11 +1,13 @@
 package quorumbook.labs.kafka.offsetcommits;
 
+import java.util.Optional;
 import java.util.stream.IntStream;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.KafkaFaults;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.ReportingGroup;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.WorkerGroup;
@@ -83,6 +85,17 @@ public final class OffsetCommits extends Exercise {
                                 AtMostOnceService.PARTITIONS,
                                 (topic, instance) -> Call.of("atLeastOnce", topic, topic)),
                         AtMostOnceService::new)));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(4, NONE_LOST, NONE_REPEATED)
+                .shares(2, PROCESSED, COMMITTED)
+                .onlyIf(
+                        "atLeastOnce commits an offset",
+                        run -> least(run).process().expectAnyCommit(),
+                        NONE_LOST));
     }
 
     private static Builder withHeadlines(Builder exercise) {

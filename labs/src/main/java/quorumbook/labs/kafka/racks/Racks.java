@@ -4,6 +4,7 @@ import static quorumbook.labs.kit.Verdicts.pass;
 import static quorumbook.labs.kit.Verdicts.require;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
 import quorumbook.labs.Bench;
@@ -20,6 +21,7 @@ import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Failure;
 import quorumbook.labs.kit.Load;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Precondition;
 import quorumbook.labs.kit.Replication;
 import quorumbook.labs.kit.Verdicts;
@@ -57,6 +59,14 @@ public final class Racks extends Exercise {
                 .on(KRaft.separate(5, 1).with(SETTINGS), Capability.KILL)
                 .setUp(Shop::setUp)
                 .experiment(OutageScript::run, Precondition.holds(Shop::read, KEPT, THREE, RETIRED)));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(5, "rack-can-fail")
+                .shares(3, "broker-is-retired")
+                .shares(2, "three-replicas"));
     }
 
     @Override

@@ -1,10 +1,12 @@
 package quorumbook.labs.kafka.rebalances;
 
 import java.util.List;
+import java.util.Optional;
 import quorumbook.labs.kit.BusyMember;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.KafkaFaults;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.WorkerGroup;
 
@@ -70,6 +72,12 @@ public final class Rebalances extends Exercise {
                                 .startedEarly()
                                 .addedLater())
                 .extended(KafkaFaults.searches(ConsumeScenarios::neverStopped)));
+    }
+
+    /** The starter loses no record, so that alone earns nothing. */
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit().shares(3, SLOW, JOIN, RESTART).onlyWith(NONE_LOST, SLOW, JOIN, RESTART));
     }
 
     private static Builder withHeadlines(Builder exercise) {

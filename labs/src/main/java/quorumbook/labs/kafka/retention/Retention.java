@@ -4,6 +4,7 @@ import static quorumbook.labs.kit.Verdicts.pass;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
@@ -15,6 +16,7 @@ import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.probe.TopicProbe;
 
@@ -48,6 +50,14 @@ public final class Retention extends Exercise {
                     Clicks.inspect(trial);
                     Addresses.inspect(trial);
                 }));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(3, "old-clicks-expire", "outdated-addresses-disappear")
+                .shares(2, "first-offset-was-predicted", "customer-is-deleted")
+                .independent("customer-is-deleted"));
     }
 
     /** A negative {@code retention.ms} means for ever, as a policy without {@code delete} does. */

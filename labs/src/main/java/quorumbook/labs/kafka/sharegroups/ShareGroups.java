@@ -1,9 +1,11 @@
 package quorumbook.labs.kafka.sharegroups;
 
 import java.util.List;
+import java.util.Optional;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.KafkaFaults;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.ShareGroup;
 import quorumbook.labs.kit.Topics;
 
@@ -12,7 +14,7 @@ public final class ShareGroups extends Exercise {
     private static final Claim SHARED = Claim.of(
                     "workers-share-a-partition", "two workers take tasks from one partition")
             .calling("void work(String topic, String group, java.util.function.Consumer<String> handler)");
-    private static final Claim RETRIED = Claim.of(
+    static final Claim RETRIED = Claim.of(
                     "failed-tasks-are-handled", "a task is tried again after a transient error, and only then")
             .after(SHARED);
     private static final Claim NONE_LOST = Claim.of(
@@ -44,6 +46,11 @@ public final class ShareGroups extends Exercise {
                                 .budget(12))
                 // More failures could reach the broker's delivery limit.
                 .extended(KafkaFaults.processingThrows(2, WorkScenarios::new)));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit().shares(4, RETRIED).shares(3, SHARED, NONE_LOST));
     }
 
     private static Builder withHeadlines(Builder exercise) {

@@ -127,7 +127,11 @@ final class WorkScenarios implements KafkaFaults.Service {
                         .beforeRequest()
                         .where(request -> !crashed));
         append(BATCH);
-        start(first, RecordHandler.failing(List.of(), Map.of(tasks.get(2), 2)));
+        start(
+                first,
+                run.hasFailed(ShareGroups.RETRIED)
+                        ? WORKING
+                        : RecordHandler.failing(List.of(), Map.of(tasks.get(2), 2)));
         // Not the lag alone: a program that acknowledges too early has none while it still works.
         workers.awaitProcessed(tasks, () -> crashed);
         awaitNoLag(() -> crashed);

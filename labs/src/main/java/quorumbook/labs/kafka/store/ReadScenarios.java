@@ -35,6 +35,18 @@ final class ReadScenarios {
         store.expectLinearizable(store.copy(2));
     }
 
+    /** The write to x is not the last one, so a get that stops a record short still sees it. */
+    static void getFarBehind(Case run) throws Exception {
+        Store store = Store.of(run, 2);
+        Lag lag = Lag.begin(run, store.copy(2));
+        store.call(store.copy(1), store.put("x", "1"));
+        lag.awaitFetch();
+        store.call(store.copy(1), store.put("y", "1"));
+        store.call(store.copy(1), store.put("y", "2"));
+        lag.finish(store.start(store.copy(2), get("x")));
+        store.expectLinearizable(store.copy(2));
+    }
+
     /** The only write is at offset 0. A wrong program assumes that it has already applied that offset when it starts. */
     static void getOnANewCopy(Case run) throws Exception {
         Store store = Store.of(run, 1);

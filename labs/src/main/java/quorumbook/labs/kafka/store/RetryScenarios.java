@@ -17,10 +17,7 @@ final class RetryScenarios {
     static void lostAnswers(Case run) throws Exception {
         Store store = Store.of(run, 2);
         Worker first = store.copy(1);
-        var put = store.start(first, store.put("x", "1"));
-        put.awaitReturn();
-        store.call(first, store.put("x", "2"));
-        expectRepeat(run, store, put, store.copy(2), "2");
+        var put = repeatPut(run, store, store.copy(2));
 
         var succeeded = store.start(first, store.compareAndSet("x", "2", "3"));
         succeeded.awaitReturn();
@@ -32,6 +29,19 @@ final class RetryScenarios {
         expectRepeat(run, store, failed, store.copy(2), "2");
         expectRepeat(run, store, succeeded, store.addCopy(), "2");
         expectRepeat(run, store, put, first, "2");
+    }
+
+    static void repeatedPut(Case run) throws Exception {
+        Store store = Store.of(run, 1);
+        repeatPut(run, store, store.copy(1));
+    }
+
+    private static ConcurrentCalls<StoreCall>.Started repeatPut(Case run, Store store, Worker copy) throws Exception {
+        var put = store.start(store.copy(1), store.put("x", "1"));
+        put.awaitReturn();
+        store.call(store.copy(1), store.put("x", "2"));
+        expectRepeat(run, store, put, copy, "2");
+        return put;
     }
 
     /** Repeats a call that has returned, while x has that value. */

@@ -23,6 +23,11 @@ final class SnapshotScenarios {
         store.expect(store.copy(3), store.compareAndSet("y", "2", "3"), "true");
     }
 
+    static void oneSnapshot(Case run) throws Exception {
+        Store store = Store.of(run, 1);
+        writeAndSnapshot(store, store.copy(1), "1");
+    }
+
     static void killedInSnapshot(Case run) throws Exception {
         Store store = Store.of(run, 1);
         writeAndSnapshot(store, store.copy(1), "1");

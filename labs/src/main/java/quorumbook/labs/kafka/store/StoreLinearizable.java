@@ -3,8 +3,10 @@ package quorumbook.labs.kafka.store;
 import static quorumbook.labs.kafka.store.StoreProject.COPIES;
 import static quorumbook.labs.kafka.store.StoreProject.PARALLELISM;
 
+import java.util.Optional;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Topics;
 
 /** The second stage of the store: calls on different copies are linearizable, also on a copy that lags. */
@@ -38,5 +40,17 @@ public final class StoreLinearizable extends Exercise {
                                 .parallelism(PARALLELISM),
                         StoreWalk.proving(LINEARIZABLE, StoreWalk.Stage.LINEARIZABLE))
                 .extended(FailedPollScenarios.search(StoreWalk.Stage.LINEARIZABLE)));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(4, CURRENT)
+                .shares(3, LINEARIZABLE, EARLIER)
+                .onlyIf(
+                        "get waits on an instance that is several writes behind",
+                        ReadScenarios::getFarBehind,
+                        LINEARIZABLE,
+                        EARLIER));
     }
 }

@@ -3,8 +3,10 @@ package quorumbook.labs.kafka.store;
 import static quorumbook.labs.kafka.store.StoreProject.COPIES;
 import static quorumbook.labs.kafka.store.StoreProject.PARALLELISM;
 
+import java.util.Optional;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Topics;
 
 /** The first stage of the store: all copies apply the same writes in the same order. */
@@ -41,5 +43,10 @@ public final class StoreReplicate extends Exercise {
                                 .parallelism(PARALLELISM),
                         StoreWalk.proving(ORDERED, StoreWalk.Stage.REPLICATE))
                 .extended(FailedPollScenarios.search(StoreWalk.Stage.REPLICATE)));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit().shares(4, ORDERED).shares(3, REPLICATED, DURABLE));
     }
 }

@@ -3,10 +3,12 @@ package quorumbook.labs.kafka.store;
 import static quorumbook.labs.kafka.store.StoreProject.COPIES;
 import static quorumbook.labs.kafka.store.StoreProject.PARALLELISM;
 
+import java.util.Optional;
 import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Replication;
 
 /** The third stage of the store: a repeated call takes effect once, and the death of the leading broker loses nothing. */
@@ -40,5 +42,14 @@ public final class StoreRetries extends Exercise {
                                 .parallelism(1),
                         StoreWalk.proving(ONCE, StoreWalk.Stage.RETRIES))
                 .extended(FailedPollScenarios.search(StoreWalk.Stage.RETRIES)));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(5, ONCE)
+                .shares(3, DURABLE)
+                .shares(2, EARLIER)
+                .onlyIf("a repeated put takes effect once", RetryScenarios::repeatedPut, EARLIER, DURABLE));
     }
 }

@@ -3,8 +3,10 @@ package quorumbook.labs.kafka.store;
 import static quorumbook.labs.kafka.store.StoreProject.COPIES;
 import static quorumbook.labs.kafka.store.StoreProject.PARALLELISM;
 
+import java.util.Optional;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Topics;
 
 /** The last stage of the store: copies save snapshots and delete the start of the log. */
@@ -53,5 +55,13 @@ public final class StoreSnapshots extends Exercise {
                                 .parallelism(PARALLELISM),
                         StoreWalk.proving(EARLIER, StoreWalk.Stage.SNAPSHOTS))
                 .extended(FailedPollScenarios.search(StoreWalk.Stage.SNAPSHOTS)));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(3, RESTARTS, SAFE)
+                .shares(2, RECOVERS, EARLIER)
+                .onlyIf("snapshot shortens the log", SnapshotScenarios::oneSnapshot, SAFE, RECOVERS, EARLIER));
     }
 }

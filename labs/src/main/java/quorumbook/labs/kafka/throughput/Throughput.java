@@ -1,10 +1,12 @@
 package quorumbook.labs.kafka.throughput;
 
+import static quorumbook.labs.kit.Verdicts.firstFailure;
+import static quorumbook.labs.kit.Verdicts.firstFailureOf;
 import static quorumbook.labs.kit.Verdicts.pass;
 import static quorumbook.labs.kit.Verdicts.require;
 
-import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,7 @@ import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Measurement;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 
@@ -51,13 +54,13 @@ public final class Throughput extends Exercise {
     private static final Claim THROUGHPUT = Claim.of(
                     "throughput-is-high",
                     "your throughput is closer to a tuned producer's than to the defaults",
-                    Throughput::throughput)
+                    evidence -> firstFailure(() -> allowed(evidence, "forThroughput"), () -> throughput(evidence)))
             .onFailure("The throughput with your settings is too low.")
             .after(ALLOWED);
     private static final Claim LATENCY = Claim.of(
                     "latency-is-low",
                     "your latency is closer to a tuned producer's than to the defaults",
-                    Throughput::latency)
+                    evidence -> firstFailure(() -> allowed(evidence, "forLatency"), () -> latency(evidence)))
             .onFailure("The latency with your settings is too high.")
             .after(ALLOWED);
 
@@ -67,41 +70,66 @@ public final class Throughput extends Exercise {
                         .with(ServerSettings.DEFAULT.atFullSpeed().with("replica.lag.time.max.ms", 30_000)))
                 .given(draw -> draw.word("events", "events-"))
                 .program(1, ALLOWED, THROUGHPUT, LATENCY)
-                .script(Throughput::script));
+                .script(trial -> measure(trial, METHODS)));
     }
 
-    private static void script(Trial trial) throws Exception {
+    /** The starter's empty settings are allowed, so that alone earns nothing. */
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(4, THROUGHPUT, LATENCY)
+                .shares(2, ALLOWED)
+                .script(trial -> measure(trial, List.of("forThroughput")), THROUGHPUT)
+                .script(trial -> measure(trial, List.of("forLatency")), LATENCY)
+                .onlyWith(ALLOWED, THROUGHPUT, LATENCY));
+    }
+
+    private static void measure(Trial trial, List<String> methods) throws Exception {
         trial.phase(SETTINGS);
         Worker worker = trial.worker("program");
-        List<Tuning> chosen = new ArrayList<>();
-        for (String method : METHODS) {
-            chosen.add(Tuning.parse(worker.call(Call.of(method).as("new java.util.TreeMap<Object, Object>({0})"))));
+        Map<String, Tuning> chosen = new HashMap<>();
+        for (String method : methods) {
+            chosen.put(
+                    method,
+                    Tuning.parse(worker.call(Call.of(method).as("new java.util.TreeMap<Object, Object>({0})"))));
         }
         trial.closeWorkers();
-        if (chosen.stream().anyMatch(tuning -> tuning.objection().isPresent())) {
+        if (chosen.values().stream().anyMatch(tuning -> tuning.objection().isPresent())) {
             return;
         }
 
         try (Benchmark benchmark = new Benchmark(trial, trial.given("events") + "-" + trial.number())) {
-            trial.phase(FLOOD);
-            // Not recorded: the JIT compilers need this time, most of all on new brokers.
-            for (int round = 0; round < (trial.number() == 1 ? 4 : 1); round++) {
-                benchmark.flood(Tuning.DEFAULTS);
-                benchmark.flood(round % 3 == 0 ? Tuning.BATCHING : Tuning.DEFAULTS);
+            if (chosen.containsKey("forThroughput")) {
+                flood(trial, benchmark, chosen.get("forThroughput"));
             }
-            List<Tuning> tunings = List.of(Tuning.DEFAULTS, chosen.get(0), Tuning.BATCHING);
-            for (int round = 0; round < ROUNDS; round++) {
-                for (Producer producer : Producer.values()) {
-                    Benchmark.Flood flood = benchmark.flood(tunings.get(producer.ordinal()));
-                    trial.note(RUN.of(producer), flood.measurement());
-                    trial.note(PER_REQUEST.of(producer), flood.recordsPerRequest());
-                }
+            if (chosen.containsKey("forLatency")) {
+                trickle(trial, benchmark, chosen.get("forLatency"));
             }
-            trial.phase(TRICKLE);
-            List<Measurement> runs = benchmark.trickle(List.of(Tuning.DEFAULTS, chosen.get(1), Tuning.IMMEDIATE));
-            Stream.of(Producer.values())
-                    .forEach(producer -> trial.note(RUN.of(producer), runs.get(producer.ordinal())));
         }
+    }
+
+    private static void flood(Trial trial, Benchmark benchmark, Tuning chosen) throws Exception {
+        boolean isFirst = !Evidence.of(trial.bench().history()).has(RUN.of(Producer.DEFAULTS));
+        trial.phase(FLOOD);
+        // Not recorded: the JIT compilers need this time, most of all on new brokers.
+        for (int round = 0; round < (isFirst ? 4 : 1); round++) {
+            benchmark.flood(Tuning.DEFAULTS);
+            benchmark.flood(round % 3 == 0 ? Tuning.BATCHING : Tuning.DEFAULTS);
+        }
+        List<Tuning> tunings = List.of(Tuning.DEFAULTS, chosen, Tuning.BATCHING);
+        for (int round = 0; round < ROUNDS; round++) {
+            for (Producer producer : Producer.values()) {
+                Benchmark.Flood flood = benchmark.flood(tunings.get(producer.ordinal()));
+                trial.note(RUN.of(producer), flood.measurement());
+                trial.note(PER_REQUEST.of(producer), flood.recordsPerRequest());
+            }
+        }
+    }
+
+    private static void trickle(Trial trial, Benchmark benchmark, Tuning chosen) throws Exception {
+        trial.phase(TRICKLE);
+        List<Measurement> runs = benchmark.trickle(List.of(Tuning.DEFAULTS, chosen, Tuning.IMMEDIATE));
+        Stream.of(Producer.values()).forEach(producer -> trial.note(RUN.of(producer), runs.get(producer.ordinal())));
     }
 
     /** A submission repeats the learner's runs of kafka-producer-perf-test. */
@@ -157,15 +185,17 @@ public final class Throughput extends Exercise {
     }
 
     private static Verdict allowed(Evidence evidence) {
-        for (String method : METHODS) {
-            Event.Called call = callOf(evidence, method);
-            Optional<String> objection = Tuning.parse(call.value()).objection();
-            if (objection.isPresent()) {
-                return evidence.expected("{0}() returns only settings that the lesson lists", method)
-                        .see("/edit")
-                        .at(call)
-                        .actual("{0}", objection.get());
-            }
+        return firstFailureOf(METHODS, method -> allowed(evidence, method));
+    }
+
+    private static Verdict allowed(Evidence evidence, String method) {
+        Event.Called call = callOf(evidence, method);
+        Optional<String> objection = Tuning.parse(call.value()).objection();
+        if (objection.isPresent()) {
+            return evidence.expected("{0}() returns only settings that the lesson lists", method)
+                    .see("/edit")
+                    .at(call)
+                    .actual("{0}", objection.get());
         }
         return pass("the settings are allowed");
     }

@@ -23,6 +23,7 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.probe.TopicProbe;
 
@@ -69,6 +70,23 @@ public final class TopicsAndOrder extends Exercise {
                 .given(TopicsAndOrder::draw)
                 .asks(PARTITIONS_BEFORE, MOVING_KEYS, ORDER_WITHIN, STILL_IN_ORDER)
                 .inspect(TopicsAndOrder::inspect));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(
+                        2,
+                        "partitions-were-foretold",
+                        "moves-were-foretold",
+                        "order-is-per-partition",
+                        "moved-keys-lost-their-order")
+                .independent(
+                        "partitions-were-foretold",
+                        "partitions-were-added-later",
+                        "events-count-up",
+                        "moves-were-foretold",
+                        "moved-keys-lost-their-order"));
     }
 
     /** Draws until one key moves, one stays and two are in different partitions, so that no simple guess is right. */

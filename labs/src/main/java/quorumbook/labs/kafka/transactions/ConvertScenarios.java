@@ -67,7 +67,7 @@ final class ConvertScenarios implements KafkaFaults.Service {
         this.input = Topics.fresh(run, name, PARTITIONS);
         this.output = Topics.fresh(
                 run, name + "-out", PARTITIONS, Map.of("max.message.bytes", Integer.toString(MAX_BATCH_BYTES)));
-        this.group = new WorkerGroup(run, input);
+        this.group = new WorkerGroup(run, input).excusingOffByOneAfter(Transactions.CONVERTED);
         this.first = group.member("instance " + name);
         this.convert = Call.of("convert", input, output, group.id(), input + "-instance");
     }
@@ -261,7 +261,8 @@ final class ConvertScenarios implements KafkaFaults.Service {
                 "the output has {0}",
                 wrong);
         List<String> repeated = WorkerGroup.repeated(results);
-        run.expect(repeated.isEmpty(), "each result appears once", "these appear twice: {0}", repeated);
+        int excused = group.wasOffByOne() ? PARTITIONS : 0;
+        run.expect(repeated.size() <= excused, "each result appears once", "these appear twice: {0}", repeated);
         if (!results.containsAll(expected)) {
             run.await(
                     REACTION,
@@ -279,8 +280,10 @@ final class ConvertScenarios implements KafkaFaults.Service {
                 .toList();
     }
 
-    private static String describe(String key, String value) {
-        return key + "=" + (value.length() > MAX_BATCH_BYTES ? value.substring(0, 8) + "…" : value);
+    /** Without the key, if a wrong one may already have cost the first claim. */
+    private String describe(String key, String value) {
+        String shown = value.length() > MAX_BATCH_BYTES ? value.substring(0, 8) + "…" : value;
+        return run.hasFailed(Transactions.CONVERTED) ? shown : key + "=" + shown;
     }
 
     private static List<String> without(List<String> all, List<String> others) {

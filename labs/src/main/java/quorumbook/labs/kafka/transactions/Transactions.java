@@ -1,16 +1,18 @@
 package quorumbook.labs.kafka.transactions;
 
 import java.util.Map;
+import java.util.Optional;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.KafkaFaults;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.WorkerGroup;
 
 /** A service that reads one topic and writes another produces each result exactly once, across crashes and despite a zombie. */
 public final class Transactions extends Exercise {
-    private static final Claim CONVERTED = Claim.of(
+    static final Claim CONVERTED = Claim.of(
                     "records-are-converted", "convert writes the results and commits the offsets")
             .calling("void convert(String input, String output, String group, String instance)");
     private static final Claim IGNORES_ABORTED = Claim.of("aborted-input-is-ignored", "an aborted record has no result")
@@ -71,6 +73,12 @@ public final class Transactions extends Exercise {
                 .extended(
                         KafkaFaults.eviction(run -> new ConvertScenarios(run, "a")),
                         KafkaFaults.takeOver(run -> new ConvertScenarios(run, "a"))));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(
+                new PartialCredit().shares(4, EXACTLY_ONCE).shares(2, CONVERTED, IGNORES_ABORTED, ZOMBIE_STOPS));
     }
 
     private static Builder withHeadlines(Builder exercise) {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
@@ -23,6 +24,7 @@ import quorumbook.labs.kit.Deadline;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Replication;
 
@@ -47,6 +49,14 @@ public final class UncleanElection extends Exercise {
                 .setUp(bench -> new OfflineTopics(bench).setUp())
                 .asks(LOST, RESTORED)
                 .inspect(bench -> new OfflineTopics(bench).inspect()));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(4, "payments-lost-nothing")
+                .shares(3, "clicks-did-not-wait")
+                .shares(2, "loss-was-predicted"));
     }
 
     @Override

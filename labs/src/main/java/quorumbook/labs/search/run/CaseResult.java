@@ -38,10 +38,22 @@ public record CaseResult(
     /** For a failure that must not count, because its mistake is known already. The search goes on, but derives no case from this one. */
     public CaseResult excused(String claim) {
         Trace withoutVisits = new Trace(trace.plan(), List.of());
-        return new CaseResult(began, withoutVisits, false, requests, Optional.empty(), Optional.of(claim), error, List.of(), output, writes);
+        return new CaseResult(
+                began,
+                withoutVisits,
+                false,
+                requests,
+                Optional.empty(),
+                Optional.of(claim),
+                error,
+                List.of(),
+                output,
+                writes);
     }
 
-    boolean isExcused() { return passed() && check.isPresent(); }
+    boolean isExcused() {
+        return passed() && check.isPresent();
+    }
 
     /** The event that shows the failure. */
     public Optional<Event> lastEvent() {

@@ -18,6 +18,7 @@ import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Typos;
 
@@ -49,6 +50,11 @@ public final class Acl extends Exercise {
                 .znode("$vault/secret", "$key")
                 .znode("$vault/public", "hello")
                 .experiment(Acl::probe));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit().shares(3, "secret-is-protected").shares(2, "secret-cannot-be-deleted"));
     }
 
     private static String id(String login) {

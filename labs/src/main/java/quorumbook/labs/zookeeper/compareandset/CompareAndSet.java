@@ -3,6 +3,7 @@ package quorumbook.labs.zookeeper.compareandset;
 import static quorumbook.labs.kit.Verdicts.pass;
 import static quorumbook.labs.kit.Verdicts.require;
 
+import java.util.Optional;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.history.Event;
@@ -11,6 +12,7 @@ import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Recovery;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.ZooKeeperFaults;
@@ -65,6 +67,33 @@ public final class CompareAndSet extends Exercise {
                                 .holdsWhen("a request is lost", CompareAndSet::lostRequest)
                                 .budget(18))
                 .extended(ZooKeeperFaults.searches(CompareAndSet::survives)));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(5, BUILDS)
+                .shares(4, RETURNS, NOT_TWICE)
+                .shares(3, COUNTED)
+                .shares(2, DEFINED, NOT_ASSUMED)
+                .onlyIf(
+                        "increment writes the counter",
+                        CompareAndSet::writes,
+                        DEFINED,
+                        RETURNS,
+                        BUILDS,
+                        COUNTED,
+                        NOT_TWICE,
+                        NOT_ASSUMED)
+                .onlyWith(COUNTED, BUILDS)
+                .onlyWith(NOT_TWICE, BUILDS)
+                .onlyWith(NOT_ASSUMED, BUILDS));
+    }
+
+    private static void writes(Case run) throws Exception {
+        Counter counter = new Counter(run);
+        run.worker("client").tryCall(counter.increment());
+        run.expect(counter.writes() > 0, "increment writes the counter", "none of its writes was applied");
     }
 
     private static Builder withHeadlines(Builder exercise) {
@@ -159,6 +188,10 @@ public final class CompareAndSet extends Exercise {
                         .beforeRequest(),
                 counter.rival().on(RequestKind.WRITE).beforeRequest());
         boolean returned = callAtMostOnce(run, client, counter);
+        if (run.hasFailed(COUNTED) && !run.wasDisconnected()) {
+            // Giving up after a conflict has already cost that claim.
+            return;
+        }
         run.expect(
                 !returned || counter.writes() == 1,
                 "increment adds 1 or throws",

@@ -48,12 +48,20 @@ final class ConfigScenarios {
     /** In a walk, the publishers that compete for the next revision, with their settings. */
     private final Map<Worker, Map<String, String>> competing = new LinkedHashMap<>();
 
+    private boolean hasSubscriber = true;
+
     ConfigScenarios(Case run) throws Exception {
         this.run = run;
         this.path = run.freshZnode("config");
         this.publisher = run.worker("publisher");
         this.subscriber = run.worker("subscriber");
         this.firstPort = 5000 + 10 * run.random().nextInt(400);
+    }
+
+    /** For the scenarios about publish, which a known mistake in followConfig must not fail. */
+    ConfigScenarios forPublishers() {
+        hasSubscriber = !run.hasFailed(Configuration.REACHES_ALL) && !run.hasFailed(Configuration.NO_POLLING);
+        return this;
     }
 
     void twoSubscribers() throws Exception {
@@ -120,7 +128,7 @@ final class ConfigScenarios {
         run.disturb(publisher, lostRequest().on(RequestKind.WRITE), lostReply().on(RequestKind.WRITE));
         Event.Called call = publisher.tryCall(publication(2, settings(2)));
         run.stopDisturbing();
-        if (call.end() == Event.CallEnd.RETURNED) {
+        if (hasSubscriber && call.end() == Event.CallEnd.RETURNED) {
             String expected = settings(call.value().equals("true") ? 2 : 1).toString();
             follow(subscriber.prepare());
             run.await(
@@ -260,6 +268,9 @@ final class ConfigScenarios {
 
     private void start() throws Exception {
         publish();
+        if (!hasSubscriber) {
+            return;
+        }
         then(() -> follow(subscriber.prepare()));
         run.charge(Configuration.NO_POLLING, () -> Polling.expectWatch(run, subscriber));
     }
@@ -270,9 +281,12 @@ final class ConfigScenarios {
 
     private void then(Trial.Action action) throws Exception {
         action.run();
+        if (!hasSubscriber) {
+            return;
+        }
         run.converge(subscriber, "the last report", this::current, this::lastReport);
         for (Event.Reported report : run.evidence().reports(CONFIG)) {
-            run.charge(
+            run.detail(
                     Configuration.ONLY_PUBLISHED,
                     () -> run.expect(
                             published.contains(report.value()),

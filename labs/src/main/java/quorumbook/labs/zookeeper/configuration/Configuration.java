@@ -1,7 +1,9 @@
 package quorumbook.labs.zookeeper.configuration;
 
+import java.util.Optional;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
 /** Configuration that is pushed to all instances, and is never a mix of two revisions or out of date. */
@@ -39,13 +41,16 @@ public final class Configuration extends Exercise {
                                 .budget(18),
                         PUBLISHED_ONCE.holdsWhen(
                                 "a revision is published out of order",
-                                run -> new ConfigScenarios(run).wrongRevisions()),
+                                run -> new ConfigScenarios(run).forPublishers().wrongRevisions()),
                         PUBLISHED_ONCE.holdsWhen(
-                                "two publishers publish the same revision", run -> new ConfigScenarios(run).race()),
+                                "two publishers publish the same revision",
+                                run -> new ConfigScenarios(run).forPublishers().race()),
                         PUBLISHED_ONCE
                                 .holdsWhen(
                                         "a publisher loses its connection",
-                                        run -> new ConfigScenarios(run).lostWrite(),
+                                        run -> new ConfigScenarios(run)
+                                                .forPublishers()
+                                                .lostWrite(),
                                         run -> new ConfigScenarios(run).lostWriteInARace())
                                 .budget(9),
                         CATCHES_UP
@@ -71,6 +76,12 @@ public final class Configuration extends Exercise {
                 .extended(ZooKeeperFaults.searches(
                         (run, faults) -> new ConfigScenarios(run).subscriberSurvives(faults),
                         (run, faults) -> new ConfigScenarios(run).publisherSurvives(faults))));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(
+                new PartialCredit().shares(3, ONLY_PUBLISHED).shares(2, REACHES_ALL, PUBLISHED_ONCE, CATCHES_UP));
     }
 
     private static Builder withHeadlines(Builder exercise) {

@@ -5,6 +5,7 @@ import static quorumbook.labs.kit.Verdicts.stopWith;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs;
@@ -21,6 +22,7 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Failure;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Subtree;
 import quorumbook.labs.kit.Trial;
@@ -68,6 +70,13 @@ public final class ContainersAndTtl extends Exercise {
                     awaitCleanUp(trial);
                     readLog(trial);
                 }));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(2, "jobs-is-a-container", "server-deleted-jobs", "token-has-its-ttl", "server-deleted-token")
+                .independent("server-deleted-jobs", "server-deleted-token"));
     }
 
     private static void awaitCleanUp(Trial trial) throws Exception {

@@ -1,7 +1,9 @@
 package quorumbook.labs.zookeeper.discovery;
 
+import java.util.Optional;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
 /** A caller that follows instances going online and offline, and keeps working while ZooKeeper is unreachable. */
@@ -63,5 +65,10 @@ public final class Discovery extends Exercise {
                 .onFailure(
                         "pick() uses the last known list {0}",
                         "pick() did not use the last known instances while ZooKeeper was unreachable."));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit().shares(3, LIST_SURVIVES).shares(2, NEW_INSTANCES, OFFLINE_DROPPED));
     }
 }

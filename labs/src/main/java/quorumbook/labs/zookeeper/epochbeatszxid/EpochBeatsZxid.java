@@ -29,6 +29,7 @@ import quorumbook.labs.kit.Elections;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.observe.Observation;
@@ -60,6 +61,20 @@ public final class EpochBeatsZxid extends Exercise {
                 .setUp(bench -> new Staging(bench.cluster(), bench.given().value("ledger")).run())
                 .asks(LEADER, DECIDER, SURVIVES)
                 .inspect(EpochBeatsZxid::inspect));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(3, "leader-was-predicted")
+                .shares(2, "first-and-third-elected", "reason-was-predicted", "write-was-predicted")
+                .independent("predicted-in-time")
+                .onlyWith(
+                        "predicted-in-time",
+                        "first-and-third-elected",
+                        "leader-was-predicted",
+                        "reason-was-predicted",
+                        "write-was-predicted"));
     }
 
     private static List<Event> inspect(Bench bench) throws KeeperException, InterruptedException {

@@ -12,6 +12,7 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.probe.EnsembleProbe;
@@ -33,6 +34,31 @@ public final class FirstStart extends Exercise {
                 .on(Ensemble.of(QUESTIONS.size()).stopped())
                 .asks(QUESTIONS.toArray(Question<?>[]::new))
                 .inspect(EnsembleProbe::inspect));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(3, "third-start-decides")
+                .shares(2, "two-are-no-majority", "later-ones-follow")
+                .independent(
+                        "servers-began-empty",
+                        "answers-were-sealed-in-time",
+                        "two-are-no-majority",
+                        "third-start-decides",
+                        "later-ones-follow")
+                .onlyWith(
+                        "servers-began-empty",
+                        "servers-started-in-order",
+                        "two-are-no-majority",
+                        "third-start-decides",
+                        "later-ones-follow")
+                .onlyWith(
+                        "answers-were-sealed-in-time",
+                        "servers-started-in-order",
+                        "two-are-no-majority",
+                        "third-start-decides",
+                        "later-ones-follow"));
     }
 
     private static Question<Optional<NodeId>> after(int started, String text) {

@@ -4,6 +4,7 @@ import static quorumbook.labs.kit.Verdicts.pass;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.zookeeper.KeeperException;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
@@ -13,6 +14,7 @@ import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.TreeChecks;
 import quorumbook.labs.kit.Trial;
@@ -50,6 +52,12 @@ public final class FirstWatch extends Exercise {
                 .znode("$shop/price", "10")
                 .znode("$shop/orders", "")
                 .experiment(FirstWatch::script));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(
+                new PartialCredit().shares(2, "price-is-watched", "orders-are-watched", "opening-is-watched"));
     }
 
     private static void script(Trial trial) throws Exception {

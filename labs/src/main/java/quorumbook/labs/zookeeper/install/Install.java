@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
 import quorumbook.labs.cluster.ClusterSpec;
@@ -12,6 +13,7 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 
 /** The learner writes zoo.cfg and myid for three servers. If the files match the lesson's table, servers are started from them. */
 public final class Install extends Exercise {
@@ -20,6 +22,13 @@ public final class Install extends Exercise {
         super(named("zookeeper/install")
                 .setUp(bench -> new InstallFolder(new Plan(bench.given())).prepare())
                 .inspect(Install::inspect));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(2, "files-name-their-places", "server-lines-are-one-list", "myid-tells-who")
+                .independent("server-lines-are-one-list", "myid-tells-who", "settings-are-those-of-the-table"));
     }
 
     @Override

@@ -18,6 +18,7 @@ import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Recovery;
 import quorumbook.labs.kit.Subtree;
 import quorumbook.labs.kit.Trial;
@@ -58,6 +59,18 @@ public final class JavaClient extends Exercise {
                 .extended(ZooKeeperFaults.searches(JavaClient::survives)));
     }
 
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(3, CREATES, OVERWRITES)
+                .shares(2, READS_TEXT, READS_NULL)
+                .script(alone(JavaClient::create), CREATES)
+                .script(alone(JavaClient::overwrite), OVERWRITES)
+                .script(alone(JavaClient::readTexts), READS_TEXT)
+                .script(alone(JavaClient::readMissing), READS_NULL)
+                .onlyIf("read returns a value for a znode that exists", JavaClient::readSomething, READS_NULL));
+    }
+
     private static Builder withHeadlines(Builder exercise) {
         return exercise.onFailure("put creates a persistent znode", "put did not create a persistent znode.")
                 .onFailure(
@@ -71,40 +84,69 @@ public final class JavaClient extends Exercise {
         String app = trial.freshZnode("app");
         Worker client = trial.worker("client");
 
+        create(trial, client, app);
+        overwrite(trial, client, app);
+        readTexts(trial, client, app);
+        String own = app + "/own";
+        client.call(Call.of("put", own, text(trial)));
+        Znodes.recreate(trial.bench(), own, "changed after put");
+        client.expect(read(own), quoted("changed after put"));
+        readMissing(trial, client, app);
+        Znodes.delete(trial.bench(), own);
+        client.expect(read(own), "null");
+    }
+
+    private interface Part {
+        void run(Trial trial, Worker client, String app) throws Exception;
+    }
+
+    private static Step<Trial> alone(Part part) {
+        return trial -> part.run(trial, trial.worker("client"), trial.freshZnode("app"));
+    }
+
+    private static void create(Trial trial, Worker client, String app) throws Exception {
         trial.phase(CREATE);
         String fresh = app + "/new";
         if (put(trial, client, fresh, text(trial))) {
             Znodes.delete(trial.bench(), fresh);
             put(trial, client, fresh, twoLines(trial));
         }
+    }
 
+    private static void overwrite(Trial trial, Worker client, String app) throws Exception {
         trial.phase(OVERWRITE);
         String old = Znodes.create(trial.bench(), app + "/old", "", CreateMode.PERSISTENT);
         String repeated = text(trial);
-        for (String text : List.of(repeated, repeated, "", twoLines(trial))) {
+        // A wrong encoding has already cost the first claim.
+        List<String> texts =
+                trial.hasFailed(CREATES) ? List.of("tea", "tea", "") : List.of(repeated, repeated, "", twoLines(trial));
+        for (String text : texts) {
             // This also raises dataVersion, so a write that names version 0 or a remembered one is refused.
             set(trial, old, "x");
             if (!put(trial, client, old, text)) {
                 break;
             }
         }
+    }
 
+    private static void readTexts(Trial trial, Worker client, String app) throws Exception {
         trial.phase(READ);
         for (String text : List.of(text(trial), twoLines(trial))) {
             String theirs = app + "/theirs";
             Znodes.recreate(trial.bench(), theirs, text);
             client.expect(read(theirs), quoted(text));
         }
-        String own = app + "/own";
-        client.call(Call.of("put", own, text(trial)));
-        Znodes.recreate(trial.bench(), own, "changed after put");
-        client.expect(read(own), quoted("changed after put"));
+    }
 
+    private static void readMissing(Trial trial, Worker client, String app) throws Exception {
         trial.phase(MISSING);
         client.expect(read(app + "/missing"), "null");
         client.expect(read(app + "/missing/child"), "null");
-        Znodes.delete(trial.bench(), own);
-        client.expect(read(own), "null");
+    }
+
+    private static void readSomething(Case run) throws Exception {
+        String result = run.worker("client").call(read(run.freshZnode("app", "tea")));
+        run.expect(!result.equals("null"), "read returns a value for a znode that exists", "it returned {0}", result);
     }
 
     private static void survives(Case run, ZooKeeperFaults faults) throws Exception {

@@ -23,6 +23,7 @@ import quorumbook.labs.kit.Elections;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Judge;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.observe.CurrentEpochs;
@@ -86,6 +87,21 @@ public final class LaterElection extends Exercise {
                 .given(draw -> draw.word("ledger", "/ledger-").word("news", "news-"))
                 .asks(NEXT_LEADER, TWO_OR_FOUR, ONE_OR_TWO)
                 .inspect(LaterElection::inspect));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(3, "two-missed-one-transaction")
+                .shares(2, "you-foretold-the-leader", "you-know-why-not-the-fourth", "you-know-why-not-the-first")
+                .independent(
+                        "two-missed-one-transaction",
+                        "third-and-fifth-are-down",
+                        "second-server-leads",
+                        "you-foretold-the-leader",
+                        "you-know-why-not-the-fourth",
+                        "you-know-why-not-the-first")
+                .onlyWith("third-and-fifth-are-down", "two-missed-one-transaction", "second-server-leads"));
     }
 
     @Override

@@ -14,6 +14,7 @@ import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
 /** A leader election, and fencing tokens that make the write of a deposed leader harmless. */
@@ -58,6 +59,16 @@ public final class LeaderFencing extends Exercise {
                 .program(3, LEADS, TAKES_OVER, ONE_LEADER, ONE_TOKEN, TOKENS_GROW, STEPS_DOWN)
                 .script(trial -> new LeadScript(trial).run())
                 .extended(ZooKeeperFaults.searches(LeadScenarios::survives)));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(5, TOKENS_GROW)
+                .shares(2, TAKES_OVER, STEPS_DOWN)
+                .independent(TAKES_OVER, ONE_LEADER, ONE_TOKEN, TOKENS_GROW, STEPS_DOWN)
+                .onlyWith(TAKES_OVER, ONE_LEADER, TOKENS_GROW)
+                .onlyWith(ONE_TOKEN, ONE_LEADER, TOKENS_GROW));
     }
 
     private static Builder withHeadlines(Builder exercise) {

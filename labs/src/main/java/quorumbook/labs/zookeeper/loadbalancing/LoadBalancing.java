@@ -14,6 +14,7 @@ import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Prediction;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Recovery;
@@ -88,6 +89,16 @@ public final class LoadBalancing extends Exercise {
                         NOT_LOST.holdsInWalks("faults and changes come in a random order", LoadBalancing::walk)
                                 .budget(4))
                 .extended(ZooKeeperFaults.searches(LoadBalancing::choiceSurvives, LoadBalancing::additionSurvives)));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(6, NOT_LOST)
+                .shares(4, LEAST_USED)
+                .shares(3, FAIR_SHARE, NOT_TWICE)
+                .shares(2, SKIPS_LEAVER, RUSH_PREDICTED)
+                .ifSkipped(RUSH_PREDICTED.id(), evidence -> compare(SHARE.answer(evidence), JOBS)));
     }
 
     private static Builder withHeadlines(Builder exercise) {
@@ -226,7 +237,7 @@ public final class LoadBalancing extends Exercise {
         run.stopDisturbing();
         expectCountedAtMostOnce(run, pool);
         if (call.end() == Event.CallEnd.RETURNED) {
-            run.charge(NOT_LOST, () -> pool.expectChosen(call.value()));
+            run.detail(NOT_LOST, () -> pool.expectChosen(call.value()));
         }
     }
 
@@ -298,7 +309,10 @@ public final class LoadBalancing extends Exercise {
 
     private static Verdict prediction(Evidence evidence) {
         Prediction<Long> prediction = SHARE.answer(evidence);
-        long share = evidence.phase(JOIN_AT_ZERO).get(RUSH);
+        return compare(prediction, evidence.phase(JOIN_AT_ZERO).get(RUSH));
+    }
+
+    private static Verdict compare(Prediction<Long> prediction, long share) {
         return prediction.compare(
                 share, "it got {0}: it has the lowest count until it has caught up with the others", share);
     }

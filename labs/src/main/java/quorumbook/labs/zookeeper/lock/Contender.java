@@ -62,7 +62,7 @@ final class Contender {
 
     /** Earlier searches have passed without a lost create, so any mistake after one is a mistake in the recovery. */
     private void charge(Claim claim, Trial.Action action) throws Exception {
-        run.charge(lostACreate ? Lock.RECOVERS : claim, action);
+        run.charge(lostACreate && !run.hasFailed(claim) ? Lock.RECOVERS : claim, action);
     }
 
     void start() throws Exception {
@@ -114,14 +114,14 @@ final class Contender {
         Position seen = run.await(
                 TIMEOUT,
                 this::position,
-                now -> now.isInPlace()
-                        || now.violation().isPresent()
+                now -> isInPlace(now)
+                        || violation(now).isPresent()
                         || worker.end().isPresent(),
                 "{1} has one znode, and watches its predecessor or acquires the lock",
                 "{0}",
                 worker.name());
-        if (seen.violation().isPresent()) {
-            Position.Violation violation = seen.violation().get();
+        if (violation(seen).isPresent()) {
+            Position.Violation violation = violation(seen).orElseThrow();
             charge(violation.claim(), () -> run.expect(false, "{0}", "{1}", violation.expected(), violation.actual()));
         }
         charge(Lock.FOLLOWS, () -> {
@@ -132,6 +132,16 @@ final class Contender {
                     "its call ended before that",
                     worker.name());
         });
+    }
+
+    /** Once a wrong watch has cost its claim, any way of waiting is accepted. */
+    private boolean isInPlace(Position position) {
+        return position.isInPlace() || (run.hasFailed(Lock.ONE_WOKEN) && position.isWaiting());
+    }
+
+    private Optional<Position.Violation> violation(Position position) {
+        return position.violation()
+                .filter(found -> !(found.claim().equals(Lock.ONE_WOKEN) && run.hasFailed(Lock.ONE_WOKEN)));
     }
 
     private Position position() throws Exception {
@@ -158,6 +168,12 @@ final class Contender {
                     "it has not ended",
                     worker.name());
             worker.awaitReturn();
+            if (run.hasFailed(Lock.FOLLOWS)) {
+                // A znode that the program forgets to delete would block the rest of the scenario.
+                for (LockQueue.Place left : own(queue.places())) {
+                    queue.remove(left.name());
+                }
+            }
             run.await(
                     Worker.REACTION_TIMEOUT,
                     () -> own(queue.places()),

@@ -1,7 +1,9 @@
 package quorumbook.labs.zookeeper.lock;
 
+import java.util.Optional;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
 /** A lock without the herd effect. Instances of the learner's program queue for it while replies are lost and holders fail. */
@@ -64,6 +66,14 @@ public final class Lock extends Exercise {
                                         (run, walk) -> new LockWalk(run).play(walk))
                                 .budget(6))
                 .extended(ZooKeeperFaults.searches(LockScenarios::survives)));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(7, ONE_WOKEN)
+                .shares(3, RECOVERS, STOPS, FOLLOWS)
+                .shares(2, ONE_HOLDER));
     }
 
     private static Builder withHeadlines(Builder exercise) {

@@ -83,6 +83,7 @@ final class LockScenarios {
                         .repeated(REPEATS),
                 Disturbance.change("the other clients leave the queue", lock::removeAll)
                         .on(RequestKind.GET_CHILDREN)
+                        .where(request -> !run.hasFailed(Lock.FOLLOWS))
                         .onlyInRecovery());
         instance.start();
         finish(run, lock);

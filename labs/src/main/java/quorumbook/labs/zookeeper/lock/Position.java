@@ -21,6 +21,10 @@ record Position(String lock, boolean acquired, List<String> watched, List<String
         return own.size() == 1 && (place() == 0 ? acquired : watched.contains(queue.get(place() - 1)));
     }
 
+    boolean isWaiting() {
+        return own.size() == 1 && place() > 0;
+    }
+
     private int place() {
         return queue.indexOf(own.get(0));
     }

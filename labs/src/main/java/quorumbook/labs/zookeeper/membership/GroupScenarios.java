@@ -111,7 +111,7 @@ final class GroupScenarios {
                         .on(RequestKind.CREATE));
         then(() -> first.expire(() -> monitor.awaitReport(MEMBERS, expected)));
         run.expect(
-                reports().lastIndexOf(outdated) < before,
+                run.hasFailed(Membership.STATUS_IS_SEEN) || reports().lastIndexOf(outdated) < before,
                 "it joins again with its last status, as {0}",
                 "the monitor saw {1} first",
                 expected.toString(),

@@ -71,17 +71,17 @@ final class Member {
         return joined;
     }
 
-    /** Does nothing if it is not in the group. */
+    /** Does nothing if it is not in the group, or if this step has already cost its claim. */
     synchronized void changeStatus() throws Exception {
         String status = STATUSES.get(statusChanges++ % STATUSES.size());
-        if (expected.replace(name, status) != null) {
+        if (!run.hasFailed(Membership.STATUS_IS_SEEN) && expected.replace(name, status) != null) {
             call(Call.of("setStatus", status));
         }
     }
 
-    /** Does nothing if it is not in the group. */
+    /** Does nothing if it is not in the group, or if this step has already cost its claim. */
     synchronized void leave() throws Exception {
-        if (expected.remove(name) != null) {
+        if (!run.hasFailed(Membership.LEAVING_IS_SEEN) && expected.remove(name) != null) {
             call(Call.of("leave"));
         }
     }

@@ -1,7 +1,9 @@
 package quorumbook.labs.zookeeper.membership;
 
+import java.util.Optional;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
 /** Cluster management: who is in the group, and in which state. */
@@ -74,5 +76,10 @@ public final class Membership extends Exercise {
                 .onFailure(
                         "it joins again with its last status, as {0}",
                         "A member joined again with an outdated status."));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit().shares(3, CRASH_IS_SEEN).shares(2, STATUS_IS_SEEN, REJOINS));
     }
 }

@@ -2,6 +2,7 @@ package quorumbook.labs.zookeeper.missedevents;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
@@ -19,6 +20,7 @@ import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Model;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.ZooKeeperFaults;
@@ -58,8 +60,7 @@ public final class MissedEvents extends Exercise {
     static final Claim FOLLOWS = Claim.of(
                     "mirror-follows-changes", "the mirror follows new, changed and deleted children")
             .calling("mirror(String path)");
-    private static final Claim CATCHES_UP = Claim.of(
-                    "mirror-catches-up", "the mirror catches up after a lost connection")
+    static final Claim CATCHES_UP = Claim.of("mirror-catches-up", "the mirror catches up after a lost connection")
             .after(FOLLOWS);
     private static final Claim SURVIVES_EXPIRY = Claim.of(
                     "mirror-survives-expiry", "the mirror goes on in a new session")
@@ -114,6 +115,14 @@ public final class MissedEvents extends Exercise {
                         "the last report(\"mirror\", …)",
                         "Your mirror did not report the current children with their values.")
                 .extended(ZooKeeperFaults.searches((run, faults) -> new MirrorScenarios(run).survives(faults))));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(4, CATCHES_UP)
+                .shares(3, FOLLOWS, SURVIVES_EXPIRY)
+                .shares(2, NO_POLLING));
     }
 
     private static void experiment(Trial trial) throws Exception {

@@ -109,10 +109,11 @@ final class Bank {
         List<Znode> journal = tree.descendants().stream()
                 .filter(znode -> tree.name(znode).matches("journal/[^/]+"))
                 .toList();
+        boolean ignoresJournal = run.hasFailed(Multi.WORKS);
         run.expect(
                 result.equals(String.valueOf(succeeds))
                         && seen.toString().equals(balances.toString())
-                        && journal.size() == entries,
+                        && (ignoresJournal || journal.size() == entries),
                 "transfer returns {0}, with the balances {1} and a journal of {2}",
                 "it returned {3}, with the balances {4} and a journal of {5}",
                 succeeds,
@@ -123,7 +124,7 @@ final class Bank {
                 journal.size());
         run.expect(seenStatus.equals(status), "status stays {0}", "it holds {1}", status, Typos.visible(seenStatus));
         run.expect(
-                journal.stream().allMatch(entry -> entry.ephemeralOwner() == 0),
+                ignoresJournal || journal.stream().allMatch(entry -> entry.ephemeralOwner() == 0),
                 "the journal keeps one child for each transfer",
                 "the entry is ephemeral, so it is deleted when your session ends");
     }

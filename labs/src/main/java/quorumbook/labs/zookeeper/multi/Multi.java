@@ -9,6 +9,7 @@ import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Recovery;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
@@ -21,7 +22,7 @@ public final class Multi extends Exercise {
     private static final int AMOUNT = 20;
     private static final int CONFLICTS = 25;
 
-    private static final Claim WORKS = Claim.of("transfer-works", "a transfer moves the money, or is refused")
+    static final Claim WORKS = Claim.of("transfer-works", "a transfer moves the money, or is refused")
             .calling("boolean transfer(String bank, String from, String to, int amount)");
     private static final Claim ONE_TRANSACTION = Claim.of(
                     "transfer-is-one-transaction", "both balances and the journal change in one transaction")
@@ -60,6 +61,17 @@ public final class Multi extends Exercise {
                                 .holdsWhen("another client closes the bank meanwhile", Multi::closed)
                                 .budget(12))
                 .extended(ZooKeeperFaults.searches(Multi::survives)));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(5, ONE_TRANSACTION, NO_LOST_UPDATE)
+                .shares(4, WORKS)
+                .shares(3, NO_OVERDRAFT, STAYS_CLOSED)
+                .onlyWith(NO_LOST_UPDATE, ONE_TRANSACTION)
+                .onlyWith(NO_OVERDRAFT, ONE_TRANSACTION)
+                .onlyWith(STAYS_CLOSED, ONE_TRANSACTION));
     }
 
     private static Builder withHeadlines(Builder exercise) {

@@ -67,7 +67,7 @@ final class Directory {
     void awaitNewId(Worker instance) throws Exception {
         String id = instance.awaitReturn();
         String owner = ownersOfIds.computeIfAbsent(id, any -> instance.name());
-        run.charge(
+        run.detail(
                 Naming.UNIQUE,
                 () -> run.expect(
                         owner.equals(instance.name()),

@@ -3,10 +3,12 @@ package quorumbook.labs.zookeeper.naming;
 import static quorumbook.labs.kit.Disturbance.lostReply;
 import static quorumbook.labs.kit.Disturbance.lostRequest;
 
+import java.util.Optional;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Recovery;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.ZooKeeperFaults;
@@ -49,6 +51,11 @@ public final class Naming extends Exercise {
                 .extended(ZooKeeperFaults.searches(Naming::registrationSurvives, Naming::lookupSurvives)));
     }
 
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit().shares(3, LISTS_THE_LIVING).shares(2, WORKS, UNIQUE, ONE_ENTRY));
+    }
+
     private static Builder withHeadlines(Builder exercise) {
         return exercise.onFailure("lookup(…)", "lookup did not return exactly the addresses of the living instances.")
                 .onFailure("each registration gets a new id", "Two registrations got the same id.")
@@ -77,7 +84,7 @@ public final class Naming extends Exercise {
         run.interleave(one, directory.registration(one), two, directory.registration(two));
         directory.awaitNewId(one);
         directory.awaitNewId(two);
-        directory.expectTheLiving();
+        expectListed(run, directory);
     }
 
     private static void crashDuringLookup(Case run) throws Exception {
@@ -112,7 +119,14 @@ public final class Naming extends Exercise {
         directory.register(instance);
         run.stopDisturbing();
         directory.expectOneEntryEach();
-        directory.expectTheLiving();
+        expectListed(run, directory);
+    }
+
+    /** For a scenario about register, which a known mistake in lookup must not fail. */
+    private static void expectListed(Case run, Directory directory) throws Exception {
+        if (!run.hasFailed(WORKS) && !run.hasFailed(LISTS_THE_LIVING)) {
+            directory.expectTheLiving();
+        }
     }
 
     private static void registrationSurvives(Case run, ZooKeeperFaults faults) throws Exception {

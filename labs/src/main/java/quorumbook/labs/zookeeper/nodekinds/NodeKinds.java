@@ -20,6 +20,7 @@ import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.TreeChecks;
 import quorumbook.labs.kit.Znodes;
@@ -65,6 +66,15 @@ public final class NodeKinds extends Exercise {
                 .znode("$parent", "", PARENT_CZXID)
                 .setUp(NodeKinds::createAndDeleteChildren)
                 .inspectTree(NodeKinds::inspect));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(3, "four-kinds-at-once")
+                .shares(2, "ephemerals-left-with-their-session")
+                .independent("ephemerals-had-one-session", "persistent-ones-stayed", "you-foretold-what-stays")
+                .onlyWith("persistent-ones-stayed", "four-kinds-at-once", "ephemerals-had-one-session"));
     }
 
     /** Reads 7, 0000000007, 5+2 and task-0000000007. The possessive quantifier keeps a long sum from overflowing the stack. */

@@ -5,6 +5,7 @@ import static quorumbook.labs.kit.Verdicts.pass;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import quorumbook.labs.Check;
@@ -21,6 +22,7 @@ import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Ensembles;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Prediction;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Trial;
@@ -57,6 +59,13 @@ public final class Observers extends Exercise {
                 .znode("$stock", "40")
                 .asks(ONE_DOWN, TWO_DOWN)
                 .experiment(Observers::pauseVoters, Observers::branchObserves, answered(ONE_DOWN, TWO_DOWN)));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(4, "branch-is-not-needed")
+                .shares(2, "all-five-are-members", "one-down-was-predicted", "two-down-was-predicted"));
     }
 
     private static boolean branchObserves(Trial trial) throws InterruptedException {

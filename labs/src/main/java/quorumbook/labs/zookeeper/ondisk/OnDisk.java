@@ -27,6 +27,7 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Failure;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Prediction;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Subtree;
@@ -49,6 +50,13 @@ public final class OnDisk extends Exercise {
                 .setUp(bench -> new Accident(bench).stage())
                 .asks(IN_SNAPSHOT)
                 .inspect(OnDisk::inspect));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(4, "accident-was-undone", "earlier-writes-were-kept")
+                .shares(2, "snapshot-was-read"));
     }
 
     private static List<Event> inspect(Bench bench) throws Exception {

@@ -115,7 +115,14 @@ final class FollowScenarios {
     }
 
     private void start() throws Exception {
-        then(() -> worker.prepare().start(Call.of("follow", path)));
+        then(() -> {
+            worker.prepare().start(Call.of("follow", path));
+            if (run.hasFailed(OneShotWatches.FIRST_VALUE)) {
+                // The program may report only changes.
+                Polling.expectWatch(run, worker);
+                burst(1);
+            }
+        });
     }
 
     private void then(Trial.Action action) throws Exception {
@@ -135,9 +142,10 @@ final class FollowScenarios {
     }
 
     private void expectTheRules() throws Exception {
-        run.charge(OneShotWatches.NO_POLLING, this::expectFewRequests);
-        run.charge(OneShotWatches.VALUES_WERE_READ, this::expectOnlyValuesRead);
-        run.charge(
+        run.charge(OneShotWatches.NO_POLLING, () -> Polling.expectWatch(run, worker));
+        run.detail(OneShotWatches.NO_POLLING, this::expectFewRequests);
+        run.detail(OneShotWatches.VALUES_WERE_READ, this::expectOnlyValuesRead);
+        run.detail(
                 OneShotWatches.ONE_WATCH,
                 () -> run.await(
                         Worker.REACTION_TIMEOUT,
@@ -147,8 +155,7 @@ final class FollowScenarios {
                         "there are {0} watches"));
     }
 
-    private void expectFewRequests() throws Exception {
-        Polling.expectWatch(run, worker);
+    private void expectFewRequests() {
         run.expect(
                 run.requests(worker).size() <= 4 * written.size() + 10,
                 "you send at most 4 requests for each change, and 10 more",
@@ -180,7 +187,7 @@ final class FollowScenarios {
     }
 
     private void expectOrderedReports() throws Exception {
-        run.charge(OneShotWatches.VALUES_WERE_READ, () -> ReportOrder.expectFixed(run, worker, VALUE));
+        run.detail(OneShotWatches.VALUES_WERE_READ, () -> ReportOrder.expectFixed(run, worker, VALUE));
     }
 
     private List<String> reports() {

@@ -1,13 +1,15 @@
 package quorumbook.labs.zookeeper.oneshotwatches;
 
+import java.util.Optional;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
 /** A watch fires once. The learner's {@code follow(path)} must still end up with the newest value, without polling. */
 public final class OneShotWatches extends Exercise {
-    private static final Claim FIRST_VALUE = Claim.of(
+    static final Claim FIRST_VALUE = Claim.of(
                     "first-value-is-reported", "follow(path) runs and reports the value that it finds")
             .calling("follow(String path)");
     static final Claim ONE_WATCH = Claim.of("one-watch-is-set", "one watch is on the znode after each change")
@@ -57,6 +59,15 @@ public final class OneShotWatches extends Exercise {
                                         (run, walk) -> new FollowScenarios(run).randomEvents(walk))
                                 .budget(4))
                 .extended(ZooKeeperFaults.searches((run, faults) -> new FollowScenarios(run).survives(faults))));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(5, NO_GAP)
+                .shares(4, FIRST_VALUE)
+                .shares(3, ONE_WATCH, NEWEST, NO_POLLING)
+                .shares(2, VALUES_WERE_READ));
     }
 
     private static Builder withHeadlines(Builder exercise) {

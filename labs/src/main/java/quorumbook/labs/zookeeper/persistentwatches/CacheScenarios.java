@@ -113,7 +113,11 @@ final class CacheScenarios {
     /** A reconnection may add a second watcher before the stop, or a new one after it. */
     void stop() throws Exception {
         start();
-        then(() -> worker.cutOff(() -> site.putAll("us")));
+        if (run.hasFailed(PersistentWatches.RELOADS)) {
+            then(() -> site.putAll("us"));
+        } else {
+            then(() -> worker.cutOff(() -> site.putAll("us")));
+        }
         Idle.await(worker.link());
         worker.call(Call.of("stopCache", site.root()));
         expectNoReaction();
@@ -190,7 +194,7 @@ final class CacheScenarios {
         List<String> watched = worker.watches().stream()
                 .filter(path -> path.startsWith(site.root()))
                 .toList();
-        run.charge(
+        run.detail(
                 PersistentWatches.ONE_WATCH,
                 () -> run.expect(
                         watched.equals(List.of(site.root())),

@@ -1,7 +1,9 @@
 package quorumbook.labs.zookeeper.persistentwatches;
 
+import java.util.Optional;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
 /** A cache of a subtree with one recursive watch, which reports nothing of what happened during a disconnection. */
@@ -12,7 +14,7 @@ public final class PersistentWatches extends Exercise {
             .after(FOLLOWS);
     static final Claim NO_POLLING = Claim.of("cache-does-not-poll", "the cache waits for its watch and does not poll")
             .after(FOLLOWS);
-    private static final Claim RELOADS = Claim.of(
+    static final Claim RELOADS = Claim.of(
                     "cache-reloads-after-a-disconnection", "the cache catches up after a disconnection")
             .after(FOLLOWS);
     private static final Claim STOPS = Claim.of("stopped-cache-is-silent", "a stopped cache reads nothing more")
@@ -61,6 +63,15 @@ public final class PersistentWatches extends Exercise {
                 .extended(ZooKeeperFaults.searches(
                         (run, faults) -> new CacheScenarios(run).survives(faults),
                         (run, faults) -> new CacheScenarios(run).stopSurvives(faults))));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(5, ONE_WATCH, RELOADS)
+                .shares(4, FOLLOWS)
+                .shares(3, STOPS)
+                .shares(2, NO_GAP));
     }
 
     private static Builder withHeadlines(Builder exercise) {

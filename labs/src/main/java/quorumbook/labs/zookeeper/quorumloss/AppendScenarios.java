@@ -6,6 +6,7 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.history.Znode;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
@@ -55,6 +56,16 @@ record AppendScenarios(NodeId leader, ZooKeeper reader) {
         String log = createLog(run);
         Worker client = worker(run, "client 1");
         run.disturb(client, Disturbance.lostReply(), Disturbance.lostRequest().repeated(LOSSES));
+        client.call(Call.of("append", log, ID));
+        run.stopDisturbing();
+        expectOnce(run, log, ID);
+    }
+
+    /** For partial credit, when the program has not got through the real outage. */
+    void loseOnce(Case run, Disturbance loss) throws Exception {
+        String log = createLog(run);
+        Worker client = worker(run, "client 1");
+        run.disturbAlways(client, loss.on(RequestKind.WRITE).where(request -> !run.wasDisconnected()));
         client.call(Call.of("append", log, ID));
         run.stopDisturbing();
         expectOnce(run, log, ID);
@@ -130,7 +141,7 @@ record AppendScenarios(NodeId leader, ZooKeeper reader) {
                         "it has {1}",
                         id,
                         entries.size()));
-        run.charge(
+        run.detail(
                 QuorumLoss.WORKS,
                 () -> run.expect(
                         entries.get(0).ephemeralOwner() == 0,

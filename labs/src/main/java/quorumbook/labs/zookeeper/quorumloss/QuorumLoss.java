@@ -4,6 +4,7 @@ import static quorumbook.labs.kit.Verdicts.pass;
 
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Verdict;
@@ -16,8 +17,10 @@ import quorumbook.labs.kit.Actions;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Claim;
+import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
@@ -73,6 +76,24 @@ public final class QuorumLoss extends Exercise {
                 .script(trial -> new OutageScript(trial).run())
                 .extended(ZooKeeperFaults.searches(
                         (run, faults) -> AppendScenarios.withCurrentLeader(run).survives(run, faults))));
+    }
+
+    /** The starter stores an entry while all servers run, so that alone earns nothing. */
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(4, STORED_ONCE)
+                .shares(2, WAITS)
+                .searches(
+                        STORED_ONCE.holdsWhen(
+                                "a reply is lost",
+                                run -> AppendScenarios.withCurrentLeader(run).loseOnce(run, Disturbance.lostReply())),
+                        LATER_STORED_ONCE.holdsWhen(
+                                "a request is lost",
+                                run -> AppendScenarios.withCurrentLeader(run).loseOnce(run, Disturbance.lostRequest())))
+                .independent(WAITS)
+                .onlyWith(WORKS, WAITS, STORED_ONCE, LATER_STORED_ONCE)
+                .onlyWith(STORED_ONCE, WAITS, LATER_STORED_ONCE));
     }
 
     private static Builder withHeadlines(Builder exercise) {

@@ -28,6 +28,7 @@ import quorumbook.labs.kit.Ensembles;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Load;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.observe.Members;
 import quorumbook.labs.observe.Observation;
@@ -48,6 +49,14 @@ public final class Reconfig extends Exercise {
                 .given(draw -> draw.word("counter", "/counter-"))
                 .setUp(Reconfig::setUp)
                 .inspect(Reconfig::inspect));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(5, "one-failure-was-always-tolerated")
+                .shares(3, "members-were-replaced")
+                .shares(2, "only-the-members-run"));
     }
 
     private static void setUp(Bench bench) throws Exception {

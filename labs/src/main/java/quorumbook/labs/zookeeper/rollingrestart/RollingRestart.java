@@ -30,7 +30,9 @@ import quorumbook.labs.kit.Ensembles;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Load;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Prediction;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Znodes;
@@ -56,6 +58,16 @@ public final class RollingRestart extends Exercise {
                 .setUp(RollingRestart::setUp)
                 .asks(WHO_LEADS)
                 .inspect(RollingRestart::inspect));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        Judge touchedAll = PartialCredit.actedOn(SERVERS);
+        return Optional.of(new PartialCredit()
+                .shares(3, "majority-was-kept")
+                .shares(2, "each-server-was-restarted", "one-down-at-a-time", "leader-went-last")
+                .ifSkipped("one-down-at-a-time", touchedAll.and(RollingRestart::oneDownAtATime))
+                .ifSkipped("leader-went-last", touchedAll.and(RollingRestart::leaderWentLast)));
     }
 
     private static void setUp(Bench bench) throws Exception {

@@ -41,6 +41,15 @@ final class FencingScenarios extends SchedulerScenario {
         expectFenced();
     }
 
+    void replaceWhileIdle() throws Exception {
+        startWithBusyWorker();
+        then(() -> masters.start(second));
+        run.step("{0} pauses", this::replace, first.name());
+        masters.kill(second);
+        submit();
+        masters.expectNoChange(first, requestsBeforeWaking, second);
+    }
+
     void standbyLosesItsPlace() throws Exception {
         startWithBusyWorker();
         then(() -> masters.start(second));
@@ -111,10 +120,10 @@ final class FencingScenarios extends SchedulerScenario {
         masters.kill(second);
         join("w3");
         submit();
-        run.charge(SchedulerFencing.REJOINS, this::awaitWaking);
+        run.detail(SchedulerFencing.REJOINS, this::awaitWaking);
         masters.expectNoChange(first, requestsBeforeWaking, second);
         tracker.expectNoViolation();
-        run.charge(SchedulerFencing.REJOINS, () -> {
+        run.detail(SchedulerFencing.REJOINS, () -> {
             masters.expectToRun(first);
             then(second::expireSessions);
             masters.expectInElection(first);

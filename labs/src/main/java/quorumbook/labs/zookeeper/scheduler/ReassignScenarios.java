@@ -11,6 +11,10 @@ final class ReassignScenarios extends SchedulerScenario {
         startWithBusyWorker();
     }
 
+    void oneWorkerDies() throws Exception {
+        then(() -> die("w1"));
+    }
+
     void workerDies() throws Exception {
         run.disturb(first, joining("w3").on(RequestKind.GET_CHILDREN), replacement("w2", "w4"));
         then(() -> die("w1"));

@@ -1,12 +1,13 @@
 package quorumbook.labs.zookeeper.scheduler;
 
+import java.util.Optional;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 
 /** The first stage: a master gives each task to one live worker. */
 public final class SchedulerAssign extends Exercise {
-    private static final Claim ASSIGNED = Claim.of(
-                    "each-task-gets-one-worker", "each submitted task goes to one live worker")
+    static final Claim ASSIGNED = Claim.of("each-task-gets-one-worker", "each submitted task goes to one live worker")
             .calling(Stages.SIGNATURE);
     private static final Claim EARLY = Claim.of(
                     "early-tasks-are-assigned", "a task that came before any worker or master is assigned too")
@@ -27,5 +28,11 @@ public final class SchedulerAssign extends Exercise {
                         Stages.silence(NO_POLLING),
                         SchedulerWalk.proving(ASSIGNED, SchedulerWalk.Stage.ASSIGN))
                 .extended(OutageScenario.searches(SchedulerWalk.Stage.ASSIGN)));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(
+                new PartialCredit().shares(5, ASSIGNED).shares(3, EARLY).shares(2, NO_POLLING));
     }
 }

@@ -1,7 +1,9 @@
 package quorumbook.labs.zookeeper.scheduler;
 
+import java.util.Optional;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Search;
 import quorumbook.labs.zookeeper.scheduler.FencingScenarios.Loss;
 
@@ -29,6 +31,19 @@ public final class SchedulerFencing extends Exercise {
                         Stages.silence(EARLIER, run -> new TakeOverScenarios(run).nothingChanges()),
                         SchedulerWalk.proving(EARLIER, SchedulerWalk.Stage.FENCING))
                 .extended(OutageScenario.searches(SchedulerWalk.Stage.FENCING)));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(5, FENCED)
+                .shares(3, REJOINS)
+                .shares(2, EARLIER)
+                .onlyIf(
+                        "a master that was replaced while it was idle changes nothing",
+                        run -> new FencingScenarios(run, Loss.DELETION).replaceWhileIdle(),
+                        REJOINS,
+                        EARLIER));
     }
 
     private static Search pauses(String phase, Loss loss) {

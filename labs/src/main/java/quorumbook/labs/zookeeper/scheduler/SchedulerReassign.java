@@ -1,12 +1,13 @@
 package quorumbook.labs.zookeeper.scheduler;
 
+import java.util.Optional;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 
 /** The second stage: the master moves the unfinished tasks of dead workers. */
 public final class SchedulerReassign extends Exercise {
-    private static final Claim MOVED = Claim.of(
-                    "tasks-move-on", "a dead worker's tasks move on, and its folder is deleted")
+    static final Claim MOVED = Claim.of("tasks-move-on", "a dead worker's tasks move on, and its folder is deleted")
             .calling(Stages.SIGNATURE);
     private static final Claim FINISHED = Claim.of(
                     "finished-tasks-stay-finished", "a task can finish at any moment, and does not run again")
@@ -28,5 +29,17 @@ public final class SchedulerReassign extends Exercise {
                         Stages.silence(EARLIER),
                         SchedulerWalk.proving(MOVED, SchedulerWalk.Stage.REASSIGN))
                 .extended(OutageScenario.searches(SchedulerWalk.Stage.REASSIGN)));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(4, MOVED, FINISHED)
+                .shares(2, EARLIER)
+                .onlyIf(
+                        "the tasks of a dead worker get another worker",
+                        run -> new ReassignScenarios(run).oneWorkerDies(),
+                        FINISHED,
+                        EARLIER));
     }
 }

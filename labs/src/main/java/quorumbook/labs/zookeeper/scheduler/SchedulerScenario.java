@@ -80,7 +80,9 @@ abstract class SchedulerScenario {
 
     /** Ends a scenario of the second or a later stage. A worker must be alive, since a master may move tasks before it cleans up. */
     final void expectRecovered() throws Exception {
-        awaitNone(tracker::foldersOfDeadWorkers, "the folders of dead workers are deleted", "assign still has {0}");
+        if (!run.hasFailed(SchedulerReassign.MOVED)) {
+            awaitNone(tracker::foldersOfDeadWorkers, "the folders of dead workers are deleted", "assign still has {0}");
+        }
         expectCommands();
     }
 
@@ -94,7 +96,7 @@ abstract class SchedulerScenario {
             String command = Objects.requireNonNull(commands.get(task));
             String data = znode.getData() == null ? "" : new String(znode.getData(), UTF_8);
             run.expect(
-                    data.equals(command),
+                    data.equals(command) || run.hasFailed(SchedulerAssign.ASSIGNED),
                     "the assignment of {0} holds its command \"{1}\"",
                     "it holds \"{2}\"",
                     task,

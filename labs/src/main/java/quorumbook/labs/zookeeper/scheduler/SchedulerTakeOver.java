@@ -1,7 +1,9 @@
 package quorumbook.labs.zookeeper.scheduler;
 
+import java.util.Optional;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 
 /** The third stage: a standby continues the work of a master that has crashed. */
 public final class SchedulerTakeOver extends Exercise {
@@ -32,5 +34,17 @@ public final class SchedulerTakeOver extends Exercise {
                         SchedulerWalk.proving(TAKES_OVER, SchedulerWalk.Stage.TAKE_OVER)
                                 .keep(19))
                 .extended(OutageScenario.searches(SchedulerWalk.Stage.TAKE_OVER)));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(4, ONE_ACTIVE, TAKES_OVER)
+                .shares(2, EARLIER)
+                .onlyIf(
+                        "the active master owns an ephemeral child of election",
+                        TakeOverScenarios::new,
+                        TAKES_OVER,
+                        EARLIER));
     }
 }

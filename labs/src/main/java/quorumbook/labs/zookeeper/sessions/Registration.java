@@ -111,18 +111,25 @@ final class Registration {
                 "the program opens its session with connectString()",
                 "{0} belongs to a session that was opened elsewhere",
                 name(znode.path()));
-        Duration timeout = session.orElseThrow().timeout();
+        if (!run.hasFailed(SessionsAndExpiry.REGISTERED)) {
+            expectLongTimeout(session.orElseThrow());
+        }
+        return new Entry(znode, session.orElseThrow());
+    }
+
+    private void expectLongTimeout(Handshake session) {
+        Duration timeout = session.timeout();
         run.expect(
                 timeout.compareTo(MIN_TIMEOUT) >= 0,
                 "the session has a timeout of at least {0} ms",
                 "it has {1} ms",
                 MIN_TIMEOUT.toMillis(),
                 timeout.toMillis());
-        return new Entry(znode, session.orElseThrow());
     }
 
     /** Refuses reconnects to the session for a few seconds, but allows new sessions. The entry must survive that. */
     void cut(Entry entry) throws Exception {
+        run.charge(SessionsAndExpiry.REGISTERED, () -> expectLongTimeout(entry.session()));
         long session = entry.session().granted();
         int before = worker.link().handshakes().size();
         Duration length = entry.session().timeout().minus(CUT_MARGIN);

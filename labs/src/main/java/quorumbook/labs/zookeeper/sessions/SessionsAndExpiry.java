@@ -1,7 +1,9 @@
 package quorumbook.labs.zookeeper.sessions;
 
+import java.util.Optional;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
 /**
@@ -15,7 +17,7 @@ public final class SessionsAndExpiry extends Exercise {
             KilledClient::timeoutWasPredicted);
     private static final Claim END_PREDICTED =
             Claim.of("you-foretold-the-end", "you predicted when the znode goes", KilledClient::endWasPredicted);
-    private static final Claim REGISTERED = Claim.of(
+    static final Claim REGISTERED = Claim.of(
                     "one-ephemeral-is-registered", "keepRegistered(folder) registers one ephemeral znode")
             .calling("keepRegistered(String folder)");
     static final Claim SAME_SESSION = Claim.of(
@@ -59,6 +61,15 @@ public final class SessionsAndExpiry extends Exercise {
                                 .startedEarly()
                                 .addedLater())
                 .extended(ZooKeeperFaults.searches(RegisterScenarios::survives)));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(5, SAME_SESSION, RENEWED)
+                .shares(3, REGISTERED, NEVER_TWO)
+                .shares(2, TIMEOUT_PREDICTED, END_PREDICTED)
+                .onlyWith(NEVER_TWO, REGISTERED, SAME_SESSION, RENEWED));
     }
 
     private static Builder withHeadlines(Builder exercise) {

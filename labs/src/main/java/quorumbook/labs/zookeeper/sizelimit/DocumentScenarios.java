@@ -138,6 +138,15 @@ final class DocumentScenarios {
                 MAX_STORED);
     }
 
+    static void oneStore(Case run) throws Exception {
+        Documents documents = new Documents(run);
+        documents.store(SMALL);
+        run.expect(
+                documents.writer().link().requests(RequestKind.WRITE) > 0,
+                "store writes a document to the tree",
+                "none of its writes was applied");
+    }
+
     private static long treeSize(Case run) {
         return SessionProbe.metric(run.cluster(), "zk_approximate_data_size");
     }

@@ -1,5 +1,6 @@
 package quorumbook.labs.zookeeper.sizelimit;
 
+import java.util.Optional;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.ServerSettings;
@@ -7,6 +8,7 @@ import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
@@ -70,6 +72,15 @@ public final class SizeLimit extends Exercise {
                                 .holdsWhen("five documents were stored", DocumentScenarios::manyStores)
                                 .parallelism(1))
                 .extended(ZooKeeperFaults.searches(DocumentScenarios::storeSurvives, DocumentScenarios::loadSurvives)));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(4, WHOLE_DURING_STORE)
+                .shares(3, LOADED, WHOLE_IF_REPLACED, CLEANS_UP)
+                .onlyIf("store writes a document to the tree", DocumentScenarios::oneStore, CLEANS_UP)
+                .beforeSearches(trial -> trial.closeAtEnd(() -> ServerMemory.free(trial))));
     }
 
     private static Builder withHeadlines(Builder exercise) {

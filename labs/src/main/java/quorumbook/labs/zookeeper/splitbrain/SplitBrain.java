@@ -28,8 +28,10 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.kit.Ensembles;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Load;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.ServerConfig;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.observe.ClusterWatch;
@@ -54,6 +56,15 @@ public final class SplitBrain extends Exercise {
                 .given(draw -> draw.word("counter", "/counter-"))
                 .setUp(SplitBrain::setUp)
                 .inspect(SplitBrain::inspect));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        Judge addedOne = PartialCredit.actedOn(List.of(NodeId.zk(1), LEADER, NodeId.zk(3), NodeId.zk(4)));
+        return Optional.of(new PartialCredit()
+                .shares(4, "five-servers-vote")
+                .shares(3, "no-write-was-lost", "one-down-at-a-time")
+                .ifSkipped("no-write-was-lost", addedOne.and(GrowthChecks::nothingWasLost)));
     }
 
     private static void setUp(Bench bench) throws Exception {

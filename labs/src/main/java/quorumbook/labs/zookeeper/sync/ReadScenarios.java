@@ -71,6 +71,11 @@ record ReadScenarios(NodeId follower, ZooKeeper writer, ZooKeeper witness) {
         expectNoWrite(run, reader);
     }
 
+    void plainText(Case run) throws Exception {
+        String path = run.freshZnode("price", "10");
+        reader(run).expect(read(path), "10");
+    }
+
     void exactText(Case run) throws Exception {
         String path = run.freshZnode("price") + "/tea";
         String text = " 12 € ";
@@ -111,6 +116,11 @@ record ReadScenarios(NodeId follower, ZooKeeper writer, ZooKeeper witness) {
                 path,
                 () -> run.step(
                         "another client sets the znode to 12", () -> writer.setData(path, "12".getBytes(UTF_8), -1)));
+        if (run.hasFailed(Sync.WORKS)) {
+            // That mistake may be in the handling of a missing znode.
+            expectNoWrite(run, reader);
+            return;
+        }
         readAfter(run, reader, path, () -> run.step("another client deletes the znode", () -> writer.delete(path, -1)));
         readAfter(
                 run,
@@ -183,7 +193,7 @@ record ReadScenarios(NodeId follower, ZooKeeper writer, ZooKeeper witness) {
                 .map(Event.Requested::operation)
                 .distinct()
                 .toList();
-        run.charge(
+        run.detail(
                 Sync.NO_WRITE,
                 () -> run.expect(writes.isEmpty(), "readLatest(…) sends no write", "it sent {0}", writes));
     }

@@ -1,5 +1,6 @@
 package quorumbook.labs.zookeeper.sync;
 
+import java.util.Optional;
 import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.NodeId;
@@ -7,6 +8,7 @@ import quorumbook.labs.cluster.ServerSettings;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Ensembles;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
 /** A read that sees other clients' writes, although its server lags behind the leader. */
@@ -19,8 +21,7 @@ public final class Sync extends Exercise {
             .with("minSessionTimeout", 60_000)
             .with("maxSessionTimeout", 60_000);
 
-    private static final Claim WORKS = Claim.of(
-                    "read-works", "readLatest returns the data, or null for a missing znode")
+    static final Claim WORKS = Claim.of("read-works", "readLatest returns the data, or null for a missing znode")
             .onFailure("readLatest did not return what the znode currently holds.")
             .calling("String readLatest(String path)");
     static final Claim NEVER_STALE = Claim.of("read-is-never-stale", "readLatest sees every confirmed write")
@@ -56,5 +57,18 @@ public final class Sync extends Exercise {
                                 .parallelism(1))
                 .extended(ZooKeeperFaults.searches(
                         (run, faults) -> run.shared(ReadScenarios.class).survives(run, faults))));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(13, NEVER_STALE)
+                .shares(4, WORKS)
+                .shares(3, NO_WRITE)
+                .onlyIf(
+                        "readLatest returns a znode's text",
+                        run -> run.shared(ReadScenarios.class).plainText(run),
+                        NO_WRITE)
+                .beforeSearches(trial -> trial.share(ReadScenarios.in(trial))));
     }
 }

@@ -1,9 +1,15 @@
 package quorumbook.labs.zookeeper.tree;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import quorumbook.labs.Check;
+import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Judge;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.TreeChecks;
 
 /** Paths, data and children. The root's czxid shows that the learner did not delete everything and build the goal anew. */
@@ -29,6 +35,30 @@ public final class Tree extends Exercise {
                 .znode(OLD + "/2019", "")
                 .znode(OLD + "/2020/january", "")
                 .inspectTree("$root"));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(3, "tree-has-its-znodes", "values-are-exact")
+                .shares(2, "old-branch-is-gone")
+                .independent("stock-was-set-later", "znodes-are-persistent")
+                .onlyWith("znodes-are-persistent", "tree-has-its-znodes", "values-are-exact", "stock-was-set-later")
+                .ifSkipped("values-are-exact", Tree::valuesOfExistingZnodes));
+    }
+
+    /** A missing leaf has already cost the check of the tree's shape. */
+    private static Verdict valuesOfExistingZnodes(Evidence evidence) {
+        Predicate<String> exists =
+                path -> evidence.tree().find(evidence.given().fill(path)).isPresent();
+        Judge values = TreeChecks.values("$root", "open", STOCK, "$crates");
+        if (exists.test(APPLES)) {
+            values = values.and(TreeChecks.values(APPLES, "$applecount"));
+        }
+        if (exists.test(PEARS) || !exists.test(APPLES)) {
+            values = values.and(TreeChecks.values(PEARS, "$pearcount"));
+        }
+        return values.judge(evidence);
     }
 
     /** Counts may be typed as plain numbers, which cannot be replaced by those of another draw. */

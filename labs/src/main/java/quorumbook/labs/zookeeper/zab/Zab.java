@@ -21,6 +21,7 @@ import quorumbook.labs.kit.Ensembles;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Precondition;
 import quorumbook.labs.kit.Prediction;
 import quorumbook.labs.kit.Question;
@@ -66,6 +67,15 @@ public final class Zab extends Exercise {
                         Recovery::run,
                         Precondition.holds(Recovery::readLogs, ON_A_MAJORITY, ON_THE_LEADER, DOWN),
                         Precondition.answered(MAJORITY_WITHOUT_LEADER, ALONE_WITHOUT_LEADER, ALONE_WITH_LEADER)));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .shares(4, "recoveries-were-predicted")
+                .shares(2, "majority-logged-one-write", "only-the-leader-logged-one-write")
+                .independent("servers-are-down")
+                .onlyWith("servers-are-down", "majority-logged-one-write", "only-the-leader-logged-one-write"));
     }
 
     private static void setUp(Bench bench) throws Exception {

@@ -1,10 +1,10 @@
 package quorumbook.repl.grading.result;
 
-import quorumbook.labs.ExtendedCheck;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import quorumbook.labs.ExtendedCheck;
 
 /**
  * One learner's submission to one exercise, judged: the one result that all formats are written from.
@@ -151,10 +151,16 @@ public record AttemptResult(
     }
 
     /** Whether it was judged with the exercise's rules for partial credit. */
-    public boolean hasShares() { return checks.stream().anyMatch(check -> check.shares().isPresent()); }
+    public boolean hasShares() {
+        return checks.stream().anyMatch(check -> check.shares().isPresent());
+    }
 
     /** Whether an ordinary check has failed, so that those rules decide its points. */
-    public boolean failsOrdinaryCheck() { return checks.stream().anyMatch(check -> check.verdict() == Outcome.FAIL && !check.id().equals(ExtendedCheck.ID)); }
+    public boolean failsOrdinaryCheck() {
+        return checks.stream()
+                .anyMatch(
+                        check -> check.verdict() == Outcome.FAIL && !check.id().equals(ExtendedCheck.ID));
+    }
 
     /** Whether any check has that verdict. */
     public boolean has(Outcome outcome) {

@@ -28,13 +28,27 @@ public record CheckResult(
         String see,
         Optional<String> hint,
         Optional<String> needs,
-        List<Integer> events, @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Integer> shares) {
+        List<Integer> events,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Integer> shares) {
     public CheckResult {
         events = List.copyOf(events);
     }
 
-public CheckResult(String id, String claim, Outcome verdict, String why, String expected, String actual, String see, Optional<String> hint, Optional<String> needs, List<Integer> events) {
-this(id, claim, verdict, why, expected, actual, see, hint, needs, events, Optional.empty()); }
+    public CheckResult(
+            String id,
+            String claim,
+            Outcome verdict,
+            String why,
+            String expected,
+            String actual,
+            String see,
+            Optional<String> hint,
+            Optional<String> needs,
+            List<Integer> events) {
+        this(id, claim, verdict, why, expected, actual, see, hint, needs, events, Optional.empty());
+    }
 
-public CheckResult withShares(Optional<Integer> count) { return new CheckResult(id, claim, verdict, why, expected, actual, see, hint, needs, events, count); }
+    public CheckResult withShares(Optional<Integer> count) {
+        return new CheckResult(id, claim, verdict, why, expected, actual, see, hint, needs, events, count);
+    }
 }

@@ -88,7 +88,8 @@ final class RubricFile {
                 throw place.refused("no check of " + exercise + " has a share of its points; give one of them 1");
             }
         }
-        Worth worth = Worth.of(points(keys, otherwise), has, checks); return keys.containsKey("checks") ? worth.settingShares() : worth;
+        Worth worth = Worth.of(points(keys, otherwise), has, checks);
+        return keys.containsKey("checks") ? worth.settingShares() : worth;
     }
 
     private static boolean asksForExtended(Map<String, Place> keys, boolean otherwise) {

@@ -1,11 +1,11 @@
 package quorumbook.repl.grading.rubric;
 
-import quorumbook.repl.grading.result.CheckResult;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import quorumbook.labs.ExtendedCheck;
+import quorumbook.repl.grading.result.CheckResult;
 
 /** What a rubric says of one exercise: its points, and what it says of single checks. */
 record Worth(BigDecimal points, Map<String, Share> checks, boolean hasExtended, boolean setsShares) {
@@ -38,10 +38,15 @@ record Worth(BigDecimal points, Map<String, Share> checks, boolean hasExtended, 
     }
 
     /** For a rubric that sets shares. The checks that it does not name have one each, whatever the exercise declares. */
-    Worth settingShares() { return new Worth(points, checks, hasExtended, true); }
+    Worth settingShares() {
+        return new Worth(points, checks, hasExtended, true);
+    }
 
     BigDecimal sharesOf(CheckResult check) {
-        return check.shares().filter(any -> !setsShares).map(count -> BigDecimal.valueOf(count)).orElse(of(check.id()).shares());
+        return check.shares()
+                .filter(any -> !setsShares)
+                .map(count -> BigDecimal.valueOf(count))
+                .orElse(of(check.id()).shares());
     }
 
     Share of(String check) {

@@ -1,11 +1,11 @@
 package quorumbook.repl.grading.run;
 
-import quorumbook.repl.grading.result.CheckResult;
 import java.util.List;
-import quorumbook.labs.ScoringRun;
 import quorumbook.labs.ExtendedCheck;
+import quorumbook.labs.ScoringRun;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
+import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.store.RunRecord;
 
@@ -32,15 +32,22 @@ public record GradedRun(RunRecord record, RunResult ending, Spent spent) {
         // A retry for the extended check must not cost the ordinary pass.
         boolean losesPass = first.hasReachedExtended() && !hasReachedExtended();
         // A retry for the scoring run must not change the fail, or cost a check that has passed.
-boolean losesPoints = first.record.history().filter(ScoringRun::isIn).isPresent() && !confirms(first);
-return knowsLess || losesPass || losesPoints ? first.insteadOf(this) : insteadOf(first);
+        boolean losesPoints = first.record.history().filter(ScoringRun::isIn).isPresent() && !confirms(first);
+        return knowsLess || losesPass || losesPoints ? first.insteadOf(this) : insteadOf(first);
     }
 
-    private boolean confirms(GradedRun first) { return result().verdict() == Outcome.FAIL && passedChecks().containsAll(first.passedChecks()); }
+    private boolean confirms(GradedRun first) {
+        return result().verdict() == Outcome.FAIL && passedChecks().containsAll(first.passedChecks());
+    }
 
-private List<String> passedChecks() { return result().checks().stream().filter(check -> check.verdict() == Outcome.PASS).map(CheckResult::id).toList(); }
+    private List<String> passedChecks() {
+        return result().checks().stream()
+                .filter(check -> check.verdict() == Outcome.PASS)
+                .map(CheckResult::id)
+                .toList();
+    }
 
-private boolean hasReachedExtended() {
+    private boolean hasReachedExtended() {
         return result().trouble().isEmpty()
                 && record.history().filter(ExtendedCheck::isIn).isPresent();
     }

@@ -1,6 +1,5 @@
 package quorumbook.repl.grading.run;
 
-import quorumbook.labs.ScoringRun;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -14,6 +13,7 @@ import quorumbook.labs.ExtendedCheck;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
 import quorumbook.labs.Report.Judged;
+import quorumbook.labs.ScoringRun;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.History;
 import quorumbook.labs.io.Unexpected;
@@ -75,7 +75,8 @@ public final class Results {
         Optional<String> trouble = Optional.empty();
         if (report.lab().toString().equals(paper.exercise().toString())) {
             Optional<ScoringRun> scoring = lab(paper).scoringRun();
-checks = report.judged().stream().map(judged -> check(judged, lesson).withShares(scoring.map(run -> run.shares(judged.check()))))
+            checks = report.judged().stream()
+                    .map(judged -> check(judged, lesson).withShares(scoring.map(run -> run.shares(judged.check()))))
                     .toList();
         } else {
             trouble = Optional.of("another exercise was judged (" + report.lab() + "); please report this");

@@ -1,6 +1,5 @@
 package quorumbook.repl.grading.run;
 
-import quorumbook.labs.Lab;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.ExtendedCheck;
+import quorumbook.labs.Lab;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.grading.result.AttemptResult;
@@ -30,14 +30,17 @@ import quorumbook.repl.grading.store.Task;
  * @param timeLimit how long one submission may run
  * @param rejudges whether failures are judged again if they lack partial credit, or have open points
  */
-public record StoreLedger(Store store, Book book, String sandbox, Duration timeLimit, boolean rejudges) implements Grading.Ledger {
+public record StoreLedger(Store store, Book book, String sandbox, Duration timeLimit, boolean rejudges)
+        implements Grading.Ledger {
     private static final String IN_DOUBT =
             "Something was judged earlier, and its receipt was changed since, so nobody can tell what it came to. "
                     + "Grade what was handed in then once more, or delete the receipt's folder.";
 
-    public StoreLedger(Store store, Book book, String sandbox, Duration timeLimit) { this(store, book, sandbox, timeLimit, false); }
+    public StoreLedger(Store store, Book book, String sandbox, Duration timeLimit) {
+        this(store, book, sandbox, timeLimit, false);
+    }
 
-/** Trouble of ours is not finished: an engine that was down may be up again. A judge's unknown stands. */
+    /** Trouble of ours is not finished: an engine that was down may be up again. A judge's unknown stands. */
     @Override
     public Optional<AttemptResult> finished(Paper paper) {
         Task task = new Task(
@@ -50,10 +53,15 @@ public record StoreLedger(Store store, Book book, String sandbox, Duration timeL
         return store.finished(task)
                 .filter(result -> result.engine().course().equals(book.course().map(CourseFolder::digest)))
                 .filter(result -> result.trouble().isEmpty() || result.blame() != Blame.INFRASTRUCTURE)
-                .filter(result -> !paper.extended() || !lacksExtendedVerdict(result)).filter(result -> !rejudges || !lacksPartialCredit(paper, result)); }
+                .filter(result -> !paper.extended() || !lacksExtendedVerdict(result))
+                .filter(result -> !rejudges || !lacksPartialCredit(paper, result));
+    }
 
-private boolean lacksPartialCredit(Paper paper, AttemptResult result) {
-return result.failsOrdinaryCheck() && (!result.hasShares() || result.has(Outcome.UNKNOWN)) && book.lab(paper.exercise()).flatMap(Lab::scoringRun).isPresent(); }
+    private boolean lacksPartialCredit(Paper paper, AttemptResult result) {
+        return result.failsOrdinaryCheck()
+                && (!result.hasShares() || result.has(Outcome.UNKNOWN))
+                && book.lab(paper.exercise()).flatMap(Lab::scoringRun).isPresent();
+    }
 
     /** A submission that has not passed the ordinary check would not reach the extended one in another run either. */
     private static boolean lacksExtendedVerdict(AttemptResult result) {

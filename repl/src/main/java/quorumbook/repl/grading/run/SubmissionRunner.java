@@ -59,7 +59,8 @@ public final class SubmissionRunner implements Runner {
     private final BiFunction<Station, Screen, Interpreters> interpreters;
     private final Limits limits;
     private final ScheduledExecutorService clock = DaemonThreads.scheduler("quorumbook-time-limit", 1);
-    private volatile boolean keepsSpare; private volatile boolean givesPoints;
+    private volatile boolean keepsSpare;
+    private volatile boolean givesPoints;
     private volatile SearchListener searchListener = SearchListener.NONE;
     private volatile String fileName = "";
     private volatile Translator transcriptLanguage = Translator.ENGLISH;
@@ -88,7 +89,10 @@ public final class SubmissionRunner implements Runner {
     }
 
     /** Whether a failure is followed by the exercise's scoring run, which tries the other checks. */
-    public SubmissionRunner givingPoints(boolean wanted) { givesPoints = wanted; return this; }
+    public SubmissionRunner givingPoints(boolean wanted) {
+        givesPoints = wanted;
+        return this;
+    }
 
     /** Failed checks name this file with its lines, instead of the lines alone. */
     public void nameFile(Path file) {
@@ -204,10 +208,10 @@ public final class SubmissionRunner implements Runner {
                         .map(why -> Message.of(
                                 "A limit of time was reached, and nobody can tell by whose fault: {0}.", why)));
         if (givesPoints && doubt.isEmpty()) {
-report = attempt.score(report, session::infrastructureFailure);
-laps.lap(Stage.CHECKS);
-}
-Duration took = Duration.ofNanos(System.nanoTime() - start);
+            report = attempt.score(report, session::infrastructureFailure);
+            laps.lap(Stage.CHECKS);
+        }
+        Duration took = Duration.ofNanos(System.nanoTime() - start);
         if (report.outcome() != Outcome.PASS) {
             session.interpreters().explainFailure(submission, session.lab());
         }

@@ -1,6 +1,5 @@
 package quorumbook.repl.page.failure;
 
-import quorumbook.labs.ScoringRun;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import quorumbook.labs.ScoringRun;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Waited;
@@ -49,7 +49,8 @@ record Episode(
         List<Event> events =
                 withOperationsThatMatter(all.subList(begin, indices.get(indices.size() - 1) + 1), named, history);
         List<Write> writes = all.subList(begin, all.size()).stream()
-                .filter(event -> isSearched && event instanceof Event.WritesSeen).limit(1)
+                .filter(event -> isSearched && event instanceof Event.WritesSeen)
+                .limit(1)
                 .flatMap(event -> ((Event.WritesSeen) event).writes().stream())
                 .toList();
         Lane server = new Lane(Lane.Role.SERVER, system);
@@ -87,7 +88,8 @@ record Episode(
 
     /** Where the failing call threw; or else, if nothing else explains a timeout, where the program's threads were. */
     List<SourceLine> lastLines(History history) {
-        Event last = events.get(events.size() - 1); History own = diagnosticsOfPhase(history);
+        Event last = events.get(events.size() - 1);
+        History own = diagnosticsOfPhase(history);
         if (last instanceof Event.Called call && call.end() == Event.CallEnd.THREW) {
             return own.all(Event.Output.class).stream()
                     .filter(each ->
@@ -108,13 +110,24 @@ record Episode(
     }
 
     /** With a scoring run, a history has several failures, whose workers have the same names. */
-private History diagnosticsOfPhase(History history) {
-if (!ScoringRun.isIn(history)) { return history; }
-Instant begin = events.get(0).at();
-Instant failure = events.get(events.size() - 1).at();
-Instant end = history.all(Event.Phase.class).stream().map(Event::at).filter(failure::isBefore).findFirst().orElse(Instant.MAX);
-return new History(history.given(), history.events().stream().filter(event -> !event.at().isBefore(begin) && event.at().isBefore(end)).toList());
-}
+    private History diagnosticsOfPhase(History history) {
+        if (!ScoringRun.isIn(history)) {
+            return history;
+        }
+        Instant begin = events.get(0).at();
+        Instant failure = events.get(events.size() - 1).at();
+        Instant end = history.all(Event.Phase.class).stream()
+                .map(Event::at)
+                .filter(failure::isBefore)
+                .findFirst()
+                .orElse(Instant.MAX);
+        return new History(
+                history.given(),
+                history.events().stream()
+                        .filter(event ->
+                                !event.at().isBefore(begin) && event.at().isBefore(end))
+                        .toList());
+    }
 
     /**
      * The proxy records a request with its reply, so a commit that never arrived is known only from its call. The proxy also leaves

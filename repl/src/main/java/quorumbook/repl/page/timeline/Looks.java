@@ -1,11 +1,11 @@
 package quorumbook.repl.page.timeline;
 
-import quorumbook.labs.ScoringRun;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import quorumbook.labs.ExtendedCheck;
+import quorumbook.labs.ScoringRun;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.kit.Trial;
@@ -54,8 +54,10 @@ final class Looks {
         if (ExtendedCheck.BEGUN.matches(noted)) {
             return seen("the extended check begins");
         }
-        if (ScoringRun.BEGUN.matches(noted)) { return seen("the other checks are tried for partial credit"); }
-if (ConflictingCalls.NOTE.matches(noted)) {
+        if (ScoringRun.BEGUN.matches(noted)) {
+            return seen("the other checks are tried for partial credit");
+        }
+        if (ConflictingCalls.NOTE.matches(noted)) {
             return seen("found calls that no order fits");
         }
         // The stored name has the path with its placeholder.
