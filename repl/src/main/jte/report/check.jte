@@ -12,7 +12,7 @@
 @param CheckResult check
 !{var example = part.example(check);}
 <li class="${Standing.of(check.verdict()).look()}">
-    <p class="claim">@template.report.badge(Standing.of(check.verdict())) <span class="words">${Plain.cut(check.verdict() == Outcome.FAIL ? part.headline(check).text() : Texts.of(check.claim()))}</span> <code>${check.id()}</code></p>
+    <p class="claim">@template.report.badge(Standing.of(check.verdict())) <span class="words">${Plain.cut(check.verdict() == Outcome.FAIL ? part.headline(check).text() : Texts.of(check.claim()))}</span> <code>${check.id()}</code> <span class="about">${part.scored().points().sentenceFor(check.id()).orElse("")}</span></p>
     <dl>
         @if(check.verdict() == Outcome.FAIL)
             !{var moments = part.brokenAt(check);}

@@ -14,6 +14,11 @@ final class CommandProcess {
 
     /** Returns both output streams. */
     static String run(Path folder, int expectedExitCode, String... arguments) throws IOException, InterruptedException {
+        return run(folder, List.of(expectedExitCode), arguments);
+    }
+
+    static String run(Path folder, List<Integer> exitCodes, String... arguments)
+            throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
@@ -29,7 +34,7 @@ final class CommandProcess {
         Process process = builder.start();
         try {
             String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-            assertThat(process.waitFor()).as(output).isEqualTo(expectedExitCode);
+            assertThat(process.waitFor()).as(output).isIn(exitCodes);
             return output;
         } finally {
             process.destroy();

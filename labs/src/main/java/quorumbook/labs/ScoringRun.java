@@ -35,6 +35,24 @@ public interface ScoringRun {
         return history.untilLast(BEGUN.name());
     }
 
+    /** Without the phases after that event, and without their diagnostics. A scoring run's later failures have workers of the same names. */
+    static History upToPhaseOf(History history, Event failure) {
+        List<Event> events = history.withoutOutput().events();
+        int end = events.indexOf(failure) + 1;
+        while (end < events.size() && !(events.get(end) instanceof Event.Phase)) {
+            end++;
+        }
+        if (!isIn(history) || end == events.size()) {
+            return history;
+        }
+        Instant nextPhase = events.get(end).at();
+        List<Event> kept = new ArrayList<>(events.subList(0, end));
+        history.all(Event.Diagnostic.class).stream()
+                .filter(each -> each.at().isBefore(nextPhase))
+                .forEach(kept::add);
+        return new History(history.given(), kept);
+    }
+
     static History withTrouble(History history, Instant at, String why) {
         return appended(history, List.of(TROUBLE.event(at, why)));
     }

@@ -2,6 +2,7 @@ package quorumbook.repl.batch;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,6 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import quorumbook.labs.ScoringRun;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
 import quorumbook.labs.history.Sentence;
 import quorumbook.labs.kit.Headline;
 import quorumbook.labs.kit.Message;
@@ -114,6 +118,7 @@ public record GradeRelease(ClassRecords classroom, ClassGrades grades, StoredAtt
         attempts.translatableLimits(scored.result()).forEach(limit -> notes.add(sentence(limit)));
         scored.points().capped().ifPresent(why -> notes.add(sentence(why)));
         notes.addAll(scored.adjustment().notes());
+        notes.addAll(pointsOfChecks(scored));
         return new Feedback.GradedExercise(
                 scored.result().exercise(),
                 grade(Score.of(scored)),
@@ -124,6 +129,20 @@ public record GradeRelease(ClassRecords classroom, ClassGrades grades, StoredAtt
                         .map(check -> failed(check, receipt.headline(check)))
                         .toList(),
                 failingCase(scored.result(), receipt));
+    }
+
+    /** Results without shares get none, so that feedback which was released earlier stays the same. */
+    private static List<Sentence> pointsOfChecks(Scored scored) {
+        if (!scored.result().hasShares() || scored.result().verdict() != Outcome.FAIL) {
+            return List.of();
+        }
+        return scored.points().checks().stream()
+                .filter(each -> each.max().signum() > 0
+                        && !each.open()
+                        && scored.result().check(each.id()).isPresent())
+                .map(each -> Sentence.of(
+                        "{0}: {1} of {2} points", each.id(), Score.plain(each.earned()), Score.plain(each.max())))
+                .toList();
     }
 
     private static Feedback.FailedCheck failed(CheckResult check, Headline headline) {
@@ -139,11 +158,15 @@ public record GradeRelease(ClassRecords classroom, ClassGrades grades, StoredAtt
         return result.checks().stream()
                 .filter(check -> receipt.failurePage(result.exercise(), check).isPresent())
                 .findFirst()
-                .flatMap(check -> FailingCase.of(
-                        check.id(),
-                        check.events(),
-                        receipt.history().orElseThrow(),
-                        receipt.submission().orElse("")));
+                .flatMap(check -> {
+                    History history = receipt.history().orElseThrow();
+                    Event failure = history.events().get(Collections.max(check.events()));
+                    return FailingCase.of(
+                            check.id(),
+                            check.events(),
+                            ScoringRun.upToPhaseOf(history, failure),
+                            receipt.submission().orElse(""));
+                });
     }
 
     private static Sentence sentence(String stored) {

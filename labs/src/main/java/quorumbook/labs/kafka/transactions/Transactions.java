@@ -78,7 +78,7 @@ public final class Transactions extends Exercise {
     @Override
     protected Optional<PartialCredit> partialCredit() {
         return Optional.of(
-                new PartialCredit().shares(4, EXACTLY_ONCE).shares(2, CONVERTED, IGNORES_ABORTED, ZOMBIE_STOPS));
+                new PartialCredit().shares(6, EXACTLY_ONCE).shares(2, CONVERTED, IGNORES_ABORTED, ZOMBIE_STOPS));
     }
 
     private static Builder withHeadlines(Builder exercise) {

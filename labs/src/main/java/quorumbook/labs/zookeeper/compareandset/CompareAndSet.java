@@ -4,6 +4,7 @@ import static quorumbook.labs.kit.Verdicts.pass;
 import static quorumbook.labs.kit.Verdicts.require;
 
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.history.Event;
@@ -72,10 +73,10 @@ public final class CompareAndSet extends Exercise {
     @Override
     protected Optional<PartialCredit> partialCredit() {
         return Optional.of(new PartialCredit()
-                .shares(5, BUILDS)
-                .shares(4, RETURNS, NOT_TWICE)
+                .shares(6, RETURNS)
+                .shares(4, BUILDS, NOT_TWICE)
                 .shares(3, COUNTED)
-                .shares(2, DEFINED, NOT_ASSUMED)
+                .shares(2, NOT_ASSUMED)
                 .onlyIf(
                         "increment writes the counter",
                         CompareAndSet::writes,
@@ -85,15 +86,36 @@ public final class CompareAndSet extends Exercise {
                         COUNTED,
                         NOT_TWICE,
                         NOT_ASSUMED)
-                .onlyWith(COUNTED, BUILDS)
-                .onlyWith(NOT_TWICE, BUILDS)
-                .onlyWith(NOT_ASSUMED, BUILDS));
+                .onlyIf(
+                        "increment makes its write depend on the version",
+                        CompareAndSet::isRefused,
+                        COUNTED,
+                        NOT_TWICE,
+                        NOT_ASSUMED));
     }
 
     private static void writes(Case run) throws Exception {
         Counter counter = new Counter(run);
         run.worker("client").tryCall(counter.increment());
         run.expect(counter.writes() > 0, "increment writes the counter", "none of its writes was applied");
+    }
+
+    private static void isRefused(Case run) throws Exception {
+        Counter counter = new Counter(run);
+        Worker client = run.worker("client");
+        AtomicBoolean isFirst = new AtomicBoolean(true);
+        run.disturbAlways(
+                client,
+                counter.rival()
+                        .on(RequestKind.WRITE)
+                        .beforeRequest()
+                        .where(write -> write.path().equals(counter.path()) && isFirst.getAndSet(false)));
+        client.tryCall(counter.increment());
+        run.stopDisturbing();
+        run.expect(
+                run.requests(client).stream().anyMatch(request -> !request.ok()),
+                "increment makes its write depend on the version",
+                "its write was applied although the counter had changed");
     }
 
     private static Builder withHeadlines(Builder exercise) {

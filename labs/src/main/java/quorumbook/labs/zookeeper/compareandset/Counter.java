@@ -92,7 +92,7 @@ final class Counter {
 
     synchronized void expectStepsOfOne() throws Exception {
         read();
-        run.charge(CompareAndSet.BUILDS, () -> {
+        run.detail(CompareAndSet.BUILDS, () -> {
             run.expect(!deleted, "the counter stays the same znode", "your program deleted it");
             changes.forEach(this::expectStepsOfOne);
         });

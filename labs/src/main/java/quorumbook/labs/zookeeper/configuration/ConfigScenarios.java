@@ -345,11 +345,11 @@ final class ConfigScenarios {
         return published.get(published.size() - 1);
     }
 
-    /** Every value differs between revisions, so any mix shows. Every third revision drops a key. */
+    /** Every value differs between revisions, so any mix shows. Every third revision drops a key, until that may have cost a claim. */
     private Map<String, String> settings(int revision) {
         Map<String, String> settings =
                 new TreeMap<>(Map.of("host", "db" + revision, "port", Integer.toString(firstPort + revision)));
-        if (revision % 3 != 0) {
+        if (revision % 3 != 0 || run.hasFailed(Configuration.REACHES_ALL)) {
             settings.put("user", "app" + revision);
         }
         return settings;

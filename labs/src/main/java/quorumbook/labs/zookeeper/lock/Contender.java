@@ -195,6 +195,9 @@ final class Contender {
                 "it reported {0}",
                 reports(),
                 worker.name());
+        if (run.hasFailed(Lock.ONE_HOLDER)) {
+            return;
+        }
         charge(
                 Lock.ONE_HOLDER,
                 () -> run.expect(

@@ -59,6 +59,10 @@ final class Member {
         if (expected.putIfAbsent(name, "starting") == null) {
             hasJoined = true;
             call(Call.of("join", group, name));
+            if (run.hasFailed(Membership.LISTED)) {
+                // That mistake may be a wrong first status.
+                changeStatus();
+            }
         }
     }
 

@@ -10,7 +10,7 @@ import quorumbook.labs.kit.ZooKeeperFaults;
 public final class Membership extends Exercise {
     private static final String STATUS = "a member changes its status";
 
-    private static final Claim LISTED = Claim.of("members-are-listed", "the monitor lists each member that joins")
+    static final Claim LISTED = Claim.of("members-are-listed", "the monitor lists each member that joins")
             .calling("join(String group, String name), setStatus(String status), leave() and watchGroup(String group)");
     static final Claim STATUS_IS_SEEN = Claim.of("status-changes-are-seen", "the monitor sees each change of status")
             .after(LISTED);

@@ -77,7 +77,7 @@ final class MirrorScenarios {
 
     void nothingChanges() throws Exception {
         start();
-        then(() -> stock.putAll("apples"));
+        then(this::changeAValue);
         Polling.expectNone(run, worker, "mirror", MissedEvents.FOLLOWS);
         expectEveryWatch();
     }
@@ -113,7 +113,7 @@ final class MirrorScenarios {
         run.disturb(worker, disturbances);
         start();
         then(() -> stock.putAll("plums"));
-        then(() -> stock.putAll("apples"));
+        then(this::changeAValue);
         then(() -> stock.remove("plums"));
         then(run::stopDisturbing);
         expectEveryWatch();
@@ -141,6 +141,11 @@ final class MirrorScenarios {
     private void then(Trial.Action action) throws Exception {
         action.run();
         run.converge(worker, "mirror", stock::contents);
+    }
+
+    /** A mirror that does not follow values has lost that claim, and gets a new child instead. */
+    private void changeAValue() throws Exception {
+        stock.putAll(run.hasFailed(MissedEvents.FOLLOWS) ? "kiwis" : "apples");
     }
 
     private void changeAll() throws Exception {

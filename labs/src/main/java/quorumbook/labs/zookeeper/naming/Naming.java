@@ -53,7 +53,8 @@ public final class Naming extends Exercise {
 
     @Override
     protected Optional<PartialCredit> partialCredit() {
-        return Optional.of(new PartialCredit().shares(3, LISTS_THE_LIVING).shares(2, WORKS, UNIQUE, ONE_ENTRY));
+        return Optional.of(
+                new PartialCredit().shares(3, UNIQUE, LISTS_THE_LIVING).shares(2, ONE_ENTRY));
     }
 
     private static Builder withHeadlines(Builder exercise) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import quorumbook.labs.text.Texts;
 
 /**
  * What one attempt is worth, in hundredths. The checks' points and {@code rest} add up to {@code earned} and {@code max}
@@ -57,5 +58,13 @@ public record Points(
         checks.forEach(each -> entries.add(new CheckPoints(each.id(), zero, zero, each.safety(), false)));
         entries.add(new CheckPoints(OVERRIDE, points.setScale(2), max, false, false));
         return new Points(points.setScale(2), max, zero, entries, zero, Optional.empty());
+    }
+
+    /** Such as "0 of 2.5 points". Empty if the check has no share, or is open. */
+    public Optional<String> sentenceFor(String check) {
+        return checks.stream()
+                .filter(each -> each.id().equals(check) && each.max().signum() > 0 && !each.open())
+                .findFirst()
+                .map(each -> Texts.of("{0} of {1} points", Score.plain(each.earned()), Score.plain(each.max())));
     }
 }

@@ -12,7 +12,8 @@ import quorumbook.repl.grading.result.AttemptResult;
  * What a course gives for each exercise and check. The formula, for an exercise of P points (10 if nothing is said):
  *
  * <ol>
- *   <li>Each declared check has shares: 1 for progress, none for safety, or what the rubric says. It is worth P × its shares ÷
+ *   <li>Each declared check has shares: those stored in its result, else 1, and none for safety. If the rubric names
+ *       checks of the exercise, they have what it says, and the others 1. It is worth P × its shares ÷
  *       all shares, in hundredths, rounded so that the checks add up to P. Shares that add up to P are points.
  *   <li>A check that passed earns what it is worth; all others earn nothing.
  *   <li>A failed check of safety caps the exercise at P × its {@code cap} (0 if nothing is said); what the checks earned is
@@ -38,7 +39,7 @@ public final class Rubric {
         this.exercises = Map.copyOf(exercises);
     }
 
-    /** Ten points for every exercise, in equal shares of its checks of progress; a broken check of safety leaves none. */
+    /** Ten points for every exercise, shared by its checks of progress; a broken check of safety leaves none. */
     public static Rubric plain(Map<String, Declared> exercises) {
         return new Rubric(Worth.DEFAULT, worths(Worth.DEFAULT, exercises));
     }

@@ -115,17 +115,10 @@ record Episode(
             return history;
         }
         Instant begin = events.get(0).at();
-        Instant failure = events.get(events.size() - 1).at();
-        Instant end = history.all(Event.Phase.class).stream()
-                .map(Event::at)
-                .filter(failure::isBefore)
-                .findFirst()
-                .orElse(Instant.MAX);
         return new History(
                 history.given(),
-                history.events().stream()
-                        .filter(event ->
-                                !event.at().isBefore(begin) && event.at().isBefore(end))
+                ScoringRun.upToPhaseOf(history, events.get(events.size() - 1)).events().stream()
+                        .filter(event -> !event.at().isBefore(begin))
                         .toList());
     }
 

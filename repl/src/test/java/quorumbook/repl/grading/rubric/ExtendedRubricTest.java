@@ -9,11 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.result.ResultJson;
 
 class ExtendedRubricTest {
     private static final String LOCK = "zookeeper/lock";
@@ -97,5 +99,26 @@ class ExtendedRubricTest {
                         new Declared(List.of("held"), Set.of(), true),
                         "zookeeper/tree",
                         new Declared(List.of("app"), Set.of())));
+    }
+
+    @Test
+    void theSharesOfAResultCountUnlessTheRubricSetsAny() throws IOException {
+        Map<String, Declared> known = Map.of(LOCK, new Declared(List.of("held", "freed"), Set.of(), true));
+        AttemptResult weighted = Attempts.of(
+                check("held", Outcome.PASS).withShares(Optional.of(4)),
+                check("freed", Outcome.FAIL).withShares(Optional.of(1)));
+        Map<String, String> points = Map.of(
+                "extended: true",
+                "8",
+                "exercises: {zookeeper/lock: {points: 20}}",
+                "16",
+                "exercises: {zookeeper/lock: {checks: {freed: 3}}}",
+                "2.5",
+                "exercises: {zookeeper/lock: {checks: {extended: 3}}}",
+                "2");
+        for (Map.Entry<String, String> each : points.entrySet()) {
+            Rubric rubric = Rubric.read(Files.writeString(folder.resolve("rubric.yaml"), each.getKey()), known);
+            assertPoints(rubric.scored(ResultJson.read(ResultJson.write(weighted))), each.getValue(), "0");
+        }
     }
 }

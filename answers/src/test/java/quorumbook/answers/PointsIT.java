@@ -1,0 +1,139 @@
+package quorumbook.answers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import quorumbook.labs.Lab;
+import quorumbook.labs.cluster.Folders;
+import quorumbook.labs.io.AtomicFiles;
+import quorumbook.labs.kit.Project;
+import quorumbook.labs.kit.RequiredMethods;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.grading.prove.Answer;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.rubric.Declared;
+import quorumbook.repl.grading.rubric.Points;
+import quorumbook.repl.grading.rubric.Rubric;
+import quorumbook.repl.grading.store.Store;
+
+/** Grades programs live, because a scoring run's searches are decided on the servers. {@link ScoringRunTest} has the other exercises. */
+class PointsIT {
+    private static final Path WORK = Answers.FOLDER.resolve("target/points");
+
+    private static final Map<String, String> POINTS_OF_WRONG_ANSWERS = Map.ofEntries(
+            Map.entry("zookeeper/sync/decodes-null-data", "8"),
+            Map.entry("zookeeper/sync/trims-the-text", "8"),
+            Map.entry("zookeeper/sync/trusts-its-follower", "3.5"),
+            Map.entry("zookeeper/java-client/encodes-as-ascii", "7"),
+            Map.entry("zookeeper/compare-and-set/throws-after-five-refusals", "7"),
+            Map.entry("zookeeper/compare-and-set/any-version-will-do", "3.5"),
+            Map.entry("kafka/acks/one-replica", "8"),
+            Map.entry("kafka/dead-letters/gives-the-next-offset", "7"),
+            Map.entry("kafka/transactions/sends-the-records-own-offset", "8.33"));
+
+    private record Submission(Lab lab, String name, String text, String points) {}
+
+    @TestFactory
+    Stream<DynamicTest> doingNothingEarnsNothingAndAMistakeCostsWhatItBreaks() throws Exception {
+        List<Submission> submissions =
+                Answers.labs(System.getProperty("points.labs", System.getProperty("lab", ""))).stream()
+                        .filter(lab -> !RequiredMethods.of(lab).isEmpty())
+                        .flatMap(lab -> submissions(lab).stream())
+                        .toList();
+        List<AttemptResult> results = submissions.isEmpty() ? List.of() : grade(submissions);
+        return submissions.stream()
+                .map(each -> dynamicTest(each.lab().id() + "/" + each.name(), () -> assertPoints(each, results)));
+    }
+
+    private static List<Submission> submissions(Lab lab) {
+        LessonId id = LessonId.of(lab.id().toString());
+        String starter = Project.stageBefore(lab).isPresent()
+                ? answer(lab, "previous-stage").text()
+                : Answers.BOOK.starter(id).orElseThrow();
+        String examples = Answers.BOOK.lesson(id).runs().stream()
+                .map(run -> run.source().strip())
+                .collect(Collectors.joining("\n"));
+        List<Submission> all = new ArrayList<>(List.of(
+                new Submission(lab, "starter", starter, "0"),
+                new Submission(lab, "empty-methods", emptyMethods(lab), "0"),
+                new Submission(lab, "examples", "// The lesson's examples.\n" + examples, "0")));
+        for (Answer wrong : Answers.wrong(lab)) {
+            String points = POINTS_OF_WRONG_ANSWERS.get(wrong.id());
+            if (points != null) {
+                all.add(new Submission(lab, wrong.name(), wrong.text(), points));
+            }
+        }
+        return all;
+    }
+
+    private static Answer answer(Lab lab, String name) {
+        return Answers.of(lab).stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** The required methods as the model answer declares them, with the least that compiles. */
+    private static String emptyMethods(Lab lab) {
+        StringBuilder program = new StringBuilder();
+        for (String method : RequiredMethods.of(lab)) {
+            Matcher head = Pattern.compile("(?m)^(?:synchronized )?(\\w+)(<[^(]*>|\\[])? " + method + "\\([^)]*\\)")
+                    .matcher(answer(lab, "answer").text());
+            assertThat(head.find()).as("%s declares %s", lab.id(), method).isTrue();
+            String body = switch (head.group(1)) {
+                case "void" -> "";
+                case "boolean" -> "return false;";
+                case "List", "Map" -> "return " + head.group(1) + ".of();";
+                default -> "return null;";
+            };
+            program.append("%s { %s }%n".formatted(head.group(), body));
+        }
+        return program.toString();
+    }
+
+    private static List<AttemptResult> grade(List<Submission> submissions) throws IOException, InterruptedException {
+        Folders.delete(WORK);
+        for (Submission each : submissions) {
+            AtomicFiles.write(
+                    WORK.resolve(
+                            "class/%s/%s.jsh".formatted(each.name(), each.lab().id())),
+                    each.text());
+        }
+        // These programs mostly wait for timeouts. Open points give the exit code 2, and fail their own test below.
+        CommandProcess.run(
+                WORK, List.of(0, 2), "grade", "class", "--trust", "--jobs", System.getProperty("benches", "3"));
+        try (Store store = Store.open(WORK.resolve("grades"))) {
+            return store.latest();
+        }
+    }
+
+    private static void assertPoints(Submission submission, List<AttemptResult> results) {
+        String exercise = submission.lab().id().toString();
+        AttemptResult result = results.stream()
+                .filter(each -> each.learner().equals(submission.name())
+                        && each.exercise().equals(exercise))
+                .findFirst()
+                .orElseThrow();
+        assumeFalse(submission.lab().comparesTimings() && result.has(Outcome.UNKNOWN), "the machine is too noisy");
+        Points points =
+                Rubric.plain(Map.of(exercise, Declared.of(submission.lab()))).score(result);
+
+        assertThat(result.verdict()).as("%s", result).isEqualTo(Outcome.FAIL);
+        assertThat(points.open()).as("%s", result.checks()).isEqualByComparingTo(BigDecimal.ZERO);
+        assertThat(points.earned()).as("%s", result.checks()).isEqualByComparingTo(submission.points());
+    }
+}
