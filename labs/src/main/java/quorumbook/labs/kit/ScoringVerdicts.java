@@ -133,7 +133,13 @@ final class ScoringVerdicts {
         }
         Check chosen = other == null ? check : check.judgedBy(history -> other.verdict(Evidence.of(history)));
         return Optional.of(Corrections.judge(chosen, failed.history()))
-                .filter(verdict -> verdict instanceof Verdict.Pass || verdict instanceof Verdict.Fail);
+                .filter(verdict -> verdict instanceof Verdict.Pass || isNewFailure(verdict));
+    }
+
+    /** Every judge that reads a failed phase repeats that phase's failure. */
+    private boolean isNewFailure(Verdict verdict) {
+        return verdict instanceof Verdict.Fail
+                && failed.judged().stream().map(Judged::verdict).noneMatch(verdict::equals);
     }
 
     private Judged withConditions(Judged each) {

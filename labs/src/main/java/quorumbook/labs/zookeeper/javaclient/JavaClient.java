@@ -117,7 +117,7 @@ public final class JavaClient extends Exercise {
         trial.phase(OVERWRITE);
         String old = Znodes.create(trial.bench(), app + "/old", "", CreateMode.PERSISTENT);
         String repeated = text(trial);
-        // A wrong encoding has already cost the first claim.
+        // Lost spaces or line breaks may already have cost the first claim.
         List<String> texts =
                 trial.hasFailed(CREATES) ? List.of("tea", "tea", "") : List.of(repeated, repeated, "", twoLines(trial));
         for (String text : texts) {
@@ -188,8 +188,11 @@ public final class JavaClient extends Exercise {
         return " Menu\n" + text(trial) + " ";
     }
 
-    /** Neither ASCII nor ISO 8859-1 can encode it. */
+    /** Neither ASCII nor ISO 8859-1 can encode it, until a wrong encoding may have cost the first claim. */
     private static String text(Trial trial) {
+        if (trial.hasFailed(CREATES)) {
+            return "tea for " + trial.random().nextInt(1000);
+        }
         return "café for " + trial.random().nextInt(1000) + " €";
     }
 
