@@ -37,6 +37,12 @@ class ReleasedHistoriesTest {
         return tests("510487aa");
     }
 
+    /** These are the first with the extended check. */
+    @TestFactory
+    Stream<DynamicTest> everyCheckJudgesAHistoryOfTheSixthReleaseAsItDid() throws IOException {
+        return tests("bc2cf47a");
+    }
+
     private static Stream<DynamicTest> tests(String release) throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
         try (ZipFile zip = new ZipFile(Answers.FOLDER

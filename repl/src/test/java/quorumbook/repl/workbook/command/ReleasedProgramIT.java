@@ -1,0 +1,62 @@
+package quorumbook.repl.workbook.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import quorumbook.labs.cluster.Folders;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.grading.run.Examined;
+import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.SubmissionRunner;
+import quorumbook.repl.input.SubmittedProgram;
+import quorumbook.repl.workbook.Journal;
+import quorumbook.repl.workbook.Standing;
+import quorumbook.repl.workbook.Workbook;
+
+/**
+ * Commit bc2cf47a wrote this data folder and this hand-in. Never regenerate them: users have such files. The program needs the
+ * helper {@code utf8}, which was defined in another lesson.
+ */
+@Tag("ci")
+class ReleasedProgramIT extends AtThePrompt {
+    private static final Path RELEASED = HOME.resolve("repl/src/test/resources/released/bc2cf47a");
+    private static final LessonId CLIENT = LessonId.of("zookeeper/java-client");
+
+    @Test
+    void theProgramOpensUnchangedWithItsHelpersAndItsExtendedPass() throws Exception {
+        Folders.copy(RELEASED.resolve("data"), folder.resolve("data"));
+        Journal journal = Journal.at(folder.resolve("data/progress.journal"));
+        assertThat(Standing.of(journal.read()).hasPassedExtended(CLIENT.toString()))
+                .isTrue();
+        workbook.close();
+        workbook = new Workbook(program, Book.in(HOME), screen, Optional.of(journal), () -> 1, program::clusters);
+        workbook.navigator().open(CLIENT);
+
+        new PromptConversation(workbook).submitAll("twice(apples)\n/check");
+
+        assertThat(screen.text()).contains("==> 6", "Solved");
+        assertThat(SubmittedProgram.of(workbook.lesson().submission()).helpers())
+                .contains("byte[] utf8(");
+        for (String name : List.of("java-client.jsh", "java-client.1.jsh")) {
+            String file = "data/programs/zookeeper/" + name;
+            assertThat(folder.resolve(file)).hasSameBinaryContentAs(RELEASED.resolve(file));
+        }
+    }
+
+    @Test
+    void aGraderRunsEverySectionOfTheHandIn() throws Exception {
+        String handIn = Files.readString(RELEASED.resolve("class/ana/zookeeper/java-client.jsh"));
+        try (SubmissionRunner runner = SubmissionRunner.trusting(program, workbook.book())) {
+            Examined examined = runner.runOnce(Paper.of("ana", CLIENT, handIn, 1));
+
+            assertThat(examined.transcript()).contains("Created /scratch");
+            assertThat(examined.report().isSolved()).as(examined.transcript()).isTrue();
+        }
+    }
+}

@@ -1,0 +1,1 @@
+void increment(String path) throws Exception {}

@@ -1,0 +1,2 @@
+byte[] utf8(String text) { return text.getBytes(StandardCharsets.UTF_8); }
+int apples = 3;

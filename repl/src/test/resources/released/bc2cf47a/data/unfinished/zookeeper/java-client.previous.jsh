@@ -1,0 +1,2 @@
+int apples = 3
+zk create /scratch 茶

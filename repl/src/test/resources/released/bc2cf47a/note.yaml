@@ -1,0 +1,4 @@
+extended: true
+exercises:
+  zookeeper/sync:
+    extended: false
