@@ -867,7 +867,7 @@
                 <it.tag>mutation</it.tag>
                 <!-- It only computes, and no server runs beside it, so the full JIT pays. That JIT would drop the message
                      of a frequent exception, and the changed verdict text would count as a detected mutation. -->
-                <tests.jvm>-XX:-OmitStackTraceInFastThrow</tests.jvm>
+                <tests.jvm>-XX:+UseParallelGC -XX:-OmitStackTraceInFastThrow</tests.jvm>
             </properties>
         </profile>
         <profile>

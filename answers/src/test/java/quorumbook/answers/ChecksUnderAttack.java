@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -29,7 +30,17 @@ class ChecksUnderAttack {
 
     @TestFactory
     Stream<DynamicTest> everyClauseIsNeeded() {
-        return Answers.selectedLabs().stream().map(lab -> dynamicTest(lab.id().toString(), () -> attack(lab)));
+        // The longest goes first, or it would be left running alone on one core.
+        return Answers.selectedLabs().stream()
+                .sorted(Comparator.comparingLong(ChecksUnderAttack::recordedBytes)
+                        .reversed())
+                .map(lab -> dynamicTest(lab.id().toString(), () -> attack(lab)));
+    }
+
+    private static long recordedBytes(Lab lab) {
+        return Answers.of(lab).stream()
+                .mapToLong(answer -> answer.recordingFile().toFile().length())
+                .sum();
     }
 
     private static void attack(Lab lab) throws IOException {

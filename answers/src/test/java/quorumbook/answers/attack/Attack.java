@@ -24,6 +24,7 @@ import quorumbook.labs.Verdict.Outcome;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
+import quorumbook.labs.kit.Exercise;
 
 /** Takes each clause out of a lab's checks, both ways, and lets them judge every sample. */
 public final class Attack {
@@ -110,11 +111,14 @@ public final class Attack {
                 .toList();
         List<JudgeSources.Found> clauses =
                 JudgeSources.clauses(files, lab.getClass().getName());
-        Attack attack = new Attack(Compiled.with(clauses, files).twin(lab), clauses);
+        boolean hasClauses = !clauses.isEmpty();
+        Attack attack = new Attack(hasClauses ? Compiled.with(clauses, files).twin(lab) : lab, clauses);
         answers.forEach(attack::judge);
         // In another runtime an answer leaves the same doubts.
         Set<String> doubted = new HashSet<>();
         answers.stream()
+                // The doubts about a wrong answer serve only to show that a clause is needed.
+                .filter(answer -> hasClauses || answer.standing() == Standing.RIGHT)
                 .filter(answer -> doubted.add(answer.name()))
                 .forEach(answer -> Doubts.about(answer).forEach(doubt -> attack.doubt(answer, doubt)));
         return attack;
@@ -162,7 +166,22 @@ public final class Attack {
             cameOutTrue.or(Switch.cameOut(true));
             cameOutFalse.or(Switch.cameOut(false));
         }
-        judged.add(new Judged(sample, Report.of(lab, sample.history()), alone, cameOutTrue, cameOutFalse));
+        judged.add(new Judged(sample, reportReusing(alone, sample), alone, cameOutTrue, cameOutFalse));
+    }
+
+    /** The lab's own report, for which no judge is asked a second time. */
+    private Report reportReusing(List<Verdict> alone, Sample sample) {
+        History evidence = sample.history().withoutOutput();
+        if (lab instanceof Exercise exercise && Exercise.revisionOf(evidence) != exercise.revision()) {
+            // Without the note of its revision, a history has other judges.
+            return Report.of(lab, sample.history());
+        }
+        List<Check> checks = new ArrayList<>();
+        for (Check check : lab.checksFor(evidence)) {
+            Verdict known = alone.get(checks.size());
+            checks.add(check.judgedBy(history -> known));
+        }
+        return report(checks, sample);
     }
 
     /** What a check says whose turn it would not be, since one that it needs does not hold. */
