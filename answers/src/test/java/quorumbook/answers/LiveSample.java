@@ -16,12 +16,21 @@ import quorumbook.repl.file.Sha256;
 
 /** Chooses what one CI run tests on real servers. The same seed and the same changed files give the same choice. */
 final class LiveSample {
-    /** For the tests and answers that were changed, and for the other answers of a changed exercise. */
-    static final int CHANGED_SECONDS = 180;
+    /** For the model answers of changed exercises. */
+    static final int CHANGED_MODEL_SECONDS = 150;
 
-    /** For the share that rotates. Each budget must hold the longest test of its kind, or that test would never run. */
-    static final Map<Kind, Integer> ROTATION_SECONDS = new TreeMap<>(
-            Map.of(Kind.ANSWER, 90, Kind.EXTENDED, 120, Kind.PLATFORM, 200, Kind.ATTACK, 45, Kind.SANDBOX, 150));
+    /** For the tests and answers that were changed, and for the other answers of a changed exercise. */
+    static final int CHANGED_SECONDS = 90;
+
+    /** For the wrong answers that show that a kind of fault takes effect. */
+    static final int FAULT_SECONDS = 60;
+
+    /** For the share that rotates. */
+    static final Map<Kind, Integer> ROTATION_SECONDS = new TreeMap<>(Map.of(
+            Kind.MODEL, 170, Kind.ANSWER, 40, Kind.EXTENDED, 60, Kind.PLATFORM, 90, Kind.ATTACK, 35, Kind.SANDBOX, 60));
+
+    /** For the one test of a run that is longer than the budget of its kind. */
+    static final int LONG_TEST_SECONDS = 300;
 
     private final String seed;
     private final Set<String> changedFiles;
@@ -40,21 +49,26 @@ final class LiveSample {
     static LiveSample choose(
             String seed, Set<String> changedFiles, List<LiveTest> all, Map<String, List<String>> answersByFault) {
         LiveSample sample = new LiveSample(seed, changedFiles, all);
-        all.stream()
-                .filter(test -> test.kind() == Kind.ANSWER && test.name().endsWith("/answer"))
-                .forEach(test -> sample.reasons.put(test, "answer.jsh"));
-        answersByFault.forEach(sample::takeOneFor);
+        sample.take(
+                "model of a changed exercise",
+                CHANGED_MODEL_SECONDS,
+                test -> test.kind() == Kind.MODEL && sample.isOfAChangedExercise(test));
+        List<String> needingFaults =
+                answersByFault.values().stream().flatMap(List::stream).toList();
+        sample.take("fault", FAULT_SECONDS, test -> needingFaults.contains(test.name()));
         double left = sample.take("changed", CHANGED_SECONDS, test -> changedFiles.contains(test.file()));
         sample.take("exercise changed", left, sample::isOfAChangedExercise);
         ROTATION_SECONDS.forEach((kind, seconds) -> sample.take("rotation", seconds, test -> test.kind() == kind));
+        sample.takeOneLongTest();
         return sample;
     }
 
-    private void takeOneFor(String fault, List<String> answers) {
+    private void takeOneLongTest() {
         shuffled.stream()
-                .filter(test -> answers.contains(test.name()))
+                .filter(test -> test.seconds() > ROTATION_SECONDS.getOrDefault(test.kind(), 0))
+                .filter(test -> test.seconds() <= LONG_TEST_SECONDS && !reasons.containsKey(test))
                 .findFirst()
-                .ifPresent(test -> reasons.merge(test, "fault " + fault, (first, second) -> first + ", " + second));
+                .ifPresent(test -> reasons.put(test, "long"));
     }
 
     /** Returns what is left of the budget. */
@@ -100,9 +114,10 @@ final class LiveSample {
                 .toList();
     }
 
-    /** One runtime for all answers of an exercise, so that they share a cluster. */
+    /** One runtime for Kafka and the other for ZooKeeper, so that no cluster or class-data archive is made in both. */
     String runtime(String exercise) {
-        return Runtimes.ALL.get(Math.floorMod(Sha256.digest(seed + " " + exercise)[0], Runtimes.ALL.size()));
+        int turn = Sha256.digest(seed)[0] + (LabId.of(exercise).track().equals("kafka") ? 1 : 0);
+        return Runtimes.ALL.get(Math.floorMod(turn, Runtimes.ALL.size()));
     }
 
     /** The options with which {@code mvn verify} runs exactly this sample. */

@@ -43,9 +43,9 @@ public final class LiveSampleMain {
                 chosen.stream().mapToDouble(LiveTest::seconds).sum());
         if (!sample.changedButLeftOut().isEmpty()) {
             System.out.printf(
-                    "%d changed tests and answers of changed exercises do not fit the budget of %d s;"
+                    "%d changed tests and answers of changed exercises do not fit the budgets;"
                             + " mvn -Pfull verify runs them.%n",
-                    sample.changedButLeftOut().size(), LiveSample.CHANGED_SECONDS);
+                    sample.changedButLeftOut().size());
         }
         Files.write(Path.of(arguments[2]), sample.mavenOptions());
     }

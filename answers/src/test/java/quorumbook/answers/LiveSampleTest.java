@@ -10,8 +10,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,6 +40,14 @@ class LiveSampleTest {
         return sample.reasons().keySet().stream().map(LiveTest::name).toList();
     }
 
+    private static Set<String> namesOverTime(List<LiveTest> candidates) {
+        Set<String> names = new HashSet<>();
+        for (int commit = 0; commit < 200; commit++) {
+            names.addAll(names(LiveSample.choose("commit " + commit, Set.of(), candidates, BY_FAULT)));
+        }
+        return names;
+    }
+
     private static double seconds(LiveSample sample, Predicate<LiveTest> wanted, String reason) {
         return sample.reasons().entrySet().stream()
                 .filter(chosen ->
@@ -47,8 +57,12 @@ class LiveSampleTest {
     }
 
     @Test
-    void hasTheShownAnswerOfEveryExerciseAndAWrongAnswerForEveryFault() {
-        List<String> names = names(sample("a commit"));
+    void everyModelAnswerAndEveryFaultHasItsTurn() {
+        List<LiveTest> candidates = ALL.stream()
+                .filter(test -> test.kind() == Kind.MODEL
+                        || BY_FAULT.values().stream().anyMatch(ids -> ids.contains(test.name())))
+                .toList();
+        Set<String> names = namesOverTime(candidates);
 
         assertThat(Catalogue.labs()).allSatisfy(lab -> assertThat(names).contains(lab.id() + "/answer"));
         assertThat(BY_FAULT.values()).allSatisfy(ids -> assertThat(names).containsAnyElementsOf(ids));
@@ -121,6 +135,12 @@ class LiveSampleTest {
         assertThat(seconds(sample, test -> true, "changed"))
                 .isPositive()
                 .isLessThanOrEqualTo(LiveSample.CHANGED_SECONDS);
+        assertThat(seconds(sample, test -> true, "model of a changed exercise"))
+                .isPositive()
+                .isLessThanOrEqualTo(LiveSample.CHANGED_MODEL_SECONDS);
+        assertThat(seconds(sample, test -> true, "") - seconds(sample, test -> true, "long"))
+                .as("the total that docs/testing.md states")
+                .isLessThanOrEqualTo(755);
         assertThat(sample.changedButLeftOut()).isNotEmpty();
         LiveSample.ROTATION_SECONDS.forEach((kind, budget) -> assertThat(
                         seconds(sample, test -> test.kind() == kind, "rotation"))
@@ -128,11 +148,21 @@ class LiveSampleTest {
     }
 
     @Test
-    void everyLiveTestFitsTheBudgetOfItsKind() {
+    void longTestsTakeTurnsOneAtATime() {
+        List<LiveTest> longTests = Stream.of(Kind.values())
+                .map(kind -> new LiveTest(kind, kind.name(), LiveSample.LONG_TEST_SECONDS, "", Optional.empty()))
+                .toList();
+
+        assertThat(names(LiveSample.choose("a commit", Set.of(), longTests, Map.of())))
+                .hasSize(1);
+        assertThat(namesOverTime(longTests)).hasSameSizeAs(longTests);
+    }
+
+    @Test
+    void everyLiveTestFitsABudget() {
         assertThat(ALL)
                 .as("a longer test would never be chosen: split it, or raise the budget")
-                .allSatisfy(test -> assertThat(test.seconds())
-                        .isLessThanOrEqualTo(LiveSample.ROTATION_SECONDS.getOrDefault(test.kind(), 0)));
+                .allSatisfy(test -> assertThat(test.seconds()).isLessThanOrEqualTo(LiveSample.LONG_TEST_SECONDS));
         assertThat(ALL).extracting(LiveTest::kind).contains(Kind.values());
     }
 

@@ -11,6 +11,9 @@ import java.util.Optional;
  */
 record LiveTest(Kind kind, String name, double seconds, String file, Optional<String> exercise) {
     enum Kind {
+        /** An exercise's {@code answer.jsh}, without the extended check. */
+        MODEL,
+        /** Any other answer, likewise. */
         ANSWER,
         /** An answer together with its extended check. */
         EXTENDED,

@@ -43,7 +43,8 @@ final class LiveTests {
         List<LiveTest> all = new ArrayList<>();
         for (Answer answer : Answers.all()) {
             if (!answer.failsOnlyExtended()) {
-                all.add(answer(Kind.ANSWER, answer.withoutExtended(), table));
+                Kind kind = answer.name().equals("answer") ? Kind.MODEL : Kind.ANSWER;
+                all.add(answer(kind, answer.withoutExtended(), table));
             }
             if (answer.isExtended()) {
                 all.add(answer(Kind.EXTENDED, answer, table));

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.TestFactory;
 import quorumbook.repl.grading.prove.Answer;
 import quorumbook.repl.grading.prove.Expectation;
 
-/** A few answers on real servers. The live sample of CI adds the model answer of every exercise. */
+/** A few answers on real servers. The live sample of CI adds others in rotation. */
 class SmokeIT {
     private static final String TREE = "zookeeper/tree/answer";
 
