@@ -27,10 +27,31 @@ final class LiveSample {
 
     /** For the share that rotates. */
     static final Map<Kind, Integer> ROTATION_SECONDS = new TreeMap<>(Map.of(
-            Kind.MODEL, 170, Kind.ANSWER, 40, Kind.EXTENDED, 60, Kind.PLATFORM, 90, Kind.ATTACK, 35, Kind.SANDBOX, 60));
+            Kind.MODEL,
+            170,
+            Kind.ANSWER,
+            40,
+            Kind.EXTENDED,
+            60,
+            Kind.PLATFORM,
+            90,
+            Kind.ATTACK,
+            35,
+            Kind.SANDBOX,
+            60,
+            Kind.POINTS,
+            45));
 
     /** For the one test of a run that is longer than the budget of its kind. */
     static final int LONG_TEST_SECONDS = 300;
+
+    /** A test class that runs only the parts that a system property names. */
+    private record InParts(Kind kind, String testClass, String property) {}
+
+    private static final List<InParts> IN_PARTS = List.of(
+            new InParts(Kind.ATTACK, "AttackIT", "attack"),
+            new InParts(Kind.SANDBOX, "SandboxIT", "sandbox"),
+            new InParts(Kind.POINTS, "PointsIT", "points.labs"));
 
     private final String seed;
     private final Set<String> changedFiles;
@@ -131,15 +152,12 @@ final class LiveSample {
             options.add("-Dprove." + runtime + "=" + (ids.isEmpty() ? "none" : String.join(",", ids)));
         }
         options.add("-Dprove.extended=" + String.join(",", names(test -> test.kind() == Kind.EXTENDED)));
-        List<String> attacks = names(test -> test.kind() == Kind.ATTACK);
-        if (!attacks.isEmpty()) {
-            classes.add("AttackIT");
-            options.add("-Dattack=" + String.join(",", attacks));
-        }
-        List<String> sandboxed = names(test -> test.kind() == Kind.SANDBOX);
-        if (!sandboxed.isEmpty()) {
-            classes.add("SandboxIT");
-            options.add("-Dsandbox=" + String.join(",", sandboxed));
+        for (InParts each : IN_PARTS) {
+            List<String> parts = names(test -> test.kind() == each.kind());
+            if (!parts.isEmpty()) {
+                classes.add(each.testClass());
+                options.add("-D" + each.property() + "=" + String.join(",", parts));
+            }
         }
         options.add("-Dit.test=" + String.join(",", classes));
         return options;

@@ -98,6 +98,12 @@ class LiveSampleTest {
     }
 
     @Test
+    void gradesThePointsOfOneExercise() {
+        assertThat(sample("a commit").mavenOptions()).anyMatch(option -> option.matches("-Dpoints\\.labs=[\\w/-]+"));
+        assertThat(ALL).extracting(LiveTest::name).doesNotContain("PointsIT");
+    }
+
+    @Test
     void isTheSameForOneSeedAndDiffersForAnother() {
         assertThat(sample("a commit").mavenOptions())
                 .isEqualTo(sample("a commit").mavenOptions())
@@ -140,7 +146,7 @@ class LiveSampleTest {
                 .isLessThanOrEqualTo(LiveSample.CHANGED_MODEL_SECONDS);
         assertThat(seconds(sample, test -> true, "") - seconds(sample, test -> true, "long"))
                 .as("the total that docs/testing.md states")
-                .isLessThanOrEqualTo(755);
+                .isLessThanOrEqualTo(800);
         assertThat(sample.changedButLeftOut()).isNotEmpty();
         LiveSample.ROTATION_SECONDS.forEach((kind, budget) -> assertThat(
                         seconds(sample, test -> test.kind() == kind, "rotation"))

@@ -21,6 +21,8 @@ record LiveTest(Kind kind, String name, double seconds, String file, Optional<St
         PLATFORM,
         ATTACK,
         /** Some answers of one exercise, in the sandbox. */
-        SANDBOX
+        SANDBOX,
+        /** The partial points of one programming exercise. */
+        POINTS
     }
 }

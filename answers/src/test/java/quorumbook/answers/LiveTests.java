@@ -16,6 +16,7 @@ import quorumbook.labs.ExtendedCheck;
 import quorumbook.labs.Lab;
 import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.labs.history.History;
+import quorumbook.labs.kit.RequiredMethods;
 import quorumbook.repl.grading.prove.Answer;
 import quorumbook.repl.grading.prove.AnswerRun;
 
@@ -25,7 +26,8 @@ final class LiveTests {
     private static final List<String> MODULES = List.of("lessons", "labs", "repl", "answers");
 
     /** The parts of these classes are listed one by one. */
-    private static final Set<String> LISTED_IN_PARTS = Set.of("SmokeIT", "ProofIT", "AttackIT", "SandboxIT");
+    private static final Set<String> LISTED_IN_PARTS =
+            Set.of("SmokeIT", "ProofIT", "AttackIT", "SandboxIT", "PointsIT");
 
     /** CI runs a class with one of these tags every time. */
     private static final Set<String> ALWAYS_RUN = Set.of("@Tag(\"smoke\")", "@Tag(\"ci\")");
@@ -65,6 +67,9 @@ final class LiveTests {
                     .sum();
             String name = lab.id().toString();
             all.add(other(Kind.SANDBOX, name, seconds + seconds(table, "sandbox", name), ""));
+            if (!RequiredMethods.of(lab).isEmpty()) {
+                all.add(other(Kind.POINTS, name, seconds(table, "points", name), ""));
+            }
         }
         return all;
     }
