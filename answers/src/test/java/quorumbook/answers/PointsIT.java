@@ -28,10 +28,12 @@ import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.rubric.Declared;
 import quorumbook.repl.grading.rubric.Points;
 import quorumbook.repl.grading.rubric.Rubric;
+import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.store.Store;
 
 /** Grades programs live, because a scoring run's searches are decided on the servers. {@link ScoringRunTest} has the other exercises. */
 class PointsIT {
+    private static final long SEED = 4711;
     private static final Path WORK = Answers.FOLDER.resolve("target/points");
 
     private static final Map<String, String> POINTS_OF_WRONG_ANSWERS = Map.ofEntries(
@@ -49,10 +51,12 @@ class PointsIT {
 
     @TestFactory
     Stream<DynamicTest> doingNothingEarnsNothingAndAMistakeCostsWhatItBreaks() throws Exception {
+        List<String> only = List.of(System.getProperty("answers", "").split(","));
         List<Submission> submissions =
                 Answers.labs(System.getProperty("points.labs", System.getProperty("lab", ""))).stream()
                         .filter(lab -> !RequiredMethods.of(lab).isEmpty())
                         .flatMap(lab -> submissions(lab).stream())
+                        .filter(each -> only.contains("") || only.contains(each.name()))
                         .toList();
         List<AttemptResult> results = submissions.isEmpty() ? List.of() : grade(submissions);
         return submissions.stream()
@@ -64,7 +68,12 @@ class PointsIT {
         String starter = Project.stageBefore(lab).isPresent()
                 ? answer(lab, "previous-stage").text()
                 : Answers.BOOK.starter(id).orElseThrow();
-        String examples = Answers.BOOK.lesson(id).runs().stream()
+        String examples = Answers.BOOK
+                .lesson(id)
+                .filledWith(
+                        lab.given(Paper.seed(SEED, "examples", id.toString())).values())
+                .runs()
+                .stream()
                 .map(run -> run.source().strip())
                 .collect(Collectors.joining("\n"));
         List<Submission> all = new ArrayList<>(List.of(
@@ -115,7 +124,15 @@ class PointsIT {
         }
         // These programs mostly wait for timeouts. Open points give the exit code 2, and fail their own test below.
         CommandProcess.run(
-                WORK, List.of(0, 2), "grade", "class", "--trust", "--jobs", System.getProperty("benches", "3"));
+                WORK,
+                List.of(0, 2),
+                "grade",
+                "class",
+                "--trust",
+                "--seed",
+                Long.toString(SEED),
+                "--jobs",
+                System.getProperty("benches", "3"));
         try (Store store = Store.open(WORK.resolve("grades"))) {
             return store.latest();
         }
