@@ -30,6 +30,7 @@ final class CallSteps {
     static List<Step> of(List<Event.ClientCalled> calls, Instant end) {
         List<Step> steps = new ArrayList<>();
         Set<List<String>> created = new HashSet<>();
+        Set<String> flushedWorkers = new HashSet<>();
         Set<ClientCall.Item> sent = calls.stream()
                 .filter(each -> each.call().is("send"))
                 .flatMap(each -> each.call().records().stream())
@@ -38,11 +39,16 @@ final class CallSteps {
             ClientCall call = event.call();
             boolean isFirstClient =
                     call.operation().startsWith("new ") && created.add(List.of(event.worker(), call.operation()));
+            if (call.is("send")) {
+                flushedWorkers.remove(event.worker());
+            }
+            boolean isIdleFlush =
+                    call.is("flush") && call.state() == ClientCall.State.OK && !flushedWorkers.add(event.worker());
             if (call.is(ClientCall.EMPTY_POLL)) {
                 if (isLastPoll(event, calls, end)) {
                     steps.add(step(event, Collections.min(List.of(event.endedAt(), end)), text(call, sent)));
                 }
-            } else if (!isFirstClient && hasOwnStep(call)) {
+            } else if (!isFirstClient && !isIdleFlush && hasOwnStep(call)) {
                 steps.add(step(event, event.at(), text(call, sent)));
             }
             if (call.state() == ClientCall.State.FAILED && !event.endedAt().isAfter(end)) {
@@ -64,7 +70,7 @@ final class CallSteps {
                 .orElseGet(() -> empty.at().plus(LONG_WAIT).isBefore(end));
     }
 
-    /** The others are shown by their request or report. */
+    /** The others are shown by their request or report, or concern no partition. */
     private static boolean hasOwnStep(ClientCall call) {
         return call.is("poll")
                 ? call.state() == ClientCall.State.OK
@@ -77,7 +83,7 @@ final class CallSteps {
                                 "sendOffsetsToTransaction",
                                 "commitTransaction",
                                 "abortTransaction")
-                        && !(call.is("onPartitionsRevoked", "onPartitionsLost")
+                        && !(call.is("onPartitionsRevoked", "onPartitionsLost", "pause", "resume")
                                 && call.details().equals("[]"));
     }
 

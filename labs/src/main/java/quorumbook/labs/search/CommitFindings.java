@@ -33,7 +33,7 @@ final class CommitFindings {
     }
 
     Optional<Cause> cause() {
-        return outsideATransaction().or(this::pastALostRecord).or(this::backBeforeARepeatedRecord);
+        return outsideATransaction().or(this::pastALostRecord).or(this::backBeforeAProcessedRecord);
     }
 
     /** Only one that skips a failed result; another does no harm by itself. */
@@ -64,9 +64,9 @@ final class CommitFindings {
                 .min(Comparator.comparingInt(Cause::index));
     }
 
-    private Optional<Cause> backBeforeARepeatedRecord() {
+    private Optional<Cause> backBeforeAProcessedRecord() {
         return namedRecords().stream()
-                .filter(item -> reports(item) > 1)
+                .filter(item -> reports(item) > 0)
                 .flatMap(item -> lastStepBack(item).stream())
                 .findFirst();
     }

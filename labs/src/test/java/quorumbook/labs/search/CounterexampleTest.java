@@ -93,6 +93,23 @@ class CounterexampleTest {
                 .isEmpty();
     }
 
+    @Test
+    void theCallsOfAnIdleLoopAreLeftOut() {
+        process("a", 0, "order-0");
+        for (int record = 0; record < 2; record++) {
+            call("a", "resume", "[0]", 6);
+            call("a", "send", "", 7);
+            for (int round = 0; round < 20; round++) {
+                call("a", "flush", "", 8);
+                call("a", "resume", "[]", 6);
+            }
+        }
+
+        assertThat(failWith("1", "0").steps())
+                .extracting(Step::text)
+                .endsWith("resume [0]", "send", "flush", "resume [0]", "send", "flush");
+    }
+
     private void otherReads() {
         for (int each = 0; each < 30; each++) {
             request("a", "exists", "/other" + each, "", "NoNode");

@@ -22,13 +22,17 @@ public final class LearnerFrames {
 
     /** The current thread's name as it would be in a program of its own, and short enough for a column. */
     static String threadName() {
-        String name = Thread.currentThread().getName();
+        return nameOf(Thread.currentThread());
+    }
+
+    static String nameOf(Thread thread) {
+        String name = thread.getName();
         if (name.endsWith("-EventThread")) {
             return "EventThread";
         }
         if (name.isEmpty()) {
             // A virtual thread has no name.
-            return "#" + Integer.toHexString(System.identityHashCode(Thread.currentThread()) & 0xffff);
+            return "#" + Integer.toHexString(System.identityHashCode(thread) & 0xffff);
         }
         return name.equals(WorkerInstance.CALL_THREAD)
                 ? "main"
@@ -39,6 +43,12 @@ public final class LearnerFrames {
         return STACK.walk(frames -> frames.map(StackWalker.StackFrame::toStackTraceElement)
                 .filter(LearnerFrames::isOwn)
                 .findFirst());
+    }
+
+    static Optional<StackTraceElement> innermost(Thread thread) {
+        return thread.equals(Thread.currentThread())
+                ? innermost()
+                : Stream.of(thread.getStackTrace()).filter(LearnerFrames::isOwn).findFirst();
     }
 
     /** Several, since the innermost may belong to a predefined method, which only the workbook can tell. */

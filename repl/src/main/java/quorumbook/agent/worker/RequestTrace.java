@@ -3,6 +3,7 @@ package quorumbook.agent.worker;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.proto.GetEphemeralsRequest;
 import org.apache.zookeeper.proto.RequestHeader;
@@ -42,13 +44,29 @@ final class RequestTrace {
         // ClientCnxn.queuePacket holds this lock, and reads the field again inside it.
         synchronized (original) {
             TracingQueue tracing = new TracingQueue(packet -> {
-                queued(client, packet);
+                queued(client, packet, Thread.currentThread());
                 onQueued.accept(packet);
             });
-            original.forEach(tracing::add);
+            for (Object packet : original) {
+                queued(client, packet, waitingCaller(packet).orElse(Thread.currentThread()));
+                tracing.addLast(packet);
+            }
             queueOfSocket.set(socket, tracing);
             queue.set(client, tracing);
         }
+    }
+
+    /** A new client's first call can come before its send thread runs. If it is synchronous, its thread is still inside that call. */
+    private static Optional<Thread> waitingCaller(Object packet) throws ReflectiveOperationException {
+        if (read(packet, "cb") != null) {
+            return Optional.empty();
+        }
+        Thread[] ofInstance = new Thread[2 * Thread.activeCount()];
+        List<Thread> waiting = Arrays.stream(ofInstance, 0, Thread.enumerate(ofInstance))
+                .filter(thread -> Stream.of(thread.getStackTrace())
+                        .anyMatch(frame -> frame.getMethodName().equals("submitRequest")))
+                .toList();
+        return waiting.size() == 1 ? Optional.of(waiting.get(0)) : Optional.empty();
     }
 
     /** None unless all are known, because requests are matched by their position. */
@@ -56,7 +74,7 @@ final class RequestTrace {
         return incomplete ? List.of() : sent.stream().map(Supplier::get).toList();
     }
 
-    private synchronized void queued(Object client, Object packet) {
+    private synchronized void queued(Object client, Object packet, Thread sender) {
         incomplete |= sent.size() == SentRequest.MAX_COUNT;
         if (incomplete) {
             return;
@@ -68,8 +86,8 @@ final class RequestTrace {
                 WeakReference<Object> last = lastPackets.put(path, new WeakReference<>(packet));
                 Object earlier = last == null ? null : last.get();
                 boolean overlaps = earlier != null && Boolean.FALSE.equals(read(earlier, "finished"));
-                Optional<StackTraceElement> caller = LearnerFrames.innermost();
-                String thread = caller.isPresent() ? LearnerFrames.threadName() : "";
+                Optional<StackTraceElement> caller = LearnerFrames.innermost(sender);
+                String thread = caller.isPresent() ? LearnerFrames.nameOf(sender) : "";
                 boolean usesDefault = usesDefaultWatcher(client, packet);
                 sent.add(() -> new SentRequest(
                         header.getType(), path, header.getXid(), overlaps, caller, thread, usesDefault));
