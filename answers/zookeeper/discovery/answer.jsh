@@ -62,6 +62,7 @@ void refresh(String path, Watcher watcher) throws Exception {
 List<String> readAddresses(ZooKeeper client, String path, Watcher watcher)
         throws Exception {
     List<String> addresses = new ArrayList<>();
+    boolean outdated = false;
     for (String child : client.getChildren(path, watcher)) {
         try {
             byte[] data = client.getData(path + "/" + child, false, null);
@@ -70,7 +71,13 @@ List<String> readAddresses(ZooKeeper client, String path, Watcher watcher)
             }
         } catch (KeeperException.NoNodeException e) {
             // This instance has gone offline since getChildren.
+            outdated = true;
         }
+    }
+    if (outdated && addresses.isEmpty()) {
+        // Others may have replaced the listed instances. If we stored the
+        // empty list, an outage could leave pick without any address.
+        return readAddresses(client, path, watcher);
     }
     return addresses;
 }

@@ -1,22 +1,20 @@
-// The caller's thread and the watcher both use these three variables, so they
-// synchronize on memberLock. memberPath is null once the member has left.
+// Once there is a client, its watcher uses these three variables too, so they
+// need memberLock. memberPath is null once the member has left.
 ZooKeeper memberClient;
 String memberPath;
 String memberStatus;
 Object memberLock = new Object();
 
 void join(String group, String name) throws Exception {
-    synchronized (memberLock) {
-        memberPath = group + "/" + name;
-        setStatus("starting");
-    }
+    memberPath = group + "/" + name;
+    setStatus("starting");
 }
 
 void setStatus(String status) throws Exception {
     synchronized (memberLock) {
         memberStatus = status;
-        register();
     }
+    register();
 }
 
 void leave() throws Exception {
@@ -30,22 +28,29 @@ void leave() throws Exception {
 
 // Keeps trying until our znode has our status, or the member has left.
 void register() throws Exception {
-    synchronized (memberLock) {
-        while (memberPath != null) {
-            if (memberClient == null || !memberClient.getState().isAlive()) {
-                memberClient = new ZooKeeper(connectString(), 10_000,
-                        event -> rejoinIfExpired(event));
-            }
-            try {
-                writeZnode();
-                return;
-            } catch (KeeperException.ConnectionLossException
-                    | KeeperException.SessionExpiredException
-                    | KeeperException.NodeExistsException e) {
-                // Unlike sleep, wait releases the lock, so leave can run.
-                memberLock.wait(500);
-            }
+    while (true) {
+        try {
+            tryToRegister();
+            return;
+        } catch (KeeperException.ConnectionLossException
+                | KeeperException.SessionExpiredException
+                | KeeperException.NodeExistsException e) {
+            // The lock is free during this pause, so leave can run.
+            Thread.sleep(500);
         }
+    }
+}
+
+void tryToRegister() throws Exception {
+    synchronized (memberLock) {
+        if (memberPath == null) {
+            return; // The member has left.
+        }
+        if (memberClient == null || !memberClient.getState().isAlive()) {
+            memberClient = new ZooKeeper(connectString(), 10_000,
+                    event -> rejoinIfExpired(event));
+        }
+        writeZnode();
     }
 }
 

@@ -22,8 +22,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.KafkaException;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -76,6 +80,35 @@ class RealOutageIT {
     void theConsumerSurvivesAnOutageInTheMiddleOfABatch(int seconds) throws Exception {
         launch(Topics.ONE_BROKER);
         survive(seconds, List.of(consumer("classic"), consumer("consumer")));
+    }
+
+    /** An empty list would stay in the cache for a whole outage. */
+    @Test
+    @SuppressWarnings("try") // The inherited close() throws InterruptedException.
+    void discoveryListsAgainIfAllListedInstancesWereReplaced() throws Exception {
+        launch(Ensemble.standalone());
+        create("/service", "");
+        create("/service/old", "old:80");
+        Watcher ignoring = event -> {};
+        ZooKeeper replacing = new ZooKeeper(cluster.connectString(), 10_000, ignoring) {
+            @Override
+            public List<String> getChildren(String path, Watcher watcher) throws KeeperException, InterruptedException {
+                List<String> listed = super.getChildren(path, watcher);
+                if (listed.contains("old")) {
+                    create(
+                            "/service/new",
+                            "new:80".getBytes(UTF_8),
+                            ZooDefs.Ids.OPEN_ACL_UNSAFE,
+                            CreateMode.PERSISTENT);
+                    delete("/service/old", -1);
+                }
+                return listed;
+            }
+        };
+        resources.push(replacing);
+
+        assertThat(result(instance("zookeeper/discovery").start("readAddresses", replacing, "/service", ignoring)))
+                .isEqualTo(List.of("new:80"));
     }
 
     private Steps lock() throws Exception {
