@@ -111,7 +111,8 @@ public final class BusyMember {
         group.evict(first, member -> false);
         Worker second = group.member("member 2").prepare();
         endRebalancesDuringARecord();
-        slowUntil = System.nanoTime() + REBALANCE_TIMEOUT.toNanos();
+        // A cooperative rebalance has two rounds.
+        slowUntil = System.nanoTime() + MAX_SLOW_TIME.multipliedBy(2).toNanos();
         run.faultStep("{0} starts", () -> second.start(records.call(second, "b")), second.name());
         Recovery.attempt(run, first, () -> {
             awaitOwners(2);
