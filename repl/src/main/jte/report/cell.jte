@@ -19,5 +19,8 @@
     @for(var label : scored.get().adjustment().labels())
         <small class="adjusted" title="${scored.get().adjustment().text()}">${label}</small>
     @endfor
+    @for(var mark : page.book().marks(scored.get().result()))
+        <small class="adjusted" title="${mark.meaning()}">${mark.label()}</small>
+    @endfor
 @endif
 </td>

@@ -16,6 +16,13 @@
         @endfor
     </ul>
     <p class="about">Numbers beside a verdict are points. Where a person has to look first, they are open, and so is the sum.</p>
+    @if(!book.marksInUse().isEmpty())
+        <p class="about">These labels change no points.
+            @for(var mark : book.marksInUse())
+                <b>${mark.label()}</b>: ${mark.meaning()}.
+            @endfor
+        </p>
+    @endif
     <%-- A desktop screen has room for 14 columns with their verdicts in words. --%>
     <div class="matrix ${columns.size() > 14 ? "dense" : "fits"}" tabindex="0" role="region" aria-labelledby="learners"><table>
         <thead>

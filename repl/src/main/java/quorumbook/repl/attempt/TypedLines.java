@@ -14,6 +14,11 @@ public final class TypedLines {
         lines.add(line);
     }
 
+    /** For a session that never runs, and only writes the submission of a stored attempt. */
+    public void addStored(List<String> inputs) {
+        inputs.forEach(input -> add(new Typed(input, false)));
+    }
+
     /** What the last line has run was given that by the learner: whoever runs it again has to give it too. */
     public void toProgram(List<String> input) {
         replaceLast(line -> line.with(input));

@@ -4,21 +4,19 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
-import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.gradebook.Assigned;
 import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.gradebook.Scoring;
 import quorumbook.repl.grading.intake.Intake;
+import quorumbook.repl.grading.report.SubmissionMark;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Rubric;
-import quorumbook.repl.grading.rubric.Scored;
-import quorumbook.repl.grading.store.Receipt;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Term;
@@ -28,6 +26,7 @@ import quorumbook.repl.grading.term.Term;
  *
  * @param notes what was left out of the totals
  * @param findings the remarks that follow from the grades
+ * @param marks by the id of the attempt
  * @param wantsAPerson whether points are open, or a submission is unmatched, unreadable or changed since its override
  */
 public record ClassScores(
@@ -35,6 +34,7 @@ public record ClassScores(
         GradebookFormat.Exercises exercises,
         List<String> notes,
         List<String> findings,
+        Map<String, Set<SubmissionMark>> marks,
         boolean wantsAPerson) {
 
     static ClassScores of(
@@ -54,7 +54,8 @@ public record ClassScores(
         findings.addAll(MixedPoints.remarks(
                 grades.results().stream().map(each -> each.result()).toList()));
         step.next("comparing the programs");
-        findings.addAll(samePrograms(grades, request.book(), store));
+        SubmissionReview review = new SubmissionReview(grades, new StoredAttempts(store, request.book()));
+        findings.addAll(review.remarks());
         for (String id : group.overrides().exercises()) {
             if (!exercises.assigned().contains(id)) {
                 findings.add(Message.of("The overrides of {0} count once that exercise is graded.", id));
@@ -64,7 +65,7 @@ public record ClassScores(
                 || grades.open() > 0
                 || !changed.isEmpty()
                 || intakes.stream().anyMatch(group::hasUnreadable);
-        return new ClassScores(grades, exercises, notes, findings, wantsAPerson);
+        return new ClassScores(grades.map(review::withNotes), exercises, notes, findings, review.marks(), wantsAPerson);
     }
 
     /** With a term, what a run without it has graded besides the assignments changes no total. */
@@ -115,30 +116,5 @@ public record ClassScores(
                         each.result().exercise(),
                         each.adjustment().source()))
                 .toList();
-    }
-
-    /** Compares the versions that count, so a learner's two laptops are no copy. */
-    private static List<String> samePrograms(ClassGrades grades, Book book, Store store) throws IOException {
-        List<String> remarks = new ArrayList<>();
-        for (LessonId exercise : book.exercises()) {
-            List<AttemptResult> judged = grades.entries().stream()
-                    .flatMap(entry -> entry.of(List.of(exercise.toString())))
-                    .map(Scored::result)
-                    .filter(result -> !result.submitted().isEmpty())
-                    .toList();
-            if (judged.size() > 1) {
-                SamePrograms programs = SamePrograms.of(book, exercise);
-                for (AttemptResult result : judged) {
-                    store.receipt(result.attempt())
-                            .flatMap(Receipt::submission)
-                            .ifPresent(text -> programs.add(result.learner(), text));
-                }
-                programs.groups()
-                        .forEach(group -> remarks.add(Message.of(
-                                "{0}: the programs of {1} are the same apart from comments, layout and names. Their points are unchanged.",
-                                exercise, group)));
-            }
-        }
-        return remarks;
     }
 }

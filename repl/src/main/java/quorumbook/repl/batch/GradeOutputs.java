@@ -41,7 +41,8 @@ public record GradeOutputs(GradeRequest request, StoredAttempts attempts) {
                 Set.copyOf(exercises.assigned()),
                 scores.grades().names(),
                 Stream.concat(scores.findings().stream(), remarks.stream()).toList(),
-                exercises.assignments());
+                exercises.assignments(),
+                scores.marks());
         List<String> notes = new ArrayList<>(scores.notes());
         List<Path> files = files(scores, info, notes, step);
         long open = scores.grades().open();
@@ -86,6 +87,10 @@ public record GradeOutputs(GradeRequest request, StoredAttempts attempts) {
             Leftovers.remove(folder, List.of(written.file()));
             files.add(written.file());
             written.notes().forEach(note -> notes.add(format.name() + ": " + note));
+        }
+        if (request.formats().jplag()) {
+            step.next(Message.of("writing the format {0}", JplagFolders.NAME));
+            files.add(JplagFolders.write(out, grades, attempts));
         }
         return files;
     }

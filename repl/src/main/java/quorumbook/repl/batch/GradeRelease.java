@@ -55,6 +55,12 @@ public record GradeRelease(ClassRecords classroom, ClassGrades grades, StoredAtt
                             each.getKey(), graded(assignment, each.getValue(), released.contains(assignment))))
                     .toList();
             if (released.contains(assignment)) {
+                long changed = changedPoints(classroom.feedback().released(assignment.name()), feedback);
+                if (changed > 0) {
+                    page.line(Span.warning(Message.of(
+                            "{0} was released before. Learners whose points change now: {1}.",
+                            assignment.name(), changed)));
+                }
                 classroom.feedback().release(assignment.name(), feedback);
                 page.line(Span.good(Message.of(
                         "Released {0}. Learners who can see their grades with /feedback: {1}.",
@@ -66,6 +72,16 @@ public record GradeRelease(ClassRecords classroom, ClassGrades grades, StoredAtt
             }
         }
         return page.done();
+    }
+
+    private static long changedPoints(List<FeedbackFiles.Addressed> before, List<FeedbackFiles.Addressed> now) {
+        return now.stream()
+                .filter(each -> before.stream()
+                        .anyMatch(earlier -> !Collections.disjoint(earlier.workbooks(), each.workbooks())
+                                && !earlier.grades()
+                                        .grade()
+                                        .equals(each.grades().grade())))
+                .count();
     }
 
     private Map<ClassRow, Entry> recipients(Consumer<String> withheld) throws IOException {

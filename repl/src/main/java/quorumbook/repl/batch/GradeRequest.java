@@ -28,7 +28,7 @@ public record GradeRequest(
         Formats formats,
         Optional<Long> seed) {
 
-    public record Formats(List<Format> results, List<GradebookFormat> gradebooks) {}
+    public record Formats(List<Format> results, List<GradebookFormat> gradebooks, boolean jplag) {}
 
     /** A mistake in the request or in a file that it names. The message says what to do. */
     public static final class InvalidException extends IllegalArgumentException {

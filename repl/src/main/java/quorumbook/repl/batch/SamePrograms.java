@@ -2,9 +2,12 @@ package quorumbook.repl.batch;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -15,12 +18,21 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.course.Book;
 
-/** Finds answers to one exercise whose Java is the same apart from comments, layout and names. It works on tokens, so they need not compile. */
+/** Finds submissions to one exercise that are the same as each other, or as a published answer. It works on tokens, so they need not compile. */
 final class SamePrograms {
     /** About five lines. Shorter programs are often the same by chance. */
     private static final int LEAST_OWN_TOKENS = 60;
+
+    /** A shorter program counts if so many names that the lesson does not suggest are the same too. */
+    private static final int LEAST_OWN_NAMES = 3;
+
+    /** Nobody writes so many words of a published comment by chance. */
+    private static final int COMMENT_RUN = 8;
+
+    private static final Pattern WORD = Pattern.compile("\\p{IsHan}|[\\p{L}\\p{N}&&\\P{IsHan}]++");
 
     /** So many tokens in a row that the lesson also has are the lesson's. */
     private static final int QUOTED_RUN = 12;
@@ -30,40 +42,138 @@ final class SamePrograms {
     private static final Pattern TOKEN = Pattern.compile(
             "//.*|/\\*(?s:.*?)(?:\\*/|\\z)|\"(?:[^\"\\\\\\n]|\\\\.)*+\"?|'\\\\?.'|\\p{javaJavaIdentifierPart}++|\\S");
 
+    /** The runs of tokens and of words, and the single words, that every learner is given. */
     private final Set<List<String>> provided = new HashSet<>();
+
     private final Map<List<String>, List<String>> authors = new LinkedHashMap<>();
+    private final List<Published> published = new ArrayList<>();
+
+    /** @param declarations none if anyone would write this answer alike */
+    private record Published(String name, List<List<String>> declarations, Set<List<String>> comments) {}
 
     private SamePrograms() {}
 
-    /** The exercise's starter, the model answer of the stage before, and the code in its lesson and hints, are nobody's own. */
-    public static SamePrograms of(Book book, LessonId exercise) {
+    public static SamePrograms of(Book book, LessonId exercise, Collection<String> submissions) {
         SamePrograms programs = new SamePrograms();
+        CourseCode code = new CourseCode(book, exercise);
         Stream.concat(
-                        Stream.of(
-                                        book.starter(book.firstStage(exercise)),
-                                        book.stageBefore(exercise).flatMap(book::answer))
-                                .flatMap(Optional::stream),
+                        code.base(submissions),
                         book.lesson(exercise).blocks().stream().flatMap(block -> block.texts().stream()))
-                .map(SamePrograms::tokens)
-                .forEach(tokens -> {
-                    for (int at = 0; at + QUOTED_RUN <= tokens.size(); at++) {
-                        programs.provided.add(tokens.subList(at, at + QUOTED_RUN));
-                    }
-                });
+                .forEach(programs::provide);
+        code.answers()
+                .forEach(answer ->
+                        programs.publish(answer.name(), Submission.withoutHeader(exercise.toString(), answer.text())));
         return programs;
     }
 
+    private void provide(String text) {
+        List<String> tokens = tokens(text);
+        provided.addAll(runs(tokens, QUOTED_RUN));
+        provided.addAll(runs(withoutNames(tokens), QUOTED_RUN));
+        provided.addAll(runs(tokens, 1));
+        provided.addAll(runs(words(text), COMMENT_RUN));
+        provided.addAll(commentRuns(text));
+    }
+
+    private void publish(String name, String answer) {
+        Set<List<String>> comments = commentRuns(answer);
+        comments.removeIf(provided::contains);
+        published.add(new Published(
+                name,
+                distinctive(tokens(answer)).map(SamePrograms::declarations).orElse(List.of()),
+                comments));
+    }
+
     public void add(String author, String submission) {
+        distinctive(tokens(submission))
+                .ifPresent(tokens -> authors.computeIfAbsent(tokens, any -> new ArrayList<>())
+                        .add(author));
+    }
+
+    /** The name of a published answer whose whole code, or one of whose comments, the submission has. */
+    Optional<String> publishedIn(String submission) {
         List<String> tokens = tokens(submission);
+        Set<List<String>> code = new HashSet<>(declarations(tokens));
+        code.addAll(declarations(withoutNames(tokens)));
+        Set<List<String>> comments = commentRuns(submission);
+        return Stream.concat(
+                        published.stream()
+                                .filter(each -> !each.declarations.isEmpty() && code.containsAll(each.declarations)),
+                        published.stream().filter(each -> !Collections.disjoint(each.comments, comments)))
+                .map(Published::name)
+                .findFirst();
+    }
+
+    /** What to compare: a long program without its names, and a short one with them. Empty if even those may agree by chance. */
+    private Optional<List<String>> distinctive(List<String> tokens) {
+        List<String> nameless = withoutNames(tokens);
+        if (ownTokens(nameless) >= LEAST_OWN_TOKENS) {
+            return Optional.of(nameless);
+        }
+        long ownNames = IntStream.range(0, tokens.size())
+                .filter(at -> nameless.get(at).equals("_"))
+                .mapToObj(tokens::get)
+                .filter(name -> name.length() > 2
+                        && !Character.isUpperCase(name.charAt(0))
+                        && !provided.contains(List.of(name)))
+                .distinct()
+                .count();
+        return ownTokens(tokens) >= LEAST_OWN_TOKENS || ownNames >= LEAST_OWN_NAMES
+                ? Optional.of(tokens)
+                : Optional.empty();
+    }
+
+    private int ownTokens(List<String> tokens) {
         BitSet quoted = new BitSet();
         for (int at = 0; at + QUOTED_RUN <= tokens.size(); at++) {
             if (provided.contains(tokens.subList(at, at + QUOTED_RUN))) {
                 quoted.set(at, at + QUOTED_RUN);
             }
         }
-        if (tokens.size() - quoted.cardinality() >= LEAST_OWN_TOKENS) {
-            authors.computeIfAbsent(tokens, any -> new ArrayList<>()).add(author);
+        return tokens.size() - quoted.cardinality();
+    }
+
+    /** The workbook puts pasted declarations among those of the starter, so their order says nothing. */
+    private static List<List<String>> declarations(List<String> tokens) {
+        List<List<String>> declarations = new ArrayList<>();
+        int start = 0;
+        int depth = 0;
+        for (int at = 0; at < tokens.size(); at++) {
+            String token = tokens.get(at);
+            if (token.equals("{")) {
+                depth++;
+            } else if (token.equals("}")) {
+                depth--;
+            }
+            boolean endsDeclaration = depth == 0 && (token.equals("}") || token.equals(";"));
+            if (endsDeclaration || at == tokens.size() - 1) {
+                declarations.add(tokens.subList(start, at + 1));
+                start = at + 1;
+            }
         }
+        return declarations;
+    }
+
+    private static Set<List<String>> commentRuns(String text) {
+        return runs(
+                lexed(text)
+                        .filter(SamePrograms::isComment)
+                        .flatMap(comment -> words(comment).stream())
+                        .toList(),
+                COMMENT_RUN);
+    }
+
+    private static List<String> words(String text) {
+        return WORD.matcher(text.toLowerCase(Locale.ROOT))
+                .results()
+                .map(MatchResult::group)
+                .toList();
+    }
+
+    private static Set<List<String>> runs(List<String> items, int length) {
+        return IntStream.rangeClosed(0, items.size() - length)
+                .mapToObj(at -> items.subList(at, at + length))
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     /** The authors of each program that was added more than once. */
@@ -71,12 +181,21 @@ final class SamePrograms {
         return authors.values().stream().filter(group -> group.size() > 1).toList();
     }
 
+    private static Stream<String> lexed(String text) {
+        return TOKEN.matcher(NOT_CODE.matcher(text).replaceAll("")).results().map(MatchResult::group);
+    }
+
+    private static boolean isComment(String token) {
+        return token.startsWith("//") || token.startsWith("/*");
+    }
+
     private static List<String> tokens(String text) {
-        List<String> tokens = TOKEN.matcher(NOT_CODE.matcher(text).replaceAll(""))
-                .results()
-                .map(MatchResult::group)
-                .filter(token -> !token.startsWith("//") && !token.startsWith("/*"))
+        return lexed(text)
+                .filter(token -> !isComment(token) && !token.equals("final"))
                 .toList();
+    }
+
+    private static List<String> withoutNames(List<String> tokens) {
         // A member that never occurs without a dot before it is a library's, and the learner cannot rename it.
         Set<String> own = IntStream.range(0, tokens.size())
                 .filter(at -> at == 0 || !tokens.get(at - 1).equals("."))

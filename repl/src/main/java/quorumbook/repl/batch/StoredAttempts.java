@@ -2,6 +2,7 @@ package quorumbook.repl.batch;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,10 +10,12 @@ import quorumbook.labs.Report;
 import quorumbook.labs.history.History;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.report.Stored;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.run.LimitNotes;
 import quorumbook.repl.grading.run.Limits;
 import quorumbook.repl.grading.run.Results;
@@ -47,6 +50,20 @@ public record StoredAttempts(Store store, Book book) {
                 history.filter(any -> result.verdict() != Outcome.PASS)
                         .flatMap(
                                 each -> book.lab(LessonId.of(result.exercise())).map(lab -> Report.of(lab, each))));
+    }
+
+    /** The text that counts for each learner who has handed in that exercise. */
+    Map<AttemptResult, String> submissions(ClassGrades grades, LessonId exercise) throws IOException {
+        List<AttemptResult> judged = grades.entries().stream()
+                .flatMap(entry -> entry.of(List.of(exercise.toString())))
+                .map(Scored::result)
+                .filter(result -> !result.submitted().isEmpty())
+                .toList();
+        Map<AttemptResult, String> texts = new LinkedHashMap<>();
+        for (AttemptResult result : judged) {
+            store.receipt(result.attempt()).flatMap(Receipt::submission).ifPresent(text -> texts.put(result, text));
+        }
+        return texts;
     }
 
     /** The result's checks, with templates where its history still gives the same texts. */

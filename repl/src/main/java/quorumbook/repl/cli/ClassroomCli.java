@@ -17,6 +17,7 @@ import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.classroom.room.TermFiles;
 import quorumbook.repl.classroom.server.ClassroomServer;
 import quorumbook.repl.cli.terminal.PlainScreen;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.net.ListenOptions;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
@@ -77,8 +78,9 @@ final class ClassroomCli implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         ListenOptions options = ListenArguments.parse(listen, port, advertise, spec);
-        Curriculum curriculum = Curriculum.of(Quorumbook.book(spec));
-        TermFiles files = Usage.checked(spec, () -> new TermFiles(roster, term, curriculum));
+        Book book = Quorumbook.book(spec);
+        Curriculum curriculum = Curriculum.of(book);
+        TermFiles files = Usage.checked(spec, () -> new TermFiles(roster, term, book));
         Screen screen = PlainScreen.ofStandardStreams();
         try {
             if (!ClassFolder.isUsable(folder)) {

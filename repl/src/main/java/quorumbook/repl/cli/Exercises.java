@@ -1,20 +1,12 @@
 package quorumbook.repl.cli;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
-import quorumbook.repl.grading.rubric.Declared;
-import quorumbook.repl.grading.rubric.Rubric;
-import quorumbook.repl.grading.rubric.RubricException;
 
 /** Exercises by the names that were given on the command line. */
 final class Exercises {
@@ -49,23 +41,6 @@ final class Exercises {
             throw Usage.wrong(spec, Message.of("{0} is a lesson to read; there is nothing to check.", id));
         }
         return id;
-    }
-
-    /** The rubric in that file, or the plain one. */
-    static Rubric rubric(Optional<Path> file, Book book, CommandSpec spec) {
-        Map<String, Declared> known = book.exercises().stream()
-                .collect(Collectors.toMap(
-                        LessonId::toString, id -> Declared.of(book.lab(id).orElseThrow())));
-        if (file.isEmpty()) {
-            return Rubric.plain(known);
-        }
-        try {
-            return Rubric.read(file.get(), known);
-        } catch (RubricException e) {
-            throw Usage.wrong(spec, String.valueOf(e.getMessage()));
-        } catch (IOException e) {
-            throw Usage.wrong(spec, "Cannot read " + file.get() + " (" + e.getMessage() + ").");
-        }
     }
 
     /** For completion: each start makes one, so labs are loaded only when somebody asks. */

@@ -8,6 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import quorumbook.repl.batch.GradeRequest;
 import quorumbook.repl.batch.GradeRun;
+import quorumbook.repl.batch.JplagFolders;
 import quorumbook.repl.grading.format.Formats;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.intake.Identity;
@@ -55,7 +56,8 @@ final class FormatOption {
                 names.stream().flatMap(name -> Formats.named(name).stream()).toList(),
                 GradebookFormat.all().stream()
                         .filter(format -> names.contains(format.name()))
-                        .toList());
+                        .toList(),
+                names.contains(JplagFolders.NAME));
     }
 
     Optional<Roster> roster(CommandSpec spec) {
@@ -69,6 +71,7 @@ final class FormatOption {
         Names() {
             super(Formats.names());
             GradebookFormat.all().forEach(format -> add(format.name()));
+            add(JplagFolders.NAME);
         }
     }
 }

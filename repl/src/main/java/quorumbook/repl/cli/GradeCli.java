@@ -112,8 +112,8 @@ final class GradeCli implements Callable<Integer> {
     @Mixin
     private final FormatOption formats = new FormatOption();
 
-    @Option(names = "--rubric", paramLabel = "FILE", description = "Points per exercise and check. Default: 10 each.")
-    private Optional<Path> rubric = Optional.empty();
+    @Mixin
+    private final RubricOption rubric = new RubricOption();
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -142,11 +142,12 @@ final class GradeCli implements Callable<Integer> {
             Optional<QueueOption.Target> target = queue.target(screen);
             Term term = run.request().term();
             screen.show(TermOption.dueTimes(term, run.request().named()));
-            List<String> monthsLate = termOption.monthsLate(term.assignments(), run.intakes());
+            List<String> optionRemarks = new ArrayList<>(termOption.monthsLate(term.assignments(), run.intakes()));
+            rubric.remark(run).ifPresent(optionRemarks::add);
             if (!dryRun) {
-                return grade(run, monthsLate, target, screen);
+                return grade(run, optionRemarks, target, screen);
             }
-            progress.warn(monthsLate);
+            progress.warn(optionRemarks);
             progress.warn(fileRemarks);
             return DryRun.show(run, screen) ? UNKNOWN : 0;
         } catch (GradeRequest.InvalidException e) {
@@ -162,11 +163,11 @@ final class GradeCli implements Callable<Integer> {
         List<LessonId> named = names.isEmpty() ? List.of() : Exercises.named(names, book, spec);
         List<String> ids = named.stream().map(LessonId::toString).toList();
         Optional<Roster> roster = formats.roster(spec);
-        Rubric points = Exercises.rubric(rubric, book, spec);
+        Rubric points = Usage.checked(spec, () -> rubric.read(term, book));
         return new GradeRequest(book, submissions, oneEach, out, ids, term, roster, points, chosen, seed);
     }
 
-    private void checkOptions(GradeRun run) {
+    private void checkOptions(GradeRun run) throws IOException {
         Term term = run.request().term();
         if (!termOption.toRelease(term).isEmpty() && run.input().classes().isEmpty()) {
             throw Usage.wrong(
@@ -174,6 +175,10 @@ final class GradeCli implements Callable<Integer> {
                     "--release needs a classroom's folder of submissions, such as classroom/submissions. For a course site, hand out the learners' pages.");
         }
         termOption.requireLikelyDueTimes(term, run.intakes(), spec);
+        Optional<String> forgotten = rubric.forgotten(run);
+        if (forgotten.isPresent() && !termOption.toRelease(term).isEmpty()) {
+            throw Usage.wrong(spec, forgotten.get() + " Nothing is released.");
+        }
         FormatOption.requireIds(run, spec);
         sandbox.word();
         if (seconds < 1 || jobs.filter(each -> each < 1).isPresent()) {
@@ -198,6 +203,7 @@ final class GradeCli implements Callable<Integer> {
         Book book = run.request().book();
         try (Store store = StepProgress.during(screen, "verifying the receipts", step -> Store.open(out, step));
                 Program program = Program.begin(Places.ofThisUser(), runtime.choice())) {
+            rubric.remember(run.request().term(), store);
             StoreLedger ledger = new StoreLedger(store, book, sandbox.word(), Duration.ofSeconds(seconds), rejudge);
             Optional<QueueGrading> workers = target.map(each -> new QueueGrading(
                     each, program, GraderVersion.of(Version.own(), book), out, Quorumbook.course(spec), screen));

@@ -15,6 +15,7 @@ import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.labs.kit.Drill;
 import quorumbook.labs.kit.Project;
 import quorumbook.labs.text.Texts;
+import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonException;
 import quorumbook.lessons.LessonId;
@@ -127,6 +128,17 @@ public final class Book {
         Lesson lesson = syllabus.withChapterText(reader.read(id), any -> true);
         lessons.put(id, new Read(lesson, written));
         return lesson;
+    }
+
+    /** None for a lesson that cannot be read, so that an author's draft does not stop the grading of other exercises. */
+    public List<Block.Run> javaExamples(LessonId id) {
+        try {
+            return lesson(id).runs().stream()
+                    .filter(run -> run.language() == Block.Language.JAVA)
+                    .toList();
+        } catch (LessonException reportedWhenOpened) {
+            return List.of();
+        }
     }
 
     /** On the core path, a chapter may begin and end with other lessons. */

@@ -13,6 +13,7 @@ import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.attempt.StartDeclinedException;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.input.InputReader;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
@@ -217,6 +218,32 @@ public final class LessonNavigator {
         Page page = open(current.id(), seed, current.reading().step());
         data.unfinished().archive(current.id());
         return page;
+    }
+
+    /** Whether the exercise has an unfinished attempt, or a program that the learner has changed. */
+    public boolean isStarted(LessonId id) {
+        return suspended.filter(lesson -> lesson.id().equals(id)).isPresent()
+                || data.unfinished().of(id).isPresent()
+                || data.programs().of(id).filter(LearnerProgram::hasOwnCode).isPresent();
+    }
+
+    /** The latest attempt at any exercise as a file to hand in, also one of an earlier start. It opens no lesson, and starts no server. */
+    public Optional<String> work(LessonId id) throws InterruptedException {
+        Optional<String> inputs = data.unfinished().of(id);
+        Optional<OpenLesson> open = Stream.concat(Stream.of(current), suspended.stream())
+                .filter(lesson -> lesson.id().equals(id) && (lesson.hasUnfinishedWork() || inputs.isEmpty()))
+                .findFirst();
+        if (open.isPresent()) {
+            return open.get().work();
+        }
+        long seed = data.progress()
+                .standing()
+                .lesson(id.toString())
+                .map(Standing.Lesson::seed)
+                .orElse(0L);
+        OpenLesson stored = create(id, seed, 0);
+        stored.session().typed().addStored(new InputReader(host.interpreters()::isUnfinished).split(inputs.orElse("")));
+        return stored.work();
     }
 
     private OpenLesson create(LessonId id, long seed, int step) {

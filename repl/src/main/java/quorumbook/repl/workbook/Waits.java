@@ -2,6 +2,7 @@ package quorumbook.repl.workbook;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import quorumbook.repl.attempt.Typed;
 import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.input.Language;
@@ -27,11 +28,12 @@ final class Waits {
         if (Language.of(line.text()) != Language.COMMAND) {
             return Kind.MAY_WRITE;
         }
-        Command command = Command.in(line.text()).orElseThrow();
-        if (command.controlsServers()) {
+        // A stored attempt may have been edited, so its command may be unknown.
+        Optional<Command> command = Command.in(line.text());
+        if (command.filter(Command::controlsServers).isPresent()) {
             return Kind.ACTS;
         }
-        return command == Command.AWAIT ? Kind.WAITS : Kind.ONLY_SAYS;
+        return command.equals(Optional.of(Command.AWAIT)) ? Kind.WAITS : Kind.ONLY_SAYS;
     }
 
     /** What was typed, with a wait wherever the learner went on after the servers had settled, and at the end. */

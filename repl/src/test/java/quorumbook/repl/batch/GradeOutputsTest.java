@@ -122,7 +122,7 @@ class GradeOutputsTest {
         try (Store store = Store.open(out)) {
             store.keep(RunRecord.withoutEvidence(tree), new RunInput("", Optional.of(code), Optional.empty()));
             store.keep(RunRecord.withoutEvidence(lock), RunInput.NONE);
-            GradeRequest.Formats formats = new GradeRequest.Formats(List.of(), GradebookFormat.all());
+            GradeRequest.Formats formats = new GradeRequest.Formats(List.of(), GradebookFormat.all(), false);
             Graded written = write(out, store, List.of(tree, lock), Optional.of(roster), formats);
 
             assertThat(written.wantsAPerson()).isFalse();
@@ -188,7 +188,7 @@ class GradeOutputsTest {
             }
             List<Format> formats = List.of(
                     Formats.named("csv").orElseThrow(), Formats.named("json").orElseThrow());
-            return write(out, store, run, Optional.empty(), new GradeRequest.Formats(formats, List.of()));
+            return write(out, store, run, Optional.empty(), new GradeRequest.Formats(formats, List.of(), false));
         }
     }
 

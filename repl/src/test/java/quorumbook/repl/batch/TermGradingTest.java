@@ -361,7 +361,8 @@ class TermGradingTest {
                 Formats.names().stream()
                         .flatMap(name -> Formats.named(name).stream())
                         .toList(),
-                GradebookFormat.all());
+                GradebookFormat.all(),
+                false);
         GradeRun run = GradeRun.read(
                 new GradeRequest(
                         BOOK, given, false, out, List.of(TREE), term, roster, RUBRIC, formats, Optional.of(1L)),

@@ -42,7 +42,7 @@ public final class LocalClass implements AutoCloseable {
     private final Path folder;
     private final Curriculum course;
     private ClassroomServer server;
-    private TermFiles term = new TermFiles(Optional.empty(), Optional.empty(), Fixtures.COURSE);
+    private TermFiles term = new TermFiles(Optional.empty(), Optional.empty(), Fixtures.BOOK);
 
     public LocalClass(Path folder) throws IOException, InterruptedException {
         this(folder, Fixtures.COURSE);
@@ -120,7 +120,7 @@ public final class LocalClass implements AutoCloseable {
 
     public void restartWith(Path roster, Path assignments) throws IOException, InterruptedException {
         close();
-        term = new TermFiles(Optional.of(roster), Optional.of(assignments), course);
+        term = new TermFiles(Optional.of(roster), Optional.of(assignments), Fixtures.BOOK);
         reopen();
     }
 

@@ -46,7 +46,7 @@ class TwoWeeksIT {
             try (ClassroomServer teacher = new ClassroomServer(
                             folder.resolve("classroom"),
                             Fixtures.COURSE,
-                            new TermFiles(Optional.of(roster), Optional.of(term), Fixtures.COURSE),
+                            new TermFiles(Optional.of(roster), Optional.of(term), Fixtures.BOOK),
                             new ListenOptions(InetAddress.getByName("127.0.0.1"), Optional.empty(), Optional.empty()),
                             InstantSource.offset(
                                     InstantSource.system(), Duration.ofDays(8).plusHours(12)),

@@ -15,6 +15,7 @@ import quorumbook.repl.classroom.learner.Membership.State;
 import quorumbook.repl.classroom.protocol.DueDate;
 import quorumbook.repl.classroom.protocol.HelpRequest;
 import quorumbook.repl.classroom.protocol.Invitation;
+import quorumbook.repl.file.Sha256;
 import quorumbook.repl.net.http.Secrets;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
@@ -91,6 +92,7 @@ public final class ClassroomLink implements AutoCloseable {
                             0,
                             Map.of(),
                             Optional.of(Set.of()),
+                            Optional.empty(),
                             Optional.empty()));
             joined = connect(file.update(membership, each -> each.joiningAt(invitation)));
             connection = latest.orElseThrow();
@@ -174,7 +176,23 @@ public final class ClassroomLink implements AutoCloseable {
         if (connection.filter(Connection::isConnected).isPresent()) {
             Eventually.holds(patience(), connection.get().refreshDueDates()::isDone);
         }
-        return connection.flatMap(each -> each.membership().dueDates()).orElse(List.of());
+        return lastDueDates();
+    }
+
+    /** As the class last gave them. It never waits. */
+    public List<DueDate> lastDueDates() {
+        return active().flatMap(each -> each.membership().dueDates()).orElse(List.of());
+    }
+
+    /** Whether this is the text that the class has acknowledged last. Empty if no text of that exercise is on record. */
+    public Optional<Boolean> hasStored(String exercise, String text) {
+        String token = required().membership().token();
+        return file.all().stream()
+                .filter(each -> each.token().equals(token))
+                .findFirst()
+                .flatMap(Membership::stored)
+                .map(all -> all.get(exercise))
+                .map(Sha256.of(text)::equals);
     }
 
     /** Whether handing in that exercise could replace an earlier version. It needs no connection. */

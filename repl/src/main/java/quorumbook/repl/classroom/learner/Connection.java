@@ -174,6 +174,7 @@ final class Connection {
             try {
                 client.handIn(each.getKey(), each.getValue());
                 stored.add(each.getKey());
+                update(current -> current.withStored(each.getKey(), each.getValue()));
             } catch (RefusedException e) {
                 refusals.add(Outcome.refused(Texts.of("{0} is not handed in. {1}", each.getKey(), reasonIfFinal(e))));
             }

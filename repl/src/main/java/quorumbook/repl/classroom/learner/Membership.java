@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import quorumbook.repl.classroom.protocol.DueDate;
 import quorumbook.repl.classroom.protocol.Invitation;
+import quorumbook.repl.file.Sha256;
 
 /**
  * A learner's place in one class. It is kept after {@code /leave}, so that joining again leads to the same place.
@@ -17,6 +18,7 @@ import quorumbook.repl.classroom.protocol.Invitation;
  * @param outbox the submissions that the teacher's process has not acknowledged, by exercise
  * @param handedIn the exercises that were ever queued; absent if the membership was stored by a release that did not record them
  * @param dueDates as the class last gave them, so that they can be shown while it is not running
+ * @param stored the SHA-256 of the last text that the class has acknowledged, by exercise; earlier releases did not record it
  */
 record Membership(
         String invitation,
@@ -26,7 +28,8 @@ record Membership(
         int lastMessage,
         Map<String, String> outbox,
         Optional<Set<String>> handedIn,
-        Optional<List<DueDate>> dueDates) {
+        Optional<List<DueDate>> dueDates,
+        Optional<Map<String, String>> stored) {
     Membership {
         invitation = Invitation.parse(invitation).toString();
         outbox = Map.copyOf(outbox);
@@ -44,23 +47,24 @@ record Membership(
     }
 
     Membership joiningAt(Invitation current) {
-        return new Membership(current.toString(), name, token, State.JOINING, lastMessage, outbox, handedIn, dueDates);
+        return new Membership(
+                current.toString(), name, token, State.JOINING, lastMessage, outbox, handedIn, dueDates, stored);
     }
 
     Membership withState(State next) {
-        return new Membership(invitation, name, token, next, lastMessage, outbox, handedIn, dueDates);
+        return new Membership(invitation, name, token, next, lastMessage, outbox, handedIn, dueDates, stored);
     }
 
     Membership withDueDates(Optional<List<DueDate>> next) {
-        return new Membership(invitation, name, token, state, lastMessage, outbox, handedIn, next);
+        return new Membership(invitation, name, token, state, lastMessage, outbox, handedIn, next, stored);
     }
 
     Membership withLastMessage(int id) {
-        return new Membership(invitation, name, token, state, id, outbox, handedIn, dueDates);
+        return new Membership(invitation, name, token, state, id, outbox, handedIn, dueDates, stored);
     }
 
     Membership withOutbox(Map<String, String> next) {
-        return new Membership(invitation, name, token, state, lastMessage, next, handedIn, dueDates);
+        return new Membership(invitation, name, token, state, lastMessage, next, handedIn, dueDates, stored);
     }
 
     Membership withQueued(Map<String, String> submissions) {
@@ -73,7 +77,14 @@ record Membership(
         Set<String> all = new TreeSet<>(exercises);
         handedIn.ifPresent(all::addAll);
         return new Membership(
-                invitation, name, token, state, lastMessage, outbox, handedIn.map(recorded -> all), dueDates);
+                invitation, name, token, state, lastMessage, outbox, handedIn.map(recorded -> all), dueDates, stored);
+    }
+
+    Membership withStored(String exercise, String text) {
+        Map<String, String> next = new HashMap<>(stored.orElse(Map.of()));
+        next.put(exercise, Sha256.of(text));
+        return new Membership(
+                invitation, name, token, state, lastMessage, outbox, handedIn, dueDates, Optional.of(next));
     }
 
     boolean mayHaveHandedIn(String exercise) {

@@ -2,13 +2,29 @@ package quorumbook.repl.classroom.protocol;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
-/** An assignment as one learner sees it, with their extension. Its text is safe to show, on whichever side it was created. */
-public record DueDate(String assignment, List<String> exercises, Instant due) {
+/**
+ * An assignment as one learner sees it, with their extension. Its text is safe to show, on whichever side it was created.
+ *
+ * @param worth by exercise; absent unless the term's file names a rubric
+ */
+public record DueDate(String assignment, List<String> exercises, Instant due, Optional<Map<String, Worth>> worth) {
     public DueDate {
         assignment = SafeText.line(assignment, Limits.NAME_LENGTH);
         exercises = exercises.stream()
                 .map(id -> SafeText.line(id, Limits.SHARED_LINE_LENGTH))
                 .toList();
+    }
+
+    public record Worth(String points, boolean countsExtended) {
+        public Worth {
+            points = SafeText.line(points, Limits.NAME_LENGTH);
+        }
+    }
+
+    public Optional<Worth> worthOf(String exercise) {
+        return worth.map(all -> all.get(exercise));
     }
 }

@@ -26,6 +26,15 @@ public record FeedbackFiles(Path root) {
         Json.writeFile(file(assignment), new Content(learners));
     }
 
+    /** Empty if nothing was released, or if the file is damaged, which the next release repairs. */
+    public List<Addressed> released(String assignment) {
+        try {
+            return Json.readFile(file(assignment), Content.class).learners();
+        } catch (IOException missingOrDamaged) {
+            return List.of();
+        }
+    }
+
     /** Whether something else than this was released, apart from the details of the failures. */
     public boolean isOutdated(String assignment, List<Addressed> learners) {
         try {

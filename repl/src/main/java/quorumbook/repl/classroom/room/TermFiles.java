@@ -3,14 +3,20 @@ package quorumbook.repl.classroom.room;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import quorumbook.repl.classroom.protocol.DueDate;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.roster.People;
 import quorumbook.repl.grading.roster.Roster;
+import quorumbook.repl.grading.rubric.CourseChecks;
+import quorumbook.repl.grading.rubric.Rubric;
+import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.term.Deadlines;
 import quorumbook.repl.grading.term.Term;
 
@@ -18,18 +24,37 @@ import quorumbook.repl.grading.term.Term;
 public final class TermFiles {
     private final Optional<Watched<Roster>> roster;
     private final Optional<Watched<Term>> term;
+    private final CourseChecks checks;
+    private Optional<Watched<Rubric>> rubric;
     private List<?> appliedTo = List.of();
     private @Nullable Applied applied;
 
     /** @param problems mistakes in the files and remarks on them, for the teacher */
-    public record Applied(People people, Deadlines deadlines, List<String> problems) {}
+    public record Applied(People people, Deadlines deadlines, Optional<Rubric> rubric, List<String> problems) {}
 
-    /** @throws IllegalArgumentException for a mistake in either file */
-    public TermFiles(Optional<Path> roster, Optional<Path> term, Curriculum curriculum) {
-        List<String> known =
-                curriculum.exercises().stream().map(Curriculum.Exercise::id).toList();
+    /** @throws IllegalArgumentException for a mistake in either file, or in the term's rubric */
+    public TermFiles(Optional<Path> roster, Optional<Path> term, Book book) {
+        List<String> known = book.exerciseIds();
         this.roster = roster.map(file -> new Watched<>(file, Roster::read));
         this.term = term.map(file -> new Watched<>(file, each -> Term.read(each, known)));
+        this.checks = CourseChecks.of(book);
+        this.rubric = this.term.flatMap(file -> file.content.rubric()).map(file -> new Watched<>(file, checks::rubric));
+    }
+
+    /** The term's file may name another rubric while the class runs. */
+    private Optional<Rubric> rubricOf(Term assignments, Consumer<String> problems) {
+        if (!assignments.rubric().equals(rubric.map(watched -> watched.file))) {
+            try {
+                rubric = assignments.rubric().map(file -> new Watched<>(file, checks::rubric));
+            } catch (IllegalArgumentException e) {
+                problems.accept(notApplied(e));
+            }
+        }
+        return rubric.map(file -> file.content(problems));
+    }
+
+    private static String notApplied(IllegalArgumentException mistake) {
+        return "Your last change is not applied. " + mistake.getMessage();
     }
 
     /** The page asks several times a second, so names are matched again only when they or the files have changed. */
@@ -37,6 +62,7 @@ public final class TermFiles {
         List<String> problems = new ArrayList<>();
         Optional<Roster> students = roster.map(file -> file.content(problems::add));
         Term assignments = term.map(file -> file.content(problems::add)).orElse(Term.NONE);
+        Optional<Rubric> points = rubricOf(assignments, problems::add);
         Learners learners = roster.isEmpty() && term.isEmpty()
                 ? Learners.NONE
                 : ClassRow.learners(
@@ -44,13 +70,13 @@ public final class TermFiles {
                         row -> row.workbooks().stream()
                                 .map(each -> each.identity().folder())
                                 .toList());
-        List<?> inputs = List.of(students, assignments, learners, List.copyOf(problems));
+        List<?> inputs = List.of(students, assignments, points, learners, List.copyOf(problems));
         if (applied == null || !inputs.equals(appliedTo)) {
             People people = People.of(learners, learners.rows().keySet(), students);
             Deadlines deadlines = Deadlines.of(assignments, people, problems::add);
             students.map(Roster::remarks).ifPresent(problems::addAll);
             problems.addAll(assignments.remarksWith(deadlines.unused()));
-            applied = new Applied(people, deadlines, problems);
+            applied = new Applied(people, deadlines, points, problems);
             appliedTo = inputs;
         }
         return applied;
@@ -60,13 +86,21 @@ public final class TermFiles {
         if (term.isEmpty()) {
             return List.of();
         }
-        Deadlines deadlines = applyTo(room.rows()).deadlines();
+        Applied files = applyTo(room.rows());
+        Deadlines deadlines = files.deadlines();
         return deadlines.term().assignments().stream()
                 .map(each -> new DueDate(
                         each.name(),
                         each.exercises(),
-                        deadlines.due(member.identity().folder(), each).toInstant()))
+                        deadlines.due(member.identity().folder(), each).toInstant(),
+                        files.rubric().map(points -> worth(each.exercises(), points))))
                 .toList();
+    }
+
+    private static Map<String, DueDate.Worth> worth(List<String> exercises, Rubric points) {
+        return exercises.stream()
+                .collect(Collectors.toMap(
+                        id -> id, id -> new DueDate.Worth(Score.plain(points.max(id)), points.countsExtended(id))));
     }
 
     private static final class Watched<T> {
@@ -94,7 +128,7 @@ public final class TermFiles {
                     content = reader.apply(file);
                     problem = Optional.empty();
                 } catch (IllegalArgumentException e) {
-                    problem = Optional.of("Your last change is not applied. " + e.getMessage());
+                    problem = Optional.of(notApplied(e));
                 }
             }
             problem.ifPresent(problems);

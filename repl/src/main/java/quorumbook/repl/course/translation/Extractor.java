@@ -65,7 +65,7 @@ public final class Extractor {
             new Area(
                     "graded-page",
                     REPL
-                            + "grading/(report/(ExercisePart|Standing|Plain)|run/LimitNotes|result/AttemptResult|rubric/(Score|Formula|ExtendedResult)|term/(Deadlines|HandIns|Overrides))\\.java|"
+                            + "grading/(report/(ExercisePart|Standing|Plain)|run/(LimitNotes|BareProgram)|result/AttemptResult|rubric/(Score|Formula|ExtendedResult)|term/(Deadlines|HandIns|Overrides))\\.java|"
                             + JTE + "report/.*"),
             new Area(
                     "servers",

@@ -1,9 +1,12 @@
 package quorumbook.repl.grading.gradebook;
 
 import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.roster.Matching;
@@ -25,6 +28,16 @@ public record ClassGrades(List<Entry> entries, Optional<Roster> roster) {
                         .map(new Entries(results, people, scoring)::of)
                         .toList(),
                 people.matching().map(Matching::roster));
+    }
+
+    public ClassGrades map(UnaryOperator<Scored> change) {
+        List<Entry> changed = new ArrayList<>();
+        for (Entry entry : entries) {
+            Map<String, Scored> results = new HashMap<>(entry.results());
+            results.replaceAll((exercise, scored) -> change.apply(scored));
+            changed.add(new Entry(entry.person(), results, entry.absent()));
+        }
+        return new ClassGrades(changed, roster);
     }
 
     /** The results of all rows, each under its row's key. */

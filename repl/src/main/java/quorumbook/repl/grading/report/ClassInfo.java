@@ -11,16 +11,18 @@ import quorumbook.repl.grading.rubric.Total;
  * @param order of the exercises, as in the course
  * @param assigned the exercises that have a column and count for the totals
  * @param names by the learner's key; who has none is shown by their key
+ * @param marks by the id of the attempt
  */
 public record ClassInfo(
         List<String> order,
         Set<String> assigned,
         Map<String, String> names,
         List<String> remarks,
-        List<Total> assignments) {
+        List<Total> assignments,
+        Map<String, Set<SubmissionMark>> marks) {
 
     public ClassInfo(List<String> order, Set<String> assigned, Map<String, String> names, List<String> remarks) {
-        this(order, assigned, names, remarks, List.of());
+        this(order, assigned, names, remarks, List.of(), Map.of());
     }
 
     public ClassInfo {

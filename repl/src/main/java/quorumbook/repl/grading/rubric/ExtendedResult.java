@@ -22,14 +22,18 @@ record ExtendedResult(AttemptResult result, Adjustment note) {
         CheckResult extended = stored.check(ExtendedCheck.ID).orElseGet(() -> notRun(stored));
         checks.remove(extended);
         Adjustment note = Adjustment.NONE;
-        if (worth.extended()
-                .filter(share -> share.safety() || share.shares().signum() > 0)
-                .isPresent()) {
+        if (counts(worth)) {
             checks.add(extended);
         } else if (worth.extended().isPresent() && extended.verdict() != Outcome.SKIPPED) {
             note = note.with(sentence(extended.verdict()));
         }
         return new ExtendedResult(stored.withChecks(checks), note);
+    }
+
+    static boolean counts(Worth worth) {
+        return worth.extended()
+                .filter(share -> share.safety() || share.shares().signum() > 0)
+                .isPresent();
     }
 
     private static CheckResult notRun(AttemptResult stored) {

@@ -81,6 +81,11 @@ public final class Rubric {
         return worth(exercise).extended().isPresent();
     }
 
+    /** Whether full points need the extended check. */
+    public boolean countsExtended(String exercise) {
+        return ExtendedResult.counts(worth(exercise));
+    }
+
     public BigDecimal max(String exercise) {
         return worth(exercise).points();
     }

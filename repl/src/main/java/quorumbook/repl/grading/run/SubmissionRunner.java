@@ -189,7 +189,10 @@ public final class SubmissionRunner implements Runner {
         Attempt attempt = session.attemptNow().orElseThrow();
         session.interpreters().files().add(fileName, submission);
         long start = System.nanoTime();
-        boolean returned = runInputs(inputs, submission);
+        String withHelpers = BareProgram.of(book, paper.exercise(), submission)
+                .map(bare -> bare.withLessonHelpers(session.given().values()))
+                .orElse(submission);
+        boolean returned = runInputs(inputs, withHelpers);
         laps.lap(Stage.SUBMISSION);
         laps.move(session.interpreters().waitedForJava(), Stage.SUBMISSION, Stage.JVM);
         if (session.interpreters().haveJava()) {

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
  *
  * @param remarks what was guessed when the file was read
  */
-public record Term(List<Assignment> assignments, List<String> remarks) {
-    public static final Term NONE = new Term(List.of(), List.of());
+public record Term(List<Assignment> assignments, Optional<Path> rubric, List<String> remarks) {
+    public static final Term NONE = new Term(List.of(), Optional.empty(), List.of());
 
     public Term {
         assignments = assignments.stream()

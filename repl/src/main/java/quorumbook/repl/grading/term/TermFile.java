@@ -1,6 +1,8 @@
 package quorumbook.repl.grading.term;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
@@ -33,16 +35,30 @@ final class TermFile {
     Term read(Path file) {
         try {
             Place root = Place.read(file, "the file is empty; it begins with assignments:");
-            root.keys("assignments");
+            Map<String, Place> keys = root.keys("assignments", "rubric");
             return new Term(
                     root.required("assignments").items().stream()
                             .map(this::assignment)
                             .toList(),
+                    Optional.ofNullable(keys.get("rubric")).map(place -> rubric(file, place)),
                     EncodingRemark.of(file, DecodedText.read(file)).stream().toList());
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "Cannot read %s. Give --term a YAML file that exists and that you may read.".formatted(file), e);
         }
+    }
+
+    private static Path rubric(Path termFile, Place place) {
+        try {
+            Path file = termFile.resolveSibling(place.text().replace('\\', '/'));
+            if (Files.isRegularFile(file)) {
+                return file;
+            }
+        } catch (InvalidPathException e) {
+            throw place.refused("this is not a file name; write one such as rubric.yaml");
+        }
+        throw place.refused("there is no file '%s'; write the rubric's path, starting from the folder of this file"
+                .formatted(place.text()));
     }
 
     private Assignment assignment(Place place) {

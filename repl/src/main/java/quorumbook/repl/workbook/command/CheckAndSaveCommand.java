@@ -98,7 +98,8 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
         Report report = lesson.session().latestReport().orElseThrow();
         Page page = reply.page()
                 .then(asksForExtended(words) ? Verdicts.whyNotExtended(lab, report) : Page.empty())
-                .then(extendedAdvice(workbook, report));
+                .then(extendedAdvice(workbook, report))
+                .then(report.isSolved() ? DueDates.extendedReminder(workbook, lesson.id()) : Page.empty());
         // An exercise that was solved from another program leaves no work here.
         Optional<String> work = repeats ? Optional.empty() : checkedWork.call();
         if (work.isPresent()) {

@@ -3,25 +3,32 @@ package quorumbook.repl.workbook.command;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import quorumbook.labs.kit.Message;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.classroom.learner.ClassroomLink;
 import quorumbook.repl.classroom.protocol.DueDate;
 import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.Workbook;
 
-/** The part of {@code /lessons} that lists the assignments of the learner's class. It comes first, since the lessons fill several screens. */
+/** What the prompt says about the assignments of the learner's class. */
 final class DueDates {
     /** Late work may still earn points. */
     private static final Duration SHOWN_AFTER_DUE = Duration.ofDays(14);
 
     private DueDates() {}
 
+    /** The first part of {@code /lessons}, since the lessons fill several screens. */
     static Page page(Workbook workbook) throws InterruptedException {
         Instant now = Instant.now();
         List<DueDate> dates = workbook.classroom().dueDates().stream()
-                .filter(each -> each.due().plus(SHOWN_AFTER_DUE).isAfter(now))
+                .filter(each -> isShown(each, now))
                 .toList();
         if (dates.isEmpty()) {
             return Page.empty();
@@ -32,12 +39,67 @@ final class DueDates {
             page.indented(
                     2,
                     date.due().isAfter(now)
-                            ? Span.plain(Message.of("{0} is due {1}: {2}", date.assignment(), time, date.exercises()))
-                            : Span.faint(
-                                    Message.of("{0} was due {1}: {2}", date.assignment(), time, date.exercises())));
+                            ? Span.plain(Message.of("{0} is due {1}:", date.assignment(), time))
+                            : Span.faint(Message.of("{0} was due {1}:", date.assignment(), time)));
+            date.exercises()
+                    .forEach(id -> page.indented(4, Span.plain("  "), Span.plain(line(id, date, state(workbook, id)))));
         }
         return page.line(Span.faint("/submit --class hands in your work, and /feedback shows your points."))
                 .gap()
                 .done();
+    }
+
+    private static boolean isShown(DueDate date, Instant now) {
+        return date.due().plus(SHOWN_AFTER_DUE).isAfter(now);
+    }
+
+    private static String line(String exercise, DueDate date, String state) {
+        return date.worthOf(exercise)
+                .map(worth -> Message.of(
+                        worth.countsExtended()
+                                ? "{0} (points: {1}; the extended check counts): {2}"
+                                : "{0} (points: {1}): {2}",
+                        exercise,
+                        worth.points(),
+                        state))
+                .orElseGet(() -> Message.of("{0}: {1}", exercise, state));
+    }
+
+    private static String state(Workbook workbook, String exercise) {
+        Optional<String> solution =
+                workbook.book().syllabus().find(exercise).flatMap(id -> HandInPlan.solution(workbook, id));
+        if (solution.isEmpty()) {
+            return "has not passed /check";
+        }
+        ClassroomLink classroom = workbook.classroom();
+        Optional<Boolean> isStored = classroom.hasStored(exercise, solution.get());
+        if (isStored.isEmpty() && classroom.mayHaveHandedIn(exercise)) {
+            return "has passed /check";
+        }
+        return isStored.orElse(false) ? "solved and handed in" : "solved, but this solution is not handed in";
+    }
+
+    /** The exercises that are due next, and those that were due lately. */
+    static Set<String> dueNow(List<DueDate> dates, Instant now) {
+        Instant next = dates.stream()
+                .map(DueDate::due)
+                .filter(now::isBefore)
+                .min(Comparator.naturalOrder())
+                .orElse(now);
+        return dates.stream()
+                .filter(date -> isShown(date, now) && !date.due().isAfter(next))
+                .flatMap(date -> date.exercises().stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** Empty unless the class gives points for the extended check, and the learner has never passed it. */
+    static Page extendedReminder(Workbook workbook, LessonId id) {
+        boolean counts = workbook.classroom().lastDueDates().stream()
+                .flatMap(date -> date.worthOf(id.toString()).stream())
+                .anyMatch(DueDate.Worth::countsExtended);
+        return counts && !workbook.standing().hasPassedExtended(id.toString())
+                ? Page.of(Span.warning(
+                        Message.of("In your class, {0} earns full points only if it also passes /check extended.", id)))
+                : Page.empty();
     }
 }

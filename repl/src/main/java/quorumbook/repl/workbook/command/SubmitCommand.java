@@ -5,10 +5,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.text.LimitedInput;
@@ -16,6 +17,7 @@ import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Words;
+import quorumbook.repl.classroom.learner.ClassroomLink;
 import quorumbook.repl.classroom.learner.Outcome;
 import quorumbook.repl.file.AnswerNote;
 import quorumbook.repl.page.Page;
@@ -23,14 +25,11 @@ import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.GraderLevel;
 import quorumbook.repl.workbook.Workbook;
 
-/**
- * Writes what was solved, and the attempt that is open, where whoever judges it looks for it: at the exercise's place in the
- * folder that is handed in.
- */
+/** Sends the files of a {@link HandInPlan} to the class, or writes them to a folder in the layout that graders expect. */
 final class SubmitCommand implements CommandHandler<Workbook> {
     private static final Path FOLDER = Path.of("submission");
     private static final String TO_CLASS = "--class";
-    private static final String REPLACE = "--replace";
+    static final String REPLACE = "--replace";
 
     @Override
     public Reply run(Workbook workbook, Words arguments) throws Exception {
@@ -40,44 +39,37 @@ final class SubmitCommand implements CommandHandler<Workbook> {
             return Reply.refused("Type /submit --class for your class, or /submit FOLDER for a folder, but not both.");
         }
         Path folder = words.isEmpty() ? FOLDER : words.path();
-        Map<LessonId, String> submissions =
-                submissions(workbook, each -> toClass || !Files.exists(program(folder, each)));
-        if (submissions.isEmpty()) {
+        LessonId open = workbook.lesson().id();
+        List<LessonId> exercises = workbook.book().exercises().stream()
+                .filter(id -> id.equals(open) || toClass || !Files.exists(program(folder, id)))
+                .sorted(Comparator.comparing(id -> !id.equals(open)))
+                .toList();
+        HandInPlan plan = new HandInPlan(workbook, exercises, (id, work) -> {
+            boolean mayReplace = id.equals(open) && arguments.all().contains(REPLACE);
+            return !mayReplace
+                    && (toClass ? mayDiffer(workbook.classroom(), id, work) : differs(file(folder, id), work));
+        });
+        Page warnings = plan.warnings(("/submit " + words.text()).strip());
+        if (plan.submissions().isEmpty()) {
+            if (!warnings.isEmpty()) {
+                return Reply.failed(
+                        Page.of(Span.warning("Nothing was handed in.")).then(warnings));
+            }
             workbook.session().exercise(); // says what to do where there is none
             return Reply.refused("You have typed nothing in this attempt. Solve the exercise, then /submit writes it.");
         }
-        LessonId open = workbook.lesson().id();
-        String work = submissions.get(open);
-        boolean keepsEarlier = work != null
-                && !arguments.all().contains(REPLACE)
-                && solution(workbook, open).isEmpty()
-                && (toClass
-                        ? workbook.classroom().mayHaveHandedIn(open.toString())
-                        : differs(file(folder, open), work));
-        if (keepsEarlier) {
-            submissions.remove(open);
-        }
-        if (submissions.isEmpty()) {
-            return Reply.failed(notReplaced(open, words));
-        }
-        Reply reply = toClass ? handIn(workbook, submissions) : writeAll(workbook, folder, submissions);
-        return keepsEarlier ? Reply.failed(reply.page().then(notReplaced(open, words))) : reply;
+        Reply reply = toClass ? handIn(workbook, plan) : writeAll(workbook, folder, plan);
+        Page page = reply.page().then(warnings);
+        return plan.omitsOpenAttempt() ? Reply.failed(page) : new Reply(page, reply.turn(), reply.scripts());
     }
 
-    private static Page notReplaced(LessonId exercise, Words target) {
-        return Page.writing()
-                .line(Span.warning(Message.of(
-                        "This attempt at {0} is not handed in. It has not passed /check, and could replace an"
-                                + " earlier hand-in that is worth more.",
-                        exercise)))
-                .line(
-                        Span.plain("To hand it in anyway, type "),
-                        Span.code(("/submit " + target.text()).strip() + " " + REPLACE))
-                .done();
+    private static boolean mayDiffer(ClassroomLink classroom, LessonId id, String work) {
+        return classroom.mayHaveHandedIn(id.toString())
+                && !classroom.hasStored(id.toString(), work).orElse(false);
     }
 
-    private static Reply writeAll(Workbook workbook, Path folder, Map<LessonId, String> submissions)
-            throws InterruptedException {
+    private static Reply writeAll(Workbook workbook, Path folder, HandInPlan plan) throws InterruptedException {
+        Map<LessonId, String> submissions = plan.submissions();
         Page.Writing page = Page.writing();
         for (Map.Entry<LessonId, String> each : submissions.entrySet()) {
             Path file = file(folder, each.getKey());
@@ -94,24 +86,25 @@ final class SubmitCommand implements CommandHandler<Workbook> {
             }
         }
         LessonId open = workbook.lesson().id();
-        if (hasNewerWork(workbook, submissions)) {
+        if (hasNewerWork(workbook, plan)) {
             page.line(Span.warning(Message.of(
                     "{0} is written as it passed /check, without what you typed since. /save FILE writes that.",
                     open)));
         }
         LessonId first = submissions.keySet().iterator().next();
-        return Reply.done(page.page(whatNext(folder, Submission.check(first, file(folder, first))))
+        return Reply.done(page.page(
+                        whatNext(folder, Submission.check(first, file(folder, first)), plan.hasPassed(first)))
                 .done());
     }
 
-    private static Reply handIn(Workbook workbook, Map<LessonId, String> submissions) throws InterruptedException {
+    private static Reply handIn(Workbook workbook, HandInPlan plan) throws InterruptedException {
         Map<String, String> texts = new LinkedHashMap<>();
         Page.Writing warnings = Page.writing();
-        submissions.forEach((exercise, text) -> {
+        plan.submissions().forEach((exercise, text) -> {
             texts.put(exercise.toString(), text);
             warnings.page(GraderLevel.warning(workbook.book(), exercise, text));
         });
-        if (hasNewerWork(workbook, submissions)) {
+        if (hasNewerWork(workbook, plan)) {
             warnings.line(Span.warning(Message.of(
                     "{0} is sent as it passed /check, without what you typed since.",
                     workbook.lesson().id())));
@@ -120,48 +113,18 @@ final class SubmitCommand implements CommandHandler<Workbook> {
         return JoinCommand.reply(new Outcome(outcome.succeeded(), outcome.page().then(warnings.done())));
     }
 
-    private static boolean hasNewerWork(Workbook workbook, Map<LessonId, String> submissions)
-            throws InterruptedException {
-        return typed(workbook)
-                .filter(text -> !isSameWork(
-                        text, submissions.getOrDefault(workbook.lesson().id(), text)))
-                .isPresent();
+    private static boolean hasNewerWork(Workbook workbook, HandInPlan plan) throws InterruptedException {
+        LessonId open = workbook.lesson().id();
+        return plan.hasPassed(open)
+                && workbook.lesson()
+                        .work()
+                        .filter(text -> !isSameWork(text, plan.submissions().getOrDefault(open, text)))
+                        .isPresent();
     }
 
     /** Reading /answer after passing changes the note in the text, and is no further work. */
     private static boolean isSameWork(String one, String other) {
         return AnswerNote.removedFrom(one).equals(AnswerNote.removedFrom(other));
-    }
-
-    /** The open exercise first. */
-    private static Map<LessonId, String> submissions(Workbook workbook, Predicate<LessonId> isWanted)
-            throws InterruptedException {
-        Map<LessonId, String> submissions = new LinkedHashMap<>();
-        LessonId open = workbook.lesson().id();
-        // What has passed goes before what was typed since: that may be a line or two of another try.
-        Optional<String> typed = typed(workbook);
-        solution(workbook, open).or(() -> typed).ifPresent(text -> submissions.put(open, text));
-        for (LessonId each : workbook.book().syllabus().lessons()) {
-            if (!each.equals(open) && isWanted.test(each)) {
-                solution(workbook, each).ifPresent(text -> submissions.put(each, text));
-            }
-        }
-        return submissions;
-    }
-
-    private static Optional<String> solution(Workbook workbook, LessonId exercise) {
-        try {
-            return workbook.solutions().of(exercise);
-        } catch (IOException e) {
-            workbook.screen()
-                    .happened(Page.of(Span.warning(
-                            Message.of("Your solution of {0} cannot be read ({1}).", exercise, Submission.why(e)))));
-            return Optional.empty();
-        }
-    }
-
-    private static Optional<String> typed(Workbook workbook) throws InterruptedException {
-        return workbook.session().hasExercise() ? workbook.lesson().work() : Optional.empty();
     }
 
     private static Path file(Path folder, LessonId exercise) {
@@ -211,13 +174,16 @@ final class SubmitCommand implements CommandHandler<Workbook> {
                                 .orElse(""))));
     }
 
-    private static Page whatNext(Path folder, String check) {
+    private static Page whatNext(Path folder, String check, boolean hasPassed) {
         return Page.writing()
                 .line(
-                        Span.plain("The grader may use other names and values. Make sure that it still passes: "),
+                        Span.plain(
+                                hasPassed
+                                        ? "The grader may use other names and values. Make sure that it still passes: "
+                                        : "To see what the grader will say, run: "),
                         Span.code(check))
                 .line(
-                        Span.plain("Solve your other exercises and /submit again, then hand in the folder "),
+                        Span.plain("Type /submit again when you have solved more, then hand in the folder "),
                         Span.code(folder.toString()),
                         Span.plain("."))
                 .done();

@@ -207,6 +207,36 @@ class GradeIT {
     }
 
     @Test
+    void aBareProgramGetsTheLessonsHelpersAndIsToldOfOthers() throws Exception {
+        for (String helper : List.of("untilAnswered", "myRetry")) {
+            Path file = learner(helper, "compare-and-set/answer").resolve("zookeeper/compare-and-set.jsh");
+            String read = "zk.getData(path, false, stat)";
+            Files.writeString(file, Files.readString(file).replace(read, helper + "(() -> " + read + ")"));
+        }
+
+        GradeProcess graded = GradeProcess.start(
+                folder,
+                "grade",
+                "--trust",
+                handedIn.toString(),
+                "--exercise=compare-and-set",
+                "--jobs=1",
+                "--out=" + out());
+
+        assertThat(graded.exitCode()).as(graded.said()).isZero();
+        assertThat(out().resolve(VerdictTable.FILE))
+                .content()
+                .contains("untilAnswered,zookeeper/compare-and-set,pass,");
+        assertThat(out().resolve("learners/myretry.html"))
+                .content(UTF_8)
+                .contains("The file uses myRetry(), which", "/submit")
+                .doesNotContain("published");
+        assertThat(out().resolve("index.html"))
+                .content(UTF_8)
+                .contains("the work of myRetry was not written by /submit", ">bare file</small>", ">published</small>");
+    }
+
+    @Test
     void whoIsCalledOtherwiseCanBeLookedUpAfterwards() throws Exception {
         Files.createDirectories(handedIn.resolve("ana maria").resolve("zookeeper"));
 

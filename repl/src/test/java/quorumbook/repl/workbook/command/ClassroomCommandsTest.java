@@ -6,6 +6,7 @@ import static quorumbook.repl.classroom.Fixtures.eventuallyContains;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.command.InputDispatcher;
 import quorumbook.repl.classroom.LocalClass;
 import quorumbook.repl.page.Conversation.Turn;
@@ -76,5 +77,55 @@ class ClassroomCommandsTest extends AtThePrompt {
             assertThat(dialogue.submit("/submit --class --replace")).isEqualTo(Turn.DONE);
             eventuallyContains(() -> Files.readString(handedIn), "delete");
         }
+    }
+
+    @Test
+    void startedWorkThatIsDueIsHandedInFromAnyLessonAndTheRestIsNamed() throws Exception {
+        Files.writeString(
+                folder.resolve("rubric.yaml"), "exercises: {zookeeper/lock: {points: 12, checks: {extended: 2}}}");
+        Path term = Files.writeString(folder.resolve("term.yaml"), """
+                rubric: rubric.yaml
+                assignments:
+                  - {name: one, exercises: [tree, missed-events, lock, multi], due: 2097-03-04 23:59 UTC}
+                  - {name: two, exercises: [node-kinds], due: 2097-03-11 23:59 UTC}
+                """);
+        try (LocalClass teacher = new LocalClass(folder.resolve("class"))) {
+            teacher.restartWith(Files.writeString(folder.resolve("roster.csv"), "Name\nAna\n"), term);
+            dialogue.submit("/join " + teacher.invitation() + " Ana");
+            eventuallyContains(screen::text, "You have joined");
+            workbook.solutions().keep(LessonId.of("zookeeper/lock"), "// solved");
+            typeIn("missed-events", "/predict set-twice 1");
+            typeIn("node-kinds", "zk ls /");
+            typeIn("tree", "zk create /a");
+            dialogue.submit("/goto multi");
+            dialogue.submit("/lessons");
+
+            dialogue.submit("/submit --class");
+            eventuallyContains(screen::text, "Handed in");
+            dialogue.submit("/submit --class");
+            dialogue.submit("/lessons");
+
+            Path handedIn = teacher.submissions().resolve("Ana/zookeeper");
+            assertThat(handedIn.resolve("missed-events.jsh"))
+                    .content()
+                    .contains("answered for draw 1", "void mirror(")
+                    .endsWith("/predict set-twice 1\n");
+            assertThat(handedIn.resolve("tree.jsh")).content().endsWith("zk create /a\n");
+            assertThat(screen.text().replaceAll("\\s+", " "))
+                    .containsSubsequence(
+                            "zookeeper/lock (points: 12; the extended check counts): solved, but this solution is not handed in",
+                            "zookeeper/tree has not passed /check",
+                            "zookeeper/lock earns full points only if",
+                            "left out: zookeeper/node-kinds.",
+                            "also expects zookeeper/multi,",
+                            "solved and handed in")
+                    .doesNotContain("--replace");
+        }
+    }
+
+    private void typeIn(String exercise, String input) {
+        workbook.navigator().open(LessonId.of("zookeeper/" + exercise));
+        workbook.session().recordInput(input);
+        workbook.session().inputEnded();
     }
 }

@@ -24,7 +24,9 @@ class SubmitCommandTest extends AtThePrompt {
 
         assertThat(handedIn.resolve("zookeeper/tree.jsh"))
                 .hasContent("// zookeeper/tree, answered for draw 1\n// /answer opened: no\nzk create /a\n");
-        assertThat(screen.text()).contains("Wrote ", "hand in the folder " + handedIn);
+        assertThat(screen.text())
+                .contains("Wrote ", "hand in the folder " + handedIn, "zookeeper/tree has not passed /check")
+                .doesNotContain("still passes");
     }
 
     @Test

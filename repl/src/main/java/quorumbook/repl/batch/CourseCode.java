@@ -1,0 +1,57 @@
+package quorumbook.repl.batch;
+
+import java.nio.file.Files;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import quorumbook.labs.io.Unexpected;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.grading.prove.Answer;
+import quorumbook.repl.grading.prove.AnswerFolder;
+import quorumbook.repl.grading.prove.ProofException;
+
+/** The code of an exercise that no learner has written. */
+record CourseCode(Book book, LessonId exercise) {
+    /**
+     * The starter, the model answer of the stage before, and the lesson's examples. Those of other lessons count if a submission contains
+     * them, since {@code /submit} includes the helpers that a program uses.
+     */
+    Stream<String> base(Collection<String> submissions) {
+        Stream<String> start = Stream.of(
+                        book.starter(book.firstStage(exercise)),
+                        book.stageBefore(exercise).flatMap(book::answer))
+                .flatMap(Optional::stream);
+        Stream<String> borrowed = book.syllabus().lessons().stream()
+                .flatMap(this::examples)
+                .filter(example -> submissions.stream().anyMatch(text -> text.contains(example)));
+        return Stream.of(start, examples(exercise), borrowed)
+                .flatMap(code -> code)
+                .distinct();
+    }
+
+    private Stream<String> examples(LessonId lesson) {
+        return book.javaExamples(lesson).stream().map(run -> run.source().strip());
+    }
+
+    /** The right answers that are installed, the model answer first. Ours are public even if the course hides them. */
+    List<Answer> answers() {
+        AnswerFolder folder = new AnswerFolder(book.answers(exercise), book);
+        try {
+            return book
+                    .lab(exercise)
+                    .filter(lab -> Files.isDirectory(folder.folder(lab)))
+                    .map(folder::answers)
+                    .orElse(List.of())
+                    .stream()
+                    .filter(Answer::isRight)
+                    .sorted(Comparator.comparing(Answer::name))
+                    .toList();
+        } catch (ProofException e) {
+            Unexpected.log("Submissions are not compared with the answers of " + exercise + ".", e);
+            return List.of();
+        }
+    }
+}

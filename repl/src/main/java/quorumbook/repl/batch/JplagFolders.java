@@ -1,0 +1,69 @@
+package quorumbook.repl.batch;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import quorumbook.labs.io.AtomicFiles;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.grading.format.FileName;
+import quorumbook.repl.grading.gradebook.ClassGrades;
+import quorumbook.repl.grading.prove.Answer;
+import quorumbook.repl.input.ScriptClass;
+
+/** Writes each programming exercise's submissions, published answers and base code as the folders of Java files that JPlag reads. */
+public final class JplagFolders {
+    public static final String NAME = "jplag";
+
+    /** JPlag refuses base code that is shorter than one match, which some starters are. No program has this code. */
+    private static final String PADDING = "enum PaddingForJPlag {}\n".repeat(10);
+
+    private JplagFolders() {}
+
+    static Path write(Path out, ClassGrades grades, StoredAttempts attempts) throws IOException {
+        Path root = out.resolve(NAME);
+        Book book = attempts.book();
+        List<Path> written = new ArrayList<>();
+        for (LessonId exercise :
+                book.exercises().stream().filter(book::asksForProgram).toList()) {
+            Map<String, String> programs = new TreeMap<>();
+            attempts.submissions(grades, exercise).forEach((result, text) -> programs.put(result.learner(), text));
+            if (!programs.isEmpty()) {
+                written.addAll(
+                        writeExercise(root.resolve(exercise.toString()), new CourseCode(book, exercise), programs));
+            }
+        }
+        Leftovers.remove(root, written);
+        return root;
+    }
+
+    /** @param programs by learner */
+    static List<Path> writeExercise(Path folder, CourseCode code, Map<String, String> programs) throws IOException {
+        List<Path> written = new ArrayList<>();
+        for (Map.Entry<String, String> each : programs.entrySet()) {
+            written.addAll(writeScripts(
+                    folder.resolve("submissions").resolve(FileName.of(each.getKey())), Stream.of(each.getValue())));
+        }
+        Path published = Files.createDirectories(folder.resolve("published"));
+        for (Answer answer : code.answers()) {
+            written.addAll(writeScripts(published.resolve(answer.name()), Stream.of(answer.text())));
+        }
+        Stream<String> base = Stream.concat(code.base(programs.values()), Stream.of(PADDING));
+        written.addAll(writeScripts(folder.resolve("base"), base));
+        return written;
+    }
+
+    private static List<Path> writeScripts(Path folder, Stream<String> scripts) throws IOException {
+        List<Path> written = new ArrayList<>();
+        for (String source : scripts.flatMap(script -> new ScriptClass(script).files().stream())
+                .toList()) {
+            written.add(AtomicFiles.write(folder.resolve("Part" + (written.size() + 1) + ".java"), source));
+        }
+        return written;
+    }
+}

@@ -1,0 +1,107 @@
+package quorumbook.repl.batch;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import quorumbook.labs.history.Sentence;
+import quorumbook.labs.kit.Message;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.file.AnswerNote;
+import quorumbook.repl.grading.gradebook.ClassGrades;
+import quorumbook.repl.grading.report.SubmissionMark;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.rubric.Adjustment;
+import quorumbook.repl.grading.rubric.Scored;
+import quorumbook.repl.grading.run.BareProgram;
+
+/** Reads the submitted texts for copies, opened answers and incomplete files. It takes the versions that count, so a learner's two laptops are no copy. */
+final class SubmissionReview {
+    private final List<String> remarks = new ArrayList<>();
+
+    // Both by the id of the attempt.
+    private final Map<String, Set<SubmissionMark>> marks = new HashMap<>();
+    private final Map<String, List<Sentence>> notes = new HashMap<>();
+
+    SubmissionReview(ClassGrades grades, StoredAttempts attempts) throws IOException {
+        for (LessonId exercise : attempts.book().exercises()) {
+            Map<AttemptResult, String> texts = attempts.submissions(grades, exercise);
+            if (!texts.isEmpty()) {
+                findIncomplete(exercise, texts, attempts);
+                findCopies(exercise, texts, SamePrograms.of(attempts.book(), exercise, texts.values()));
+            }
+        }
+    }
+
+    private void findIncomplete(LessonId exercise, Map<AttemptResult, String> texts, StoredAttempts attempts) {
+        List<String> learners = new ArrayList<>();
+        texts.forEach((result, text) -> {
+            List<Sentence> missing = BareProgram.of(attempts.book(), exercise, text)
+                    .filter(any -> result.verdict() == Outcome.FAIL)
+                    .flatMap(bare -> attempts.stored(result).history().map(history -> bare.missing(result, history)))
+                    .orElse(List.of());
+            if (!missing.isEmpty()) {
+                notes.put(result.attempt(), missing);
+                mark(result, SubmissionMark.INCOMPLETE);
+                learners.add(result.learner());
+            }
+        });
+        if (!learners.isEmpty()) {
+            remarks.add(Message.of(
+                    "{0}: the work of {1} was not written by /submit, and lacks predictions or helpers. Ask for the file that /submit writes, which may earn more.",
+                    exercise, learners));
+        }
+    }
+
+    private void findCopies(LessonId exercise, Map<AttemptResult, String> texts, SamePrograms programs) {
+        Map<String, List<String>> byAnswer = new TreeMap<>();
+        texts.forEach((result, text) -> {
+            programs.add(result.learner(), text);
+            programs.publishedIn(text).ifPresent(answer -> {
+                byAnswer.computeIfAbsent(answer, any -> new ArrayList<>()).add(result.learner());
+                mark(result, SubmissionMark.PUBLISHED);
+            });
+            if (AnswerNote.in(text) == AnswerNote.OPENED) {
+                mark(result, SubmissionMark.ANSWER_OPENED);
+            }
+        });
+        byAnswer.forEach((answer, learners) -> remarks.add(Message.of(
+                "{0}: the work of {1} has the code or a comment of the published answers/{0}/{2}.jsh. Points are unchanged.",
+                exercise, learners, answer)));
+        for (List<String> group : programs.groups()) {
+            remarks.add(Message.of(
+                    "{0}: the programs of {1} are the same apart from comments, layout and names. Their points are unchanged.",
+                    exercise, group));
+            texts.keySet().stream()
+                    .filter(result -> group.contains(result.learner()))
+                    .forEach(result -> mark(result, SubmissionMark.SAME_AS_ANOTHER));
+        }
+    }
+
+    private void mark(AttemptResult result, SubmissionMark mark) {
+        marks.computeIfAbsent(result.attempt(), any -> EnumSet.noneOf(SubmissionMark.class))
+                .add(mark);
+    }
+
+    List<String> remarks() {
+        return remarks;
+    }
+
+    Map<String, Set<SubmissionMark>> marks() {
+        return marks;
+    }
+
+    /** Adds what the learner is told about an incomplete file. */
+    Scored withNotes(Scored scored) {
+        Adjustment adjustment = scored.adjustment();
+        for (Sentence note : notes.getOrDefault(scored.result().attempt(), List.of())) {
+            adjustment = adjustment.with(note);
+        }
+        return scored.with(adjustment);
+    }
+}

@@ -1,0 +1,27 @@
+package quorumbook.repl.grading.rubric;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import quorumbook.repl.course.Book;
+
+/** The checks of each exercise of a course, which a rubric may name. */
+public record CourseChecks(Map<String, Declared> exercises) {
+    public static CourseChecks of(Book book) {
+        Map<String, Declared> exercises = new LinkedHashMap<>();
+        book.exercises()
+                .forEach(id ->
+                        exercises.put(id.toString(), Declared.of(book.lab(id).orElseThrow())));
+        return new CourseChecks(exercises);
+    }
+
+    /** @throws IllegalArgumentException if the file cannot be read, or has a mistake */
+    public Rubric rubric(Path file) {
+        try {
+            return Rubric.read(file, exercises);
+        } catch (IOException e) {
+            throw new IllegalArgumentException("Cannot read %s (%s).".formatted(file, e.getMessage()), e);
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package quorumbook.repl.grading.run;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.labs.history.History;
+import quorumbook.labs.history.Sentence;
+import quorumbook.labs.kit.RequiredMethods;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.file.AnswerNote;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.input.InputReader;
+import quorumbook.repl.input.ScriptClass;
+import quorumbook.repl.input.SubmittedProgram;
+
+/** A program's file that was handed in by itself. It lacks what {@code /submit} adds: helpers and predictions. */
+public record BareProgram(Book book, LessonId exercise, String text) {
+    private static final int MAX_NAMES_SHOWN = 5;
+
+    /** Empty for a file that the workbook has written to be handed in, and for an exercise without a program. */
+    public static Optional<BareProgram> of(Book book, LessonId exercise, String text) {
+        boolean isBare = book.asksForProgram(exercise) && AnswerNote.in(text) == AnswerNote.NOT_RECORDED;
+        return isBare ? Optional.of(new BareProgram(book, exercise, text)) : Optional.empty();
+    }
+
+    /** The text to run. The program's lines keep their numbers. */
+    String withLessonHelpers(Map<String, String> given) {
+        List<String> helpers = new LessonHelpers(book, exercise, given).usedBy(text);
+        SubmittedProgram parts = SubmittedProgram.of(text);
+        return helpers.isEmpty()
+                ? text
+                : new SubmittedProgram(parts.program(), InputReader.write(helpers) + parts.helpers(), parts.typed())
+                        .text();
+    }
+
+    /** Tells the learner what the file lacked in a run that failed. */
+    public List<Sentence> missing(AttemptResult result, History history) {
+        List<Sentence> notes = new ArrayList<>();
+        List<String> unanswered = book.lab(exercise).orElseThrow().questions().keySet().stream()
+                .filter(question -> history.prediction(question).isEmpty())
+                .toList();
+        if (!unanswered.isEmpty()) {
+            notes.add(Sentence.of(
+                    "The file has no prediction for {0}. Predictions that you type at the prompt are not in your program's file. Hand in the file that /submit writes.",
+                    unanswered));
+        }
+        List<String> undeclared = RequiredMethods.wereNotCallable(history) ? undeclared(result) : List.of();
+        if (!undeclared.isEmpty()) {
+            notes.add(Sentence.of(
+                    "The file uses {0}, which it does not declare. Hand in the file that /submit writes, because that includes the helpers that you have defined elsewhere.",
+                    undeclared));
+        }
+        return notes;
+    }
+
+    /** Only the compiler knows inherited members, so a name counts only if its error has that name too. */
+    private List<String> undeclared(AttemptResult result) {
+        Set<String> inErrors = result.checks().stream()
+                .flatMap(check -> Stream.of(check.actual().split("\\P{javaJavaIdentifierPart}+", -1)))
+                .collect(Collectors.toSet());
+        String asRun = withLessonHelpers(
+                book.lab(exercise).orElseThrow().given(result.seed()).values());
+        return LessonHelpers.unresolved(new ScriptClass(asRun)).stream()
+                .filter(name -> inErrors.contains(LessonHelpers.word(name)))
+                .limit(MAX_NAMES_SHOWN)
+                .toList();
+    }
+}

@@ -1,0 +1,105 @@
+package quorumbook.repl.grading.run;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import quorumbook.labs.kit.RequiredMethods;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.engine.Predefined;
+import quorumbook.repl.input.InputReader;
+import quorumbook.repl.input.ParsedInput;
+import quorumbook.repl.input.ScriptClass;
+
+/** Finds the definitions of the lessons' examples that a program uses. At the prompt, it got them when the learner ran the examples. */
+record LessonHelpers(Book book, LessonId exercise, Map<String, String> given) {
+    /** Each name is searched for in all lessons. */
+    private static final int MAX_NAMES = 100;
+
+    private static final Set<String> NO_HELPERS = Set.of("this", "super", "java", "javax", "org", "com", "quorumbook");
+
+    /** The helpers in an order in which they can be defined. A method that the task asks for is never among them. */
+    List<String> usedBy(String program) {
+        List<String> helpers = new ArrayList<>();
+        ScriptClass script = new ScriptClass(program);
+        collect(script, script, new HashSet<>(), helpers);
+        return helpers;
+    }
+
+    private void collect(ScriptClass user, ScriptClass program, Set<String> seen, List<String> helpers) {
+        for (String name : unresolved(user)) {
+            if (seen.size() < MAX_NAMES && !program.declares(name) && seen.add(name) && !isAskedFor(name)) {
+                definition(name).ifPresent(helper -> {
+                    collect(new ScriptClass(helper), program, seen, helpers);
+                    helpers.add(helper);
+                });
+            }
+        }
+    }
+
+    /** The names that are neither declared, imported nor predefined. Inherited members and the labels of a switch are among them. */
+    static List<String> unresolved(ScriptClass script) {
+        List<String> imports = Stream.of(script.imports(), Predefined.allImports(), List.of("import java.lang.*;"))
+                .flatMap(List::stream)
+                .toList();
+        return script.undeclared().stream()
+                .filter(name -> !NO_HELPERS.contains(word(name)) && !Predefined.NAMES.contains(word(name)))
+                .filter(name -> imports.stream().noneMatch(each -> isImported(word(name), each)))
+                .toList();
+    }
+
+    static String word(String name) {
+        return name.replace("()", "");
+    }
+
+    private static boolean isImported(String name, String declaration) {
+        String path = declaration.replaceAll("^import\\s+|;$", "").replace('.', '/');
+        return path.endsWith("/" + name)
+                || (path.endsWith("*") && ClassLoader.getSystemResource(path.replace("*", name + ".class")) != null);
+    }
+
+    /** If an exercise does not name its methods, any of the starter's may be one. */
+    private boolean isAskedFor(String name) {
+        List<String> required = RequiredMethods.of(book.lab(exercise).orElseThrow());
+        return required.isEmpty()
+                ? new ScriptClass(book.starter(book.firstStage(exercise)).orElse("")).declares(name)
+                : required.contains(word(name));
+    }
+
+    /** The exercise's own lesson comes first. Within a lesson, the last definition counts. */
+    private Optional<String> definition(String name) {
+        return Stream.concat(Stream.of(exercise), book.syllabus().lessons().stream())
+                .distinct()
+                .flatMap(lesson -> examples(lesson)
+                        .filter(example -> example.contains(word(name)) || example.startsWith("import "))
+                        .flatMap(example -> InputReader.FOR_VALID_JAVA.split(example).stream())
+                        .map(ParsedInput::of)
+                        // The variables of other lessons belong to other servers.
+                        .filter(input -> lesson.equals(exercise) || !input.isVariable())
+                        .flatMap(input -> defining(name, input).stream())
+                        .reduce((earlier, later) -> later)
+                        .stream())
+                .findFirst();
+    }
+
+    private static Optional<String> defining(String name, ParsedInput input) {
+        if (input.isImport()) {
+            // A whole package could make other names of the program ambiguous, as java.sql does with Date.
+            return isImported(word(name), input.text())
+                    ? Optional.of(input.text().replace("*", name))
+                    : Optional.empty();
+        }
+        boolean defines = input.names().contains(word(name)) && input.isMethod() == name.endsWith("()");
+        return defines ? Optional.of(input.text()) : Optional.empty();
+    }
+
+    private Stream<String> examples(LessonId lesson) {
+        return book.javaExamples(lesson).stream()
+                .map(run -> (lesson.equals(exercise) ? run.filledWith(given) : run).source())
+                .filter(source -> !source.contains("${"));
+    }
+}

@@ -1,0 +1,138 @@
+package quorumbook.repl.input;
+
+import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.IdentifierTree;
+import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.tree.TypeParameterTree;
+import com.sun.source.tree.VariableTree;
+import com.sun.source.util.TreeScanner;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The Java of a script as the members of one class, for tools that read only source files. It parses, but need not compile. */
+public final class ScriptClass {
+    /** A stranger's text is parsed here without a time limit. */
+    private static final int MAX_LINES = 3000;
+
+    private static final int MAX_LINES_WITHOUT_END = 20;
+
+    private final List<String> imports = new ArrayList<>();
+    private final List<String> members = new ArrayList<>();
+    private final List<JavaFile> sources = new ArrayList<>();
+    private final Set<String> declared = new HashSet<>();
+    private final Set<String> used = new TreeSet<>();
+
+    public ScriptClass(String script) {
+        String text = script.lines().limit(MAX_LINES).collect(Collectors.joining("\n"));
+        for (String input : new InputReader(ScriptClass::needsMore).split(text)) {
+            if (Language.of(input) == Language.JAVA) {
+                JavaSources.of(input)
+                        .ifPresentOrElse(found -> found.files().forEach(this::addFile), () -> addSnippet(input));
+            }
+        }
+    }
+
+    /** At the prompt, a statement needs no semicolon. */
+    private static boolean needsMore(String java) {
+        return !JavaOutline.of(java).endsDeclaration()
+                && java.lines().count() < MAX_LINES_WITHOUT_END
+                && !java.startsWith("import ")
+                && !inClass(asBlock(java)).isValid();
+    }
+
+    private static String asBlock(String java) {
+        return "{\n" + java + "\n;}";
+    }
+
+    private static FileStructure inClass(String member) {
+        return FileStructure.parse("class W {" + member + "\n}");
+    }
+
+    private void addSnippet(String java) {
+        for (String member : List.of(java, asBlock(java))) {
+            FileStructure parsed = inClass(member);
+            if (parsed.isValid()) {
+                members.add(member);
+                scanNames(parsed);
+                return;
+            }
+        }
+        JavaFile file = JavaFile.unnamed(java + "\n;");
+        if (file.structure().isValid() && file.types().isEmpty()) {
+            imports.addAll(file.imports());
+        } else {
+            addFile(file);
+        }
+    }
+
+    private void scanNames(FileStructure parsed) {
+        try {
+            new NameScanner().scan(parsed.types(), null);
+        } catch (StackOverflowError nestedTooDeep) {
+            // The compiler reports such code.
+            used.clear();
+        }
+    }
+
+    /** Code with a syntax error becomes a comment, and may declare any of its words. */
+    private void addFile(JavaFile file) {
+        if (file.isValid()) {
+            sources.add(file);
+            declared.addAll(file.typeNames());
+        } else {
+            members.add(file.text().replace("\\u", "\\ u").replaceAll("(?m)^", "// "));
+            new JavaWords(file.text()).names().forEach(word -> declared.addAll(List.of(word, word + "()")));
+        }
+    }
+
+    public List<String> imports() {
+        return List.copyOf(imports);
+    }
+
+    /** The simple names that the snippets use and declare nowhere, including imported ones. A method is written as {@code name()}. */
+    public List<String> undeclared() {
+        return used.stream().filter(name -> !declared.contains(name)).toList();
+    }
+
+    public boolean declares(String name) {
+        return declared.contains(name);
+    }
+
+    /** The text of the class, without imports, and of each source file that the script contains. */
+    public List<String> files() {
+        Stream<String> own = members.isEmpty()
+                ? Stream.empty()
+                : Stream.of("class Program {\n" + String.join("\n\n", members) + "\n}\n");
+        return Stream.concat(own, sources.stream().map(JavaFile::text)).toList();
+    }
+
+    private final class NameScanner extends TreeScanner<@Nullable Void, @Nullable Void> {
+        @Override
+        public @Nullable Void scan(@Nullable Tree tree, @Nullable Void unused) {
+            if (tree instanceof MethodInvocationTree call && call.getMethodSelect() instanceof IdentifierTree name) {
+                used.add(name.getName() + "()");
+                return scan(call.getArguments(), null);
+            }
+            if (tree instanceof IdentifierTree name) {
+                used.add(name.getName().toString());
+            } else if (tree instanceof MethodTree method) {
+                declared.add(method.getName() + "()");
+            } else if (tree instanceof VariableTree variable) {
+                declared.add(variable.getName().toString());
+            } else if (tree instanceof ClassTree type) {
+                declared.add(type.getSimpleName().toString());
+            } else if (tree instanceof TypeParameterTree type) {
+                declared.add(type.getName().toString());
+            }
+            return super.scan(tree, null);
+        }
+    }
+}

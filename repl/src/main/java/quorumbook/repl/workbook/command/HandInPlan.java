@@ -1,0 +1,148 @@
+package quorumbook.repl.workbook.command;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+import quorumbook.labs.io.Unexpected;
+import quorumbook.labs.kit.Message;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.classroom.protocol.DueDate;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.workbook.Standing;
+import quorumbook.repl.workbook.Workbook;
+
+/** Chooses what {@code /submit} hands in, and names what has not passed or is left out. */
+final class HandInPlan {
+    private final Workbook workbook;
+    private final BiPredicate<LessonId, String> keepsEarlier;
+    private final Map<LessonId, String> submissions = new LinkedHashMap<>();
+    private final List<LessonId> unsolved = new ArrayList<>();
+    private final List<LessonId> withheld = new ArrayList<>();
+    private final List<LessonId> leftOut = new ArrayList<>();
+    private final List<LessonId> missing = new ArrayList<>();
+
+    /**
+     * @param exercises those that may be handed in
+     * @param keepsEarlier whether that unsolved work must not replace what is there already
+     */
+    HandInPlan(Workbook workbook, List<LessonId> exercises, BiPredicate<LessonId, String> keepsEarlier)
+            throws InterruptedException {
+        this.workbook = workbook;
+        this.keepsEarlier = keepsEarlier;
+        List<DueDate> dates = workbook.classroom().dueDates();
+        Set<String> due = DueDates.dueNow(dates, Instant.now());
+        for (LessonId id : exercises) {
+            boolean mayBeAssigned = dates.isEmpty()
+                    || dates.stream().anyMatch(date -> date.exercises().contains(id.toString()));
+            // What has passed goes before what was typed since: that may be a line or two of another try.
+            Optional<String> solution = solution(workbook, id);
+            if (solution.isPresent()) {
+                submissions.put(id, solution.get());
+            } else if (mayBeAssigned || isOpen(id)) {
+                chooseUnsolved(id, due.contains(id.toString()));
+            }
+        }
+    }
+
+    private void chooseUnsolved(LessonId id, boolean isDue) throws InterruptedException {
+        boolean isStarted = workbook.navigator().isStarted(id);
+        // The solution of an exercise that has passed in an IDE is not the attempt that this workbook has.
+        boolean hasPassedElsewhere = workbook.standing()
+                .lesson(id.toString())
+                .filter(lesson -> lesson.mark() == Standing.Mark.PASSED)
+                .isPresent();
+        boolean isWanted = isOpen(id) || (isDue && isStarted && !hasPassedElsewhere);
+        Optional<String> work = isWanted ? work(id) : Optional.empty();
+        if (work.isPresent() && keepsEarlier.test(id, work.get())) {
+            withheld.add(id);
+        } else if (work.isPresent()) {
+            submissions.put(id, work.get());
+            unsolved.add(id);
+        } else if (isStarted) {
+            leftOut.add(id);
+        } else if (isDue) {
+            missing.add(id);
+        }
+    }
+
+    /** One unreadable program must not keep the other exercises from being handed in. */
+    private Optional<String> work(LessonId id) throws InterruptedException {
+        try {
+            return workbook.navigator().work(id);
+        } catch (IllegalArgumentException e) {
+            Unexpected.logUnlessRefusal(e);
+            workbook.screen().happened(Page.of(Span.warning(String.valueOf(e.getMessage()))));
+            return Optional.empty();
+        }
+    }
+
+    static Optional<String> solution(Workbook workbook, LessonId exercise) {
+        try {
+            return workbook.solutions().of(exercise);
+        } catch (IOException e) {
+            workbook.screen()
+                    .happened(Page.of(Span.warning(
+                            Message.of("Your solution of {0} cannot be read ({1}).", exercise, Submission.why(e)))));
+            return Optional.empty();
+        }
+    }
+
+    private boolean isOpen(LessonId id) {
+        return id.equals(workbook.lesson().id());
+    }
+
+    Map<LessonId, String> submissions() {
+        return submissions;
+    }
+
+    boolean hasPassed(LessonId id) {
+        return submissions.containsKey(id) && !unsolved.contains(id);
+    }
+
+    boolean omitsOpenAttempt() {
+        return Stream.concat(withheld.stream(), leftOut.stream()).anyMatch(this::isOpen);
+    }
+
+    /** @param command as it was typed, without {@code --replace} */
+    Page warnings(String command) {
+        Page.Writing page = Page.writing();
+        for (LessonId id : submissions.keySet()) {
+            page.page(
+                    hasPassed(id)
+                            ? DueDates.extendedReminder(workbook, id)
+                            : Page.of(Span.warning(Message.of(
+                                    "{0} has not passed /check. It is included as it is, and may earn only some points, or none.",
+                                    id))));
+        }
+        for (LessonId id : withheld) {
+            page.line(Span.warning(Message.of(
+                            "This attempt at {0} is not handed in. It has not passed /check, and could replace an earlier hand-in that is worth more.",
+                            id)))
+                    .line(
+                            Span.plain(
+                                    isOpen(id)
+                                            ? "To hand it in anyway, type "
+                                            : Message.of("To hand it in anyway, type /goto {0} and then ", id)),
+                            Span.code(command + " " + SubmitCommand.REPLACE));
+        }
+        if (!leftOut.isEmpty()) {
+            page.line(Span.warning(Message.of(
+                    "This work has not passed /check, and is left out: {0}. To include an exercise, open it with /goto, and type {1} there.",
+                    leftOut, command)));
+        }
+        if (!missing.isEmpty()) {
+            page.line(Span.warning(
+                    Message.of("Your class also expects {0}, for which this workbook has no work.", missing)));
+        }
+        return page.done();
+    }
+}
