@@ -45,11 +45,12 @@ public final class ScriptClass {
         return !JavaOutline.of(java).endsDeclaration()
                 && java.lines().count() < MAX_LINES_WITHOUT_END
                 && !java.startsWith("import ")
-                && !inClass(asBlock(java)).isValid();
+                && asInitializers(java).noneMatch(member -> inClass(member).isValid());
     }
 
-    private static String asBlock(String java) {
-        return "{\n" + java + "\n;}";
+    /** As statements, and as an expression. */
+    private static Stream<String> asInitializers(String java) {
+        return Stream.of("{\n" + java + "\n;}", "Object $ = " + java + "\n;");
     }
 
     private static FileStructure inClass(String member) {
@@ -57,7 +58,8 @@ public final class ScriptClass {
     }
 
     private void addSnippet(String java) {
-        for (String member : List.of(java, asBlock(java))) {
+        for (String member :
+                Stream.concat(Stream.of(java), asInitializers(java)).toList()) {
             FileStructure parsed = inClass(member);
             if (parsed.isValid()) {
                 members.add(member);

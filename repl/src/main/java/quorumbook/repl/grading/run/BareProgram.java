@@ -14,6 +14,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.file.AnswerNote;
 import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.ScriptClass;
 import quorumbook.repl.input.SubmittedProgram;
@@ -60,8 +61,9 @@ public record BareProgram(Book book, LessonId exercise, String text) {
 
     /** Only the compiler knows inherited members, so a name counts only if its error has that name too. */
     private List<String> undeclared(AttemptResult result) {
-        Set<String> inErrors = result.checks().stream()
-                .flatMap(check -> Stream.of(check.actual().split("\\P{javaJavaIdentifierPart}+", -1)))
+        Set<String> inErrors = Stream.concat(
+                        Stream.of(result.output()), result.checks().stream().map(CheckResult::actual))
+                .flatMap(shown -> Stream.of(shown.split("\\P{javaJavaIdentifierPart}+", -1)))
                 .collect(Collectors.toSet());
         String asRun = withLessonHelpers(
                 book.lab(exercise).orElseThrow().given(result.seed()).values());

@@ -40,7 +40,7 @@ class LessonHelpersTest {
 
     @Test
     void onlyTheOwnLessonLendsVariables() {
-        String program = "int f() { return stat.getVersion(); }";
+        String program = "1 + 1\nint f() { return stat.getVersion(); }";
 
         assertThat(helpers("zookeeper/compare-and-set", program)).containsExactly("Stat stat = new Stat();");
         assertThat(helpers("zookeeper/lock", program)).isEmpty();
