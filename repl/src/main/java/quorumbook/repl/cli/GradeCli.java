@@ -32,6 +32,8 @@ import quorumbook.repl.grading.run.Limits;
 import quorumbook.repl.grading.run.StoreLedger;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.Term;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
 import quorumbook.repl.runtime.Program;
 
 /** Judges what a class has handed in, unattended, and keeps every verdict with what it rests on. */
@@ -216,6 +218,8 @@ final class GradeCli implements Callable<Integer> {
     private int finish(GradeRun run, GradeRun.Finished finished, StoredAttempts attempts, ProgressScreen screen)
             throws IOException {
         screen.show(GradeSummary.page(finished, out));
+        // After a long run, the first warning has left the screen.
+        rubric.forgotten(run).ifPresent(remark -> screen.show(Page.of(Span.warning(remark))));
         Optional<String> standstill = finished.judged().standstill();
         if (standstill.isPresent()) {
             throw new ClusterException(

@@ -122,7 +122,8 @@ public final class TermFiles {
         }
 
         T content(Consumer<String> problems) {
-            if (!stamp(file).equals(stamp)) {
+            // The repair may be outside this file, such as creating the rubric that it names.
+            if (!stamp(file).equals(stamp) || problem.isPresent()) {
                 stamp = stamp(file);
                 try {
                     content = reader.apply(file);

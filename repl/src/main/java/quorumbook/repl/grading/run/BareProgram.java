@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Sentence;
-import quorumbook.labs.kit.RequiredMethods;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.file.AnswerNote;
@@ -22,6 +22,10 @@ import quorumbook.repl.input.SubmittedProgram;
 /** A program's file that was handed in by itself. It lacks what {@code /submit} adds: helpers and predictions. */
 public record BareProgram(Book book, LessonId exercise, String text) {
     private static final int MAX_NAMES_SHOWN = 5;
+
+    /** How javac names a symbol that it cannot find. */
+    private static final Pattern SYMBOL =
+            Pattern.compile("(?:method|class|variable)\\s+(\\p{javaJavaIdentifierPart}+)");
 
     /** Empty for a file that the workbook has written to be handed in, and for an exercise without a program. */
     public static Optional<BareProgram> of(Book book, LessonId exercise, String text) {
@@ -50,7 +54,7 @@ public record BareProgram(Book book, LessonId exercise, String text) {
                     "The file has no prediction for {0}. Predictions that you type at the prompt are not in your program's file. Hand in the file that /submit writes.",
                     unanswered));
         }
-        List<String> undeclared = RequiredMethods.wereNotCallable(history) ? undeclared(result) : List.of();
+        List<String> undeclared = undeclared(result);
         if (!undeclared.isEmpty()) {
             notes.add(Sentence.of(
                     "The file uses {0}, which it does not declare. Hand in the file that /submit writes, because that includes the helpers that you have defined elsewhere.",
@@ -63,7 +67,8 @@ public record BareProgram(Book book, LessonId exercise, String text) {
     private List<String> undeclared(AttemptResult result) {
         Set<String> inErrors = Stream.concat(
                         Stream.of(result.output()), result.checks().stream().map(CheckResult::actual))
-                .flatMap(shown -> Stream.of(shown.split("\\P{javaJavaIdentifierPart}+", -1)))
+                .flatMap(shown -> SYMBOL.matcher(shown).results())
+                .map(symbol -> symbol.group(1))
                 .collect(Collectors.toSet());
         String asRun = withLessonHelpers(
                 book.lab(exercise).orElseThrow().given(result.seed()).values());
