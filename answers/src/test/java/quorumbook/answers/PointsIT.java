@@ -43,6 +43,8 @@ class PointsIT {
             Map.entry("zookeeper/java-client/encodes-as-ascii", "7"),
             Map.entry("zookeeper/compare-and-set/throws-after-five-refusals", "7"),
             Map.entry("zookeeper/compare-and-set/any-version-will-do", "3.5"),
+            Map.entry("zookeeper/discovery/always-the-first", "8.33"),
+            Map.entry("kafka/store-linearizable/stops-one-record-short", "6"),
             Map.entry("kafka/acks/one-replica", "8"),
             Map.entry("kafka/dead-letters/gives-the-next-offset", "7"),
             Map.entry("kafka/transactions/sends-the-records-own-offset", "8.33"));

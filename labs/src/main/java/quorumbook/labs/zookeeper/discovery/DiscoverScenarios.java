@@ -45,8 +45,27 @@ final class DiscoverScenarios {
         this.run = run;
         this.instances = new Instances(run);
         this.worker = run.worker("caller");
+        if (run.hasFailed(Discovery.ALL_USED)) {
+            worker.describeResults(this::excusingUnusedInstances);
+        }
         instances.start(1);
         instances.start(2);
+    }
+
+    /** A pick that always takes the same instance has lost the first claim. For the others, its instance only has to be online. */
+    private String excusingUnusedInstances(String picked) {
+        List<String> addresses = List.of(picked.replaceAll("[\\[\\]]", "").split(", "));
+        return instances.online().containsAll(addresses) ? instances.online().toString() : picked;
+    }
+
+    /** Such a pick shows that its list has changed only when all of the first instances are gone. */
+    private void replaceFirstInstances() throws Exception {
+        if (run.hasFailed(Discovery.ALL_USED)) {
+            then(() -> {
+                stop(1);
+                stop(2);
+            });
+        }
     }
 
     void firstList() throws Exception {
@@ -64,6 +83,7 @@ final class DiscoverScenarios {
         run.charge(Discovery.NO_POLLING, () -> Polling.expectWatch(run, worker));
         then(run::stopDisturbing);
         then(() -> start(4));
+        replaceFirstInstances();
     }
 
     void instanceGoesOfflineAtTheStart() throws Exception {
@@ -71,6 +91,7 @@ final class DiscoverScenarios {
         discover();
         then(run::stopDisturbing);
         then(() -> start(3));
+        replaceFirstInstances();
     }
 
     void instancesGoOffline() throws Exception {

@@ -8,7 +8,7 @@ import quorumbook.labs.kit.ZooKeeperFaults;
 
 /** A caller that follows instances going online and offline, and keeps working while ZooKeeper is unreachable. */
 public final class Discovery extends Exercise {
-    private static final Claim ALL_USED = Claim.of("all-servers-are-used", "pick() uses all instances that are online")
+    static final Claim ALL_USED = Claim.of("all-servers-are-used", "pick() uses all instances that are online")
             .calling("discover(String path) and String pick()");
     static final Claim NEW_INSTANCES = Claim.of("new-servers-are-used", "an instance that comes online gets payments")
             .after(ALL_USED);
@@ -69,6 +69,10 @@ public final class Discovery extends Exercise {
 
     @Override
     protected Optional<PartialCredit> partialCredit() {
-        return Optional.of(new PartialCredit().shares(3, LIST_SURVIVES).shares(2, NEW_INSTANCES, OFFLINE_DROPPED));
+        return Optional.of(new PartialCredit()
+                .shares(3, LIST_SURVIVES)
+                .shares(2, ALL_USED, NEW_INSTANCES, OFFLINE_DROPPED, CATCHES_UP)
+                .onlyWith(OFFLINE_DROPPED, NEW_INSTANCES, NO_POLLING)
+                .onlyWith(CATCHES_UP, NEW_INSTANCES, NO_POLLING));
     }
 }

@@ -94,9 +94,9 @@ public final class LoadBalancing extends Exercise {
     @Override
     protected Optional<PartialCredit> partialCredit() {
         return Optional.of(new PartialCredit()
-                .shares(6, NOT_LOST)
-                .shares(4, LEAST_USED)
-                .shares(3, FAIR_SHARE, NOT_TWICE)
+                .shares(10, NOT_LOST)
+                .shares(4, FAIR_SHARE, NOT_TWICE)
+                .shares(3, LEAST_USED)
                 .shares(2, SKIPS_LEAVER, RUSH_PREDICTED)
                 .ifSkipped(RUSH_PREDICTED.id(), evidence -> compare(SHARE.answer(evidence), JOBS)));
     }

@@ -114,7 +114,7 @@ final class MirrorScenarios {
         start();
         then(() -> stock.putAll("plums"));
         then(this::changeAValue);
-        then(() -> stock.remove("plums"));
+        then(() -> delete("plums"));
         then(run::stopDisturbing);
         expectEveryWatch();
     }
@@ -148,8 +148,15 @@ final class MirrorScenarios {
         stock.putAll(run.hasFailed(MissedEvents.FOLLOWS) ? "kiwis" : "apples");
     }
 
+    /** A mirror that keeps deleted children loses only the first claim. */
+    private void delete(String child) throws Exception {
+        if (!run.hasFailed(MissedEvents.FOLLOWS)) {
+            stock.remove(child);
+        }
+    }
+
     private void changeAll() throws Exception {
-        stock.remove("pears");
+        delete("pears");
         stock.putAll("dates");
         stock.recreate("apples");
     }

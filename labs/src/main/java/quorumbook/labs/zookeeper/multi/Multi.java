@@ -193,7 +193,10 @@ public final class Multi extends Exercise {
             succeeds.set(bank.hasJournalEntry());
             change.run();
         });
-        run.disturb(teller, refusal.on(RequestKind.READ), beforeWrite(payment(bank, TO)));
+        run.disturb(
+                teller,
+                refusal.on(RequestKind.READ),
+                beforeWrite(payment(bank, TO)).where(write -> !run.hasFailed(NO_LOST_UPDATE)));
         String result = teller.call(bank.transfer(FROM, TO, AMOUNT));
         run.stopDisturbing();
         if (succeeds.get()) {

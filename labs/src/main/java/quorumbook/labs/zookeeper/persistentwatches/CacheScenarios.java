@@ -82,7 +82,7 @@ final class CacheScenarios {
         start();
         then(() -> worker.cutOff(() -> site.recreate("eu/rack1")));
         then(() -> worker.cutOff(() -> site.putAll("eu/rack1", "us", "us/rack2")));
-        then(() -> worker.cutOff(() -> site.remove("eu/rack1")));
+        then(() -> worker.cutOff(this::deleteRack));
         then(() -> site.putAll("us/rack2"));
         expectOneWatch();
     }
@@ -94,7 +94,7 @@ final class CacheScenarios {
                 worker,
                 lostRequest().on(RequestKind.READ).repeated(3),
                 disconnection("this reply is lost, and znodes change before the client reconnects", () -> {
-                            site.remove("eu/rack1");
+                            deleteRack();
                             site.putAll("eu", "us");
                         })
                         .on(RequestKind.READ));
@@ -182,7 +182,15 @@ final class CacheScenarios {
     }
 
     private Disturbance deletion() {
-        return change("another client deletes eu/rack1", () -> site.remove("eu/rack1"));
+        return change("another client deletes eu/rack1", this::deleteRack)
+                .where(request -> !run.hasFailed(PersistentWatches.FOLLOWS));
+    }
+
+    /** A cache that keeps deleted znodes loses only the first claim. */
+    private void deleteRack() throws Exception {
+        if (!run.hasFailed(PersistentWatches.FOLLOWS)) {
+            site.remove("eu/rack1");
+        }
     }
 
     private Disturbance updateDuringReport() {

@@ -71,7 +71,10 @@ public final class PersistentWatches extends Exercise {
                 .shares(5, ONE_WATCH, RELOADS)
                 .shares(4, FOLLOWS)
                 .shares(3, STOPS)
-                .shares(2, NO_GAP));
+                .shares(2, NO_GAP)
+                .onlyWith(RELOADS, ONE_WATCH, NO_POLLING)
+                .onlyWith(STOPS, ONE_WATCH, NO_POLLING)
+                .onlyWith(NO_GAP, ONE_WATCH, NO_POLLING));
     }
 
     private static Builder withHeadlines(Builder exercise) {
