@@ -170,16 +170,12 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
     }
 
     public static void remove(Engine engine, String container) {
-        remove(engine, container, true);
-    }
-
-    public static void remove(Engine engine, String container, boolean itsVolumes) {
         try {
             engine.ask(
                     "removing a container",
                     docker -> docker.removeContainerCmd(container)
                             .withForce(true)
-                            .withRemoveVolumes(itsVolumes)
+                            .withRemoveVolumes(true)
                             .exec());
         } catch (NotFoundException | ConflictException e) {
             // Gone already, or being removed by somebody else.

@@ -84,7 +84,15 @@ public final class Engine {
     }
 
     public <T> T ask(String doing, Duration patience, Function<DockerClient, T> question) {
-        Future<T> answer = calls.submit(() -> question.apply(client()));
+        return await(doing, patience, calls.submit(() -> question.apply(client())));
+    }
+
+    /** As {@link #ask}, for an answer that comes through a callback. */
+    public static void await(String doing, Future<?> answer) {
+        await(doing, PATIENCE, answer);
+    }
+
+    private static <T> T await(String doing, Duration patience, Future<T> answer) {
         try {
             return answer.get(patience.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
@@ -99,7 +107,8 @@ public final class Engine {
         }
     }
 
-    private static RuntimeException said(Throwable cause, String doing) {
+    /** What {@link #ask} throws for that failure of the client. */
+    public static RuntimeException said(Throwable cause, String doing) {
         if (cause instanceof DockerException
                 || cause instanceof DockerClientException
                 || cause instanceof ClusterException) {
@@ -115,6 +124,11 @@ public final class Engine {
                                 + " processes.",
                         how, doing),
                 cause);
+    }
+
+    /** For an error reply that the caller cannot handle. It is no bug of ours. */
+    public static ClusterException refusal(DockerException reply) {
+        return new ClusterException(Texts.of("The Docker engine refused a request ({0}).", reason(reply)), reply);
     }
 
     /** The engine's own words, without the HTTP status and the JSON that docker-java leaves around them. */

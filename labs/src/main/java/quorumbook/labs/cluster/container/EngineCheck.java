@@ -30,13 +30,19 @@ public record EngineCheck(EngineAddress address, Images images) {
     private static final String PULL = "To pull now: quorumbook doctor --pull";
     private static final String CGROUPS =
             "Enable them in the kernel or, for a rootless engine, delegate them to your user.";
-    private static final String PODMAN = "\"Podman Engine\"";
+    /** Podman needs a second of processor time to answer {@code /version}. */
+    private static final String PING = "/_ping";
+
     private static final Pattern VERSION = Pattern.compile("\"Version\":\"([^\"]+)\"");
     private static final Pattern MEMORY = Pattern.compile("\"MemTotal\":([0-9]+)");
     private static final long GIGABYTE = 1L << 30;
 
     /** What answers at the address: its version, or why nothing does. */
-    private record Answer(boolean isThere, String words) {}
+    private record Answer(boolean isThere, String words, boolean isPodman) {
+        Answer(boolean isThere, String words) {
+            this(isThere, words, false);
+        }
+    }
 
     /** Why no sandbox can run on this engine, and what to do; empty if one can. */
     public Optional<String> sandboxObstacle() {
@@ -45,6 +51,11 @@ public record EngineCheck(EngineAddress address, Images images) {
             return Optional.of(Texts.of(
                     "The sandbox needs containers, but no Docker engine answers at {0} ({1}). Install or start Docker.",
                     address.uri(), engine.words()));
+        }
+        if (engine.isPodman()) {
+            return Optional.of(
+                    Texts.of(
+                            "The sandbox does not run on Podman, which may not report that a program has exceeded its memory limit. Such a submission would get no verdict. Set DOCKER_HOST to a Docker engine, or grade on a machine that has one."));
         }
         return unenforcedLimits()
                 .map(limits -> Texts.of(
@@ -55,15 +66,12 @@ public record EngineCheck(EngineAddress address, Images images) {
     /** Without its controller, Docker drops a limit on memory or processes with only a warning, and refuses one on CPU. */
     private Optional<String> unenforcedLimits() {
         String info = reply("/info");
-        // Podman's CpuCfsQuota may be false although it can limit the CPU.
-        boolean tellsOfCpu = !reply("/version").contains(PODMAN);
         String lacking = Stream.of(
                         Map.entry("MemoryLimit", "memory"),
                         Map.entry("PidsLimit", "pids"),
                         Map.entry("CpuCfsQuota", "cpu"))
                 .filter(field -> info.contains("\"" + field.getKey() + "\":false"))
                 .map(Map.Entry::getValue)
-                .filter(controller -> tellsOfCpu || !controller.equals("cpu"))
                 .collect(Collectors.joining(", "));
         return lacking.isEmpty() ? Optional.empty() : Optional.of(lacking);
     }
@@ -109,19 +117,14 @@ public record EngineCheck(EngineAddress address, Images images) {
         List<Finding> findings = new ArrayList<>();
         findings.add(
                 new Finding(Level.GOOD, "Docker engine", Texts.of("{0} at {1}", engine.words(), address.uri()), ""));
-        unsupportedEngine()
+        unsupportedEngine(engine.isPodman())
                 .ifPresent(why -> findings.add(new Finding(
                         Level.NOTE,
                         "Docker engine",
                         why,
                         "Servers run as processes unless you give --runtime containers.")));
         memory().ifPresent(findings::add);
-        unenforcedLimits()
-                .ifPresent(limits -> findings.add(new Finding(
-                        Level.NOTE,
-                        "sandbox",
-                        Texts.of("grade needs --trust, because the engine lacks these cgroup controllers: {0}", limits),
-                        CGROUPS)));
+        sandboxFinding(engine).ifPresent(findings::add);
         List<String> missing = missingImages();
         for (String image : images.all()) {
             findings.add(
@@ -133,6 +136,23 @@ public record EngineCheck(EngineAddress address, Images images) {
         return findings;
     }
 
+    private Optional<Finding> sandboxFinding(Answer engine) {
+        if (engine.isPodman()) {
+            return Optional.of(new Finding(
+                    Level.NOTE,
+                    "sandbox",
+                    Texts.of(
+                            "grade needs --trust, because Podman may not report that a program has exceeded its memory limit"),
+                    Texts.of("Set DOCKER_HOST to a Docker engine, or grade on a machine that has one.")));
+        }
+        return unenforcedLimits()
+                .map(limits -> new Finding(
+                        Level.NOTE,
+                        "sandbox",
+                        Texts.of("grade needs --trust, because the engine lacks these cgroup controllers: {0}", limits),
+                        CGROUPS));
+    }
+
     private String elsewhere() {
         return Texts.of(
                 "the Docker engine is on another machine ({0}), whose loopback ports we cannot reach", address.uri());
@@ -140,6 +160,11 @@ public record EngineCheck(EngineAddress address, Images images) {
 
     private Answer engine() {
         try {
+            Optional<String> podman =
+                    new EngineProbe(address).get(PING, ENGINE_WAKES).podman();
+            if (podman.isPresent()) {
+                return new Answer(true, "Podman " + podman.get(), true);
+            }
             EngineProbe.Reply version = new EngineProbe(address).get("/version", ENGINE_WAKES);
             if (version.status() != 200) {
                 // Docker Desktop's socket answers so while its engine is starting or stuck.
@@ -168,24 +193,23 @@ public record EngineCheck(EngineAddress address, Images images) {
             return Optional.empty();
         }
         try {
-            new EngineProbe(address).get("/version", AUTO_WAITS);
+            return unsupportedEngine(
+                    new EngineProbe(address).get(PING, AUTO_WAITS).podman().isPresent());
         } catch (SocketTimeoutException e) {
             return Optional.of(Texts.of("the Docker engine did not answer within {0} s", AUTO_WAITS.toSeconds()));
         } catch (IOException e) {
             // availability() says why.
             return Optional.empty();
         }
-        return unsupportedEngine();
     }
 
     /** Why labs would fail on this engine, or their faults would not work. */
-    private Optional<String> unsupportedEngine() {
-        String version = reply("/version");
-        if (version.contains(PODMAN)) {
+    private Optional<String> unsupportedEngine(boolean isPodman) {
+        if (isPodman) {
             // It ignores the network option that keeps an isolated server from its peers.
             return Optional.of("the engine is Podman, which cannot isolate a server");
         }
-        String info = version.isEmpty() ? "" : reply("/info");
+        String info = reply("/info");
         if (info.contains("\"name=rootless\"")) {
             // That option needs the kernel module br_netfilter, which a rootless engine cannot load.
             return Optional.of("rootless Docker cannot create the labs' networks");

@@ -12,11 +12,13 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 import org.testcontainers.dockerclient.TransportConfig;
 import quorumbook.labs.await.Cause;
 import quorumbook.labs.io.DaemonThreads;
@@ -27,8 +29,11 @@ import quorumbook.labs.text.Texts;
  * this takes milliseconds, loading a Docker client takes a second or more. Only a named pipe or TLS needs that client.
  */
 record EngineProbe(EngineAddress address) {
+    private static final String PODMAN_HEADER = "Libpod-Api-Version";
+    private static final Pattern PODMAN_VERSION = Pattern.compile("(?im)^" + PODMAN_HEADER + ": *(\\S+)");
 
-    record Reply(int status, String body) {}
+    /** @param podman its version, if the engine is Podman */
+    record Reply(int status, String body, Optional<String> podman) {}
 
     /**
      * The reply to a GET.
@@ -98,7 +103,9 @@ record EngineProbe(EngineAddress address) {
                 .build();
         try (DockerHttpClient.Response response = client.execute(request)) {
             return new Reply(
-                    response.getStatusCode(), new String(response.getBody().readAllBytes(), UTF_8));
+                    response.getStatusCode(),
+                    new String(response.getBody().readAllBytes(), UTF_8),
+                    Optional.ofNullable(response.getHeader(PODMAN_HEADER)));
         }
     }
 
@@ -115,6 +122,11 @@ record EngineProbe(EngineAddress address) {
         if (end < 0 || first.length < 3 || !first[0].startsWith("HTTP/") || !first[1].matches("[0-9]{3}")) {
             throw new IOException("what answers there is no Docker engine");
         }
-        return new Reply(Integer.parseInt(first[1]), text.substring(end + 4));
+        Optional<String> podman = PODMAN_VERSION
+                .matcher(text.substring(0, end))
+                .results()
+                .map(found -> found.group(1))
+                .findFirst();
+        return new Reply(Integer.parseInt(first[1]), text.substring(end + 4), podman);
     }
 }

@@ -3,7 +3,9 @@ package quorumbook.labs.sandbox.container;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
+import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.exception.NotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -58,46 +60,46 @@ final class ContainerJvm implements SandboxedJvm {
     private void live(Supplier<Function<DockerClient, CreateContainerCmd>> creation) {
         long killsBefore = KernelKills.soFar();
         End how = new End(NOT_STARTED, Optional.empty(), false);
-        Optional<SandboxStreams.Attached> attached = Optional.empty();
+        SandboxStreams.Attached attached = streams.new Attached();
         try {
             SandboxContainer container = SandboxContainer.create(engine, creation.get());
             try {
-                attached = begin(container);
-                if (attached.isPresent()) {
+                if (begin(container, attached)) {
                     pid = container.pid();
                     how = await(container, killsBefore);
-                    attached.get().awaitCompletion(LAST_WORDS.toMillis(), TimeUnit.MILLISECONDS);
+                    attached.awaitCompletion(LAST_WORDS.toMillis(), TimeUnit.MILLISECONDS);
                 }
             } finally {
                 remove(container);
             }
-        } catch (ClusterException | DockerException e) {
+        } catch (DockerException e) {
+            streams.say(String.valueOf(Engine.refusal(e).getMessage()));
+        } catch (ClusterException e) {
             streams.say(String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            attached.ifPresent(SandboxStreams.Attached::detach);
+            attached.detach();
             streams.end();
             end.complete(how);
         }
     }
 
-    /** Attaches, then starts it; nothing if it was ended before. */
-    private Optional<SandboxStreams.Attached> begin(SandboxContainer container) throws InterruptedException {
+    /** Attaches, then starts it; false if it was ended before. */
+    private boolean begin(SandboxContainer container, SandboxStreams.Attached attached) {
         if (isUnwanted()) {
-            return Optional.empty();
+            return false;
         }
-        SandboxStreams.Attached attached = streams.new Attached();
         container.attach(attached);
         synchronized (this) {
             if (unwanted) {
-                return Optional.empty();
+                return false;
             }
             running = Optional.of(container);
             heard = Optional.of(attached);
             container.start();
         }
-        return Optional.of(attached);
+        return true;
     }
 
     /**
@@ -122,7 +124,12 @@ final class ContainerJvm implements SandboxedJvm {
             running = Optional.empty();
         }
         pid = 0;
-        container.remove();
+        try {
+            container.remove();
+        } catch (ClusterException | DockerException e) {
+            // This must not hide why the JVM has ended. The next start removes the container.
+            LOG.warn("a sandbox's container was not removed", e);
+        }
     }
 
     @Override
@@ -177,16 +184,16 @@ final class ContainerJvm implements SandboxedJvm {
         });
     }
 
-    /** An engine that has much to do may be late; one that does not answer at all must not hold up whoever waits for the end. */
+    /** An engine that has much to do may be late; one that refuses or does not answer must not hold up whoever waits for the end. */
     private void killNow(SandboxContainer container) {
         for (int attempt = 0; attempt < ATTEMPTS && isAlive(); attempt++) {
             try {
                 container.kill();
                 return;
-            } catch (DockerException e) {
+            } catch (NotFoundException | ConflictException e) {
                 // It has ended meanwhile.
                 return;
-            } catch (ClusterException e) {
+            } catch (ClusterException | DockerException e) {
                 LOG.warn("a cell was not ended, and is tried again", e);
             }
         }

@@ -1,5 +1,6 @@
 package quorumbook.labs.sandbox.container;
 
+import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.HostConfig;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import quorumbook.labs.cluster.container.Sweep;
 import quorumbook.labs.sandbox.SandboxProvider;
 import quorumbook.labs.sandbox.SandboxSpec;
 import quorumbook.labs.sandbox.SandboxedJvm;
+import quorumbook.labs.text.Texts;
 
 /** Provides sandboxes as containers on the local Docker engine, from an image that has {@code java} on its path. */
 public final class ContainerSandbox implements SandboxProvider {
@@ -60,7 +62,15 @@ public final class ContainerSandbox implements SandboxProvider {
 
     @Override
     public int java(Run run) {
-        return java(ready(run)).release();
+        try {
+            return java(ready(run)).release();
+        } catch (DockerException e) {
+            throw new ClusterException(
+                    Texts.of(
+                            "The sandbox cannot run java in the image {0}. {1} To use another image, set {2}.",
+                            name(), Engine.refusal(e).getMessage(), SETTING),
+                    e);
+        }
     }
 
     private static ImageJava java(Ready at) {

@@ -1,6 +1,7 @@
 package quorumbook.labs.sandbox.container;
 
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.AttachContainerCmd;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.CreateContainerResponse;
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
@@ -9,10 +10,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.container.ContainerNode;
 import quorumbook.labs.cluster.container.Engine;
 
@@ -30,16 +34,37 @@ record SandboxContainer(Engine engine, String id) {
     }
 
     /** Connects those streams; returns when they are. */
-    void attach(SandboxStreams.Attached attached) throws InterruptedException {
+    void attach(SandboxStreams.Attached attached) {
+        try {
+            attach(attached, command -> command.withStdIn(attached.standardInput()));
+        } catch (ClusterException e) {
+            if (!(e.getCause() instanceof TimeoutException)) {
+                throwRefusalToAttach();
+            }
+            throw e;
+        }
+    }
+
+    /** docker-java drops the text of the engine's refusal, unless the request is without standard input. */
+    private void throwRefusalToAttach() {
+        SandboxStreams.Attached unused = new SandboxStreams().new Attached();
+        try {
+            attach(unused, UnaryOperator.identity());
+        } finally {
+            unused.detach();
+        }
+    }
+
+    private void attach(SandboxStreams.Attached attached, UnaryOperator<AttachContainerCmd> input) {
+        String doing = "attaching to a cell";
         engine.ask(
-                "attaching to a cell",
-                docker -> docker.attachContainerCmd(id)
-                        .withStdIn(attached.standardInput())
+                doing,
+                docker -> input.apply(docker.attachContainerCmd(id))
                         .withStdOut(true)
                         .withStdErr(true)
                         .withFollowStream(true)
                         .exec(attached));
-        attached.awaitStarted();
+        Engine.await(doing, attached.connected());
     }
 
     void start() {
@@ -69,6 +94,8 @@ record SandboxContainer(Engine engine, String id) {
             waiting.awaitCompletion();
         } catch (IOException e) {
             LOG.info("the end of a cell was not waited for", e);
+        } catch (RuntimeException e) {
+            throw Engine.said(e, "waiting for a cell");
         }
         return engine.ask(
                 "looking at a cell",

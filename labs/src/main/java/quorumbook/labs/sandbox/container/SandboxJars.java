@@ -92,7 +92,7 @@ final class SandboxJars {
             throw new ClusterException(
                     "The jars for strangers' programs cannot be copied (" + e.getMessage() + ").", e);
         } finally {
-            ContainerNode.remove(engine, carrier, false);
+            ContainerNode.remove(engine, carrier);
         }
     }
 

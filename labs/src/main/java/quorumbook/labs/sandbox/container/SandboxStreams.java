@@ -5,10 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.Frame;
 import com.github.dockerjava.api.model.StreamType;
+import java.io.Closeable;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,7 +77,25 @@ final class SandboxStreams {
 
     /** The connection of these streams to one container, as the client wants it. */
     final class Attached extends ResultCallback.Adapter<Frame> {
+        private final CompletableFuture<Closeable> connected = new CompletableFuture<>();
         private volatile boolean spoken;
+
+        @Override
+        public void onStart(Closeable stream) {
+            super.onStart(stream);
+            connected.complete(stream);
+        }
+
+        @Override
+        public void onError(Throwable failure) {
+            connected.completeExceptionally(failure);
+            super.onError(failure);
+        }
+
+        /** Unlike {@link #awaitStarted}, it also ends when the engine refuses. */
+        Future<?> connected() {
+            return connected;
+        }
 
         InputStream standardInput() {
             return in.output();

@@ -77,6 +77,19 @@ class EngineHealthTest {
         }
     }
 
+    @Test
+    void podmanGetsNoSandboxAndIsNotAskedItsSlowQuestion() throws IOException {
+        try (FakeEngine podman = new FakeEngine(socket(), Map.of("/version", "{\"Name\":\"Podman Engine\"}"))) {
+            assertThat(check().sandboxObstacle().orElseThrow()).contains("Podman", "memory limit", "DOCKER_HOST");
+            assertThat(check().findings())
+                    .extracting(Finding::found)
+                    .anyMatch(found -> found.startsWith("Podman 4.3.1 at"))
+                    .anyMatch(found -> found.startsWith("grade needs --trust, because Podman"));
+            assertThat(check().reasonToAvoid()).isPresent();
+            assertThat(podman.requests()).doesNotContain("/version");
+        }
+    }
+
     private Path socket() {
         return folder.resolve("docker.sock");
     }

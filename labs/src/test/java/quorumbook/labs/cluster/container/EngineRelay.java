@@ -1,5 +1,7 @@
 package quorumbook.labs.cluster.container;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -10,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** A way to the engine of this machine that can be closed, as if the engine were gone. */
 public final class EngineRelay implements AutoCloseable {
@@ -17,6 +21,8 @@ public final class EngineRelay implements AutoCloseable {
     private final ServerSocketChannel door;
     private final Path engine;
     private final Set<SocketChannel> open = ConcurrentHashMap.newKeySet();
+    private volatile String refusal = "";
+    private volatile Predicate<String> isRefused = request -> false;
 
     private EngineRelay(Path socket, ServerSocketChannel door, Path engine) {
         this.socket = socket;
@@ -42,6 +48,12 @@ public final class EngineRelay implements AutoCloseable {
         cut();
     }
 
+    /** From now on, that request about a container, such as {@code start}, gets an error with the reason "no start today". */
+    public void refuse(String verb) {
+        refusal = "{\"message\":\"no " + verb + " today\"}";
+        isRefused = Pattern.compile("^POST \\S*/containers/(\\w+/)?" + verb).asPredicate();
+    }
+
     /** From now on nobody answers. */
     public void cut() throws IOException {
         door.close();
@@ -62,10 +74,15 @@ public final class EngineRelay implements AutoCloseable {
         }
     }
 
-    private static void copy(SocketChannel from, SocketChannel to) throws IOException {
+    private void copy(SocketChannel from, SocketChannel to) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(8192);
         while (from.read(bytes) >= 0) {
             bytes.flip();
+            if (isRefused.test(UTF_8.decode(bytes.duplicate()).toString())) {
+                from.write(UTF_8.encode("HTTP/1.1 500 Error\r\nConnection: close\r\nContent-Length: " + refusal.length()
+                        + "\r\n\r\n" + refusal));
+                return;
+            }
             while (bytes.hasRemaining()) {
                 to.write(bytes);
             }

@@ -80,8 +80,12 @@ final class FakeEngine implements AutoCloseable {
         }
         Optional<String> body =
                 replies.keySet().stream().filter(path::startsWith).findFirst().map(replies::get);
-        return "HTTP/1.1 %s\r\nConnection: close\r\n\r\n%s"
-                .formatted(body.isPresent() ? "200 OK" : "404 Not Found", body.orElse("{}"));
+        boolean isPodman = replies.getOrDefault("/version", "").contains("Podman");
+        return "HTTP/1.1 %s\r\n%sConnection: close\r\n\r\n%s"
+                .formatted(
+                        body.isPresent() ? "200 OK" : "404 Not Found",
+                        isPodman ? "Libpod-Api-Version: 4.3.1\r\n" : "",
+                        body.orElse("{}"));
     }
 
     @Override

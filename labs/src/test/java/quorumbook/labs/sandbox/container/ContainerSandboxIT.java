@@ -23,8 +23,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Run;
+import quorumbook.labs.cluster.container.ContainerNode;
 import quorumbook.labs.cluster.container.Engine;
 import quorumbook.labs.cluster.container.EngineAddress;
 import quorumbook.labs.cluster.container.EngineRelay;
@@ -155,10 +158,7 @@ class ContainerSandboxIT {
     @Test
     void itsEndIsNotSeenWhereTheEngineIsGone() throws Exception {
         try (EngineRelay relay = EngineRelay.open(folder.resolve("docker.sock"))) {
-            Map<String, String> environment = new HashMap<>(System.getenv());
-            environment.put("DOCKER_HOST", "unix://" + relay.socket());
-            SandboxSpec parrot = new SandboxSpec(List.of(jar()), List.of(), Parrot.class.getName(), 32);
-            SandboxedJvm lost = new ContainerSandbox(environment).open(parrot, run);
+            SandboxedJvm lost = openThrough(relay);
             var words = new BufferedReader(new InputStreamReader(lost.output(), StandardCharsets.UTF_8));
             assertThat(words.readLine()).isEqualTo("ready");
 
@@ -175,6 +175,45 @@ class ContainerSandboxIT {
                                     .withForce(true)
                                     .exec()));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"attach", "start", "wait"})
+    void aRefusalEndsItWithTheEnginesReasonAndIsNotTheProgramsFault(String verb) throws Exception {
+        assertThat(said.readLine()).isEqualTo("ready");
+        try (EngineRelay relay = EngineRelay.open(folder.resolve("docker.sock"))) {
+            relay.refuse(verb);
+
+            SandboxedJvm refused = openThrough(relay);
+
+            assertThat(refused.end().seen()).isFalse();
+            assertThat(refused.errors()).hasContent("The Docker engine refused a request (no " + verb + " today).");
+        }
+    }
+
+    @Test
+    void aRefusedKillIsNotWaitedFor() throws Exception {
+        assertThat(said.readLine()).isEqualTo("ready");
+        try (EngineRelay relay = EngineRelay.open(folder.resolve("docker.sock"))) {
+            relay.refuse("kill");
+            SandboxedJvm kept = openThrough(relay);
+            assertThat(kept.output().read()).isPositive();
+            kept.pause();
+
+            kept.kill();
+
+            assertThat(kept.end().status()).isEqualTo(137);
+        } finally {
+            containers().forEach(container -> ContainerNode.remove(engine, container.getId()));
+        }
+    }
+
+    private SandboxedJvm openThrough(EngineRelay relay) {
+        Map<String, String> environment = new HashMap<>(System.getenv());
+        environment.put("DOCKER_HOST", "unix://" + relay.socket());
+        SandboxSpec parrot =
+                new SandboxSpec(List.of(folder.resolve("parrot.jar")), List.of(), Parrot.class.getName(), 32);
+        return new ContainerSandbox(environment).open(parrot, run);
     }
 
     @Test

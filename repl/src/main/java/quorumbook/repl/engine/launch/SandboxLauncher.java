@@ -1,18 +1,23 @@
 package quorumbook.repl.engine.launch;
 
 import java.io.IOException;
+import java.io.SequenceInputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import quorumbook.agent.instrument.PortableCalls;
 import quorumbook.labs.Lab;
 import quorumbook.labs.cell.Shelf;
+import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Run;
 import quorumbook.labs.sandbox.SandboxProvider;
 import quorumbook.labs.sandbox.SandboxSpec;
 import quorumbook.labs.sandbox.SandboxedJvm;
+import quorumbook.labs.text.Texts;
 
 /**
  * Starts JVMs in sandboxes that have the agent and no other class of ours.
@@ -20,6 +25,8 @@ import quorumbook.labs.sandbox.SandboxedJvm;
 public final class SandboxLauncher extends JvmLauncher implements AutoCloseable {
     private static final long MAX_TRAFFIC = (long) Lab.TRAFFIC_MEGABYTES << 20;
     private static final long HARMLESS_TRAFFIC = MAX_TRAFFIC / 8;
+    /** The first start also copies the jars. */
+    private static final long TRY_OUT_SECONDS = 180;
 
     private final SandboxProvider provider;
     private final Run run;
@@ -36,10 +43,39 @@ public final class SandboxLauncher extends JvmLauncher implements AutoCloseable 
 
     @Override
     public SandboxedJvm start(JvmSpec spec) throws IOException {
+        return start(spec, List.of());
+    }
+
+    /**
+     * Starts a JVM that only loads the agent, so that a broken sandbox is reported once, and not for every submission.
+     *
+     * @throws ClusterException with the reason that the engine or the JVM gives
+     */
+    public void tryOut(JvmSpec spec) {
+        try {
+            SandboxedJvm jvm = start(spec, List.of("--dry-run"));
+            if (!jvm.awaitEnd(TRY_OUT_SECONDS, TimeUnit.SECONDS)) {
+                jvm.kill();
+                throw new ClusterException(Texts.of("The sandbox did not start within {0} s.", TRY_OUT_SECONDS));
+            }
+            if (jvm.end().status() != 0) {
+                // A JVM that cannot be created says why on its standard output.
+                byte[] reason = new SequenceInputStream(jvm.errors(), jvm.output()).readAllBytes();
+                throw new IOException(new String(reason, StandardCharsets.UTF_8).strip());
+            }
+        } catch (IOException e) {
+            throw new ClusterException(Texts.of("The sandbox cannot start. {0}", e.getMessage()), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private SandboxedJvm start(JvmSpec spec, List<String> moreOptions) throws IOException {
         List<Path> jars = new ArrayList<>(spec.classPath());
         jars.removeIf(JvmSpec.agentPath()::equals);
         jars.add(AgentJar.of(run.folder()));
         List<String> options = new ArrayList<>(spec.sandboxOptions());
+        options.addAll(moreOptions);
         options.add("-D" + PortableCalls.PID + "=" + lastPid.incrementAndGet());
         SandboxSpec sandbox = new SandboxSpec(jars, options, spec.mainClass(), spec.heapMegabytes()).with(shelf);
         return provider.open(sandbox, run);
