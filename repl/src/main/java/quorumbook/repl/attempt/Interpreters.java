@@ -152,7 +152,7 @@ public final class Interpreters implements AutoCloseable {
 
     /** Adds to {@link #limits} the restrictions of the sandbox that may be why this submission did not pass. */
     public void explainFailure(String submission, Lab lab) {
-        sandbox.ifPresent(each -> each.explainFailure(submission, lab));
+        sandbox.ifPresent(each -> each.explainFailure(submission, lab, java));
     }
 
     /** The limits that a sandbox would have enforced since the last call. In a sandbox there are none. */

@@ -17,9 +17,11 @@ import quorumbook.repl.grading.report.SubmissionMark;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Rubric;
+import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Term;
+import quorumbook.repl.runtime.JavaLevelNotes;
 
 /**
  * The points of a class, from the results of this run and of earlier ones.
@@ -53,6 +55,7 @@ public record ClassScores(
         List<String> findings = new ArrayList<>(changed);
         findings.addAll(MixedPoints.remarks(
                 grades.results().stream().map(each -> each.result()).toList()));
+        findings.addAll(newerJava(grades));
         step.next("comparing the programs");
         SubmissionReview review = new SubmissionReview(grades, new StoredAttempts(store, request.book()));
         findings.addAll(review.remarks());
@@ -105,6 +108,21 @@ public record ClassScores(
                         .filter(each -> shown.containsAll(each.exercises()))
                         .map(Assignment::total)
                         .toList());
+    }
+
+    private static List<String> newerJava(ClassGrades grades) {
+        List<String> remarks = new ArrayList<>();
+        for (Scored each : grades.results()) {
+            AttemptResult result = each.result();
+            List<String> notes =
+                    result.limits().stream().filter(JavaLevelNotes::isOne).toList();
+            if (!notes.isEmpty()) {
+                remarks.add(Message.of(
+                        "The submission of {0} for {1} uses newer Java: {2}. To have it judged again, delete its folder in receipts.",
+                        result.learner(), result.exercise(), String.join("; ", notes)));
+            }
+        }
+        return remarks;
     }
 
     private static List<String> changedSinceOverride(ClassGrades grades) {

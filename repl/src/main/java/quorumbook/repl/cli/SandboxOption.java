@@ -67,7 +67,7 @@ final class SandboxOption {
         if (isContainer()) {
             try {
                 SandboxProvider.need().pull(screen::busy);
-                Interpreters.sandboxed(program, screen).close();
+                program.sandbox().tryOut();
             } catch (ClusterException e) {
                 throw orTrust(e);
             } finally {

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.Lab;
 import quorumbook.labs.cluster.ClusterException;
@@ -14,12 +15,14 @@ import quorumbook.labs.cluster.Run;
 import quorumbook.labs.sandbox.ResourceLimit;
 import quorumbook.labs.sandbox.SandboxProvider;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.Output;
 import quorumbook.repl.engine.launch.LimitErrors;
 import quorumbook.repl.engine.launch.SandboxLauncher;
 import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.engine.result.ExceptionInfo;
 import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.engine.snippet.LearnerJava;
 import quorumbook.repl.engine.snippet.LearnerSettings;
 
 /** Where one stranger's submission runs, and what it has run into. */
@@ -30,6 +33,7 @@ public final class Sandbox {
     private final SandboxLauncher ground;
     private final LearnerSettings settings;
     private final Set<ResourceLimit> seen = new ConcurrentSkipListSet<>();
+    private volatile List<String> newerJava = List.of();
 
     Sandbox(SandboxProvider provider, Run run) {
         this.ground = new SandboxLauncher(provider, run);
@@ -42,6 +46,11 @@ public final class Sandbox {
 
     public LearnerSettings settings() {
         return settings;
+    }
+
+    /** @throws ClusterException with the engine's reason, if it cannot start a JVM */
+    public void tryOut() {
+        ground.tryOut(settings.spec());
     }
 
     /** Where servers are installed by hand, what the submission writes outlives its JVM, and the lab can look at it. */
@@ -74,15 +83,18 @@ public final class Sandbox {
     }
 
     /** Adds the restrictions that may be why a submission did not pass. */
-    public void explainFailure(String submission, Lab lab) {
+    public void explainFailure(String submission, Lab lab, Optional<LearnerJava> java) {
         seen.addAll(SandboxRestrictions.metBy(submission, lab));
+        java.ifPresent(
+                open -> newerJava = JavaLevelNotes.of(open.refusals(submission, Connections.ofShape(lab.cluster()))));
     }
 
     /** Each limit that was reached, in words: {@code "limit: output (printed more than it may)"}. */
     public List<String> limits() {
         Set<ResourceLimit> all = new TreeSet<>(ground.reachedLimits());
         all.addAll(seen);
-        return all.stream().map(ResourceLimit::note).toList();
+        return Stream.concat(newerJava.stream(), all.stream().map(ResourceLimit::note))
+                .toList();
     }
 
     /** Passes on so many characters and drops the rest. */

@@ -6,7 +6,6 @@ import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.engine.Connections;
-import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.shell.JavaLevel;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -35,7 +34,7 @@ public final class GraderLevel {
         Lab lab = book.lab(exercise).orElseThrow();
         int level = book.syllabus().javaLevel();
 
-        List<CompileProblem> refused =
+        List<JavaLevel.Refusal> refused =
                 JavaLevel.refusals(submission, level, ClassPaths.learner(), Connections.ofShape(lab.cluster()));
         if (refused.isEmpty()) {
             return Page.empty();
@@ -44,9 +43,9 @@ public final class GraderLevel {
                 .line(Span.warning(Message.of(
                         "{0} is graded with Java {1}, which refuses these lines. Change them before you hand in:",
                         exercise, level)));
-        for (CompileProblem problem : refused) {
-            page.indented(2, Span.code("  " + problem.lineText().strip()))
-                    .indented(4, Span.plain(Message.of("    {0}", CompileProblem.inAClause(List.of(problem)))));
+        for (JavaLevel.Refusal each : refused) {
+            String why = Message.of("This needs Java {0} ({1}).", each.needs(), each.reason());
+            page.indented(2, Span.code("  " + each.text())).indented(4, Span.plain(Message.of("    {0}", why)));
         }
         return page.done();
     }

@@ -45,7 +45,8 @@ public final class Advice {
     public static CompileProblem explain(CompileProblem problem, String diagnosticCode, String source) {
         CompileProblem coded = problem.withCode(diagnosticCode.replace("compiler.err.", ""));
         // The location is mostly JShell's wrapper class, which means nothing to the learner.
-        return coded.withMessage(problem.message().replaceAll("\\R\\s*location:.*", ""))
+        // Nor can the learner pass options to javac.
+        return coded.withMessage(problem.message().replaceAll("\\R\\s*(?:location:|\\(use -source).*", ""))
                 .withAdvice(RemovedApis.advice(coded)
                         .or(() -> new CommonMistakes(coded, source).advice())
                         .orElse(""));

@@ -11,11 +11,16 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import quorumbook.agent.protocol.Payload;
 import quorumbook.agent.protocol.Wire;
 import quorumbook.labs.program.NotRunnableException;
+import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.shell.AgentLink;
+import quorumbook.repl.engine.shell.JavaLevel;
 import quorumbook.repl.engine.shell.Shell;
 
 /**
@@ -88,6 +93,13 @@ public final class CompilerMain implements AgentLink {
                         reply,
                         shell().snippetLine(Wire.readText(arguments), arguments.readInt()),
                         ShellCodec::snippetLine);
+            case JAVA_LEVEL -> {
+                String submission = Wire.readText(arguments);
+                int level = arguments.readInt();
+                List<Path> libraries = Wire.readList(arguments, each -> Path.of(Wire.readText(each)));
+                Connections cluster = new Connections(Wire.readText(arguments), Wire.readText(arguments), Map.of());
+                Wire.writeList(reply, JavaLevel.refusals(submission, level, libraries, cluster), ShellCodec::refusal);
+            }
             case CLOSE -> {
                 session.ifPresent(Shell::close);
                 session = Optional.empty();

@@ -18,5 +18,7 @@ enum CompilerRequest {
     VARIABLES,
     SNIPPETS,
     SNIPPET_LINE,
+    /** Calls {@code JavaLevel.refusals} instead, and needs no session. */
+    JAVA_LEVEL,
     CLOSE
 }

@@ -4,6 +4,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import quorumbook.agent.protocol.Wire;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.sandbox.ResourceLimit;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.launch.JvmLauncher;
 import quorumbook.repl.engine.launch.KillReason;
 import quorumbook.repl.engine.result.Result;
@@ -20,6 +22,7 @@ import quorumbook.repl.engine.result.Result.Cause;
 import quorumbook.repl.engine.shell.AgentLink;
 import quorumbook.repl.engine.shell.CapturedCommands;
 import quorumbook.repl.engine.shell.Completeness;
+import quorumbook.repl.engine.shell.JavaLevel;
 import quorumbook.repl.engine.shell.Shell;
 import quorumbook.repl.engine.shell.Variable;
 import quorumbook.repl.engine.source.SnippetLine;
@@ -164,6 +167,24 @@ final class RemoteShell implements Shell {
                     out.writeInt(line);
                 })
                 .flatMap(reply -> read(reply, in -> Wire.readOptional(in, ShellCodec::snippetLine)));
+    }
+
+    /** This work is ours, so a limit that it reaches is not held against the submission. */
+    @Override
+    public List<JavaLevel.Refusal> refusals(String submission, int level, List<Path> libraries, Connections cluster) {
+        byte[] content = Payload.encode(out -> {
+            Wire.writeText(out, submission);
+            out.writeInt(level);
+            Wire.writeList(out, libraries.stream().map(Path::toString).toList(), Wire::writeText);
+            Wire.writeText(out, cluster.connectString());
+            Wire.writeText(out, cluster.bootstrapServers());
+        });
+        Optional<CompilerJvm.Reply> reply =
+                abandoned ? Optional.empty() : compiler.request(CompilerRequest.JAVA_LEVEL, content, link);
+        abandoned = reply.isEmpty();
+        return reply.filter(each -> each.response() == CompilerResponse.DONE)
+                .map(each -> read(each.content(), in -> Wire.readList(in, ShellCodec::refusal)))
+                .orElse(List.of());
     }
 
     @Override

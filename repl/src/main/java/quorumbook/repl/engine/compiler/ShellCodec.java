@@ -10,6 +10,7 @@ import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.engine.result.Result.Cause;
 import quorumbook.repl.engine.shell.CapturedCommands;
 import quorumbook.repl.engine.shell.Completeness;
+import quorumbook.repl.engine.shell.JavaLevel;
 import quorumbook.repl.engine.shell.Shell;
 import quorumbook.repl.engine.shell.Variable;
 import quorumbook.repl.engine.source.SnippetLine;
@@ -148,5 +149,16 @@ final class ShellCodec {
                 Wire.readText(in),
                 Wire.readText(in),
                 Wire.readText(in));
+    }
+
+    static void refusal(DataOutput out, JavaLevel.Refusal refusal) throws IOException {
+        out.writeInt(refusal.line());
+        Wire.writeText(out, refusal.text());
+        out.writeInt(refusal.needs());
+        Wire.writeText(out, refusal.reason());
+    }
+
+    static JavaLevel.Refusal refusal(DataInput in) throws IOException {
+        return new JavaLevel.Refusal(in.readInt(), Wire.readText(in), in.readInt(), Wire.readText(in));
     }
 }

@@ -3,6 +3,7 @@ package quorumbook.repl.engine.shell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import quorumbook.agent.protocol.Payload;
@@ -134,6 +135,14 @@ final class DryShell implements AutoCloseable {
         }
         shell.learnerCode().unresolved().forEach(each -> errors.addAll(locate(each, steps.size() - 1)));
         return errors;
+    }
+
+    /** The errors that the loaded inputs have in each release of Java. Valid until the next {@link #load}. */
+    IntFunction<List<InputError>> errorsByRelease() {
+        ReleaseCompiler compiler = new ReleaseCompiler(shell.learnerCode());
+        return release -> compiler.errors(release).stream()
+                .flatMap(each -> locate(each, steps.size() - 1).stream())
+                .toList();
     }
 
     /** A declaration that has waited is rejected at a later step than its own. */

@@ -2,9 +2,13 @@ package quorumbook.repl.engine.shell;
 
 import java.io.File;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.launch.JvmSpec;
 import quorumbook.repl.engine.result.CompileProblem;
@@ -15,47 +19,63 @@ public final class JavaLevel {
     private JavaLevel() {}
 
     /**
-     * One problem for each such line.
+     * @param line its number in the submission, from 1
+     * @param needs the first release that compiles it
+     * @param reason the compiler's error
+     */
+    public record Refusal(int line, String text, int needs, String reason) {}
+
+    /**
+     * One for each such line, in their order.
      *
      * @param cluster decides which imports and predefined names there are
      */
-    public static List<CompileProblem> refusals(
-            String submission, int level, List<Path> libraries, Connections cluster) {
-        if (level >= Runtime.version().feature()
-                || submission
-                        .lines()
-                        .allMatch(line ->
-                                line.isBlank() || line.startsWith("//") || Language.of(line) != Language.JAVA)) {
+    public static List<Refusal> refusals(String submission, int level, List<Path> libraries, Connections cluster) {
+        boolean hasJava = submission
+                .lines()
+                .anyMatch(line -> !line.isBlank() && !line.startsWith("//") && Language.of(line) == Language.JAVA);
+        if (level >= Runtime.version().feature() || !hasJava) {
             return List.of();
         }
         String classPath =
                 libraries.stream().map(path -> path + File.pathSeparator).collect(Collectors.joining())
                         + JvmSpec.agentPath();
-        List<CompileProblem> refused =
-                errors(submission, classPath, cluster, List.of("--release", Integer.toString(level)));
-        if (refused.isEmpty()) {
-            return refused;
+        try (DryShell shell = new DryShell(classPath, cluster, List.of())) {
+            ProgramText program = ProgramText.of(submission, shell.reader());
+            shell.load(program.sources());
+            IntFunction<List<DryShell.InputError>> errors = shell.errorsByRelease();
+            return refusals(
+                    level,
+                    release -> errors.apply(release).stream()
+                            .map(each -> program.locate(program.inputs().get(each.input()), each.problem()))
+                            .collect(Collectors.toMap(
+                                    CompileProblem::line, each -> each, (first, later) -> first, TreeMap::new)));
+        } catch (RuntimeException | AssertionError | InternalError | StackOverflowError e) {
+            // The verdict does not depend on this explanation.
+            Unexpected.log("The compiler failed while it looked for newer Java.", e);
+            return List.of();
         }
-        List<String> known = new ArrayList<>(errors(submission, classPath, cluster, List.of()).stream()
-                .map(CompileProblem::lineText)
-                .toList());
-        List<CompileProblem> newer = new ArrayList<>();
-        for (CompileProblem problem : refused) {
-            if (!known.contains(problem.lineText())) {
-                known.add(problem.lineText());
-                newer.add(problem);
-            }
-        }
-        return newer;
     }
 
-    private static List<CompileProblem> errors(
-            String submission, String classPath, Connections cluster, List<String> options) {
-        try (DryShell shell = new DryShell(classPath, cluster, options)) {
-            shell.load(shell.reader().inputs(submission).stream()
-                    .filter(DryShell::isJava)
-                    .toList());
-            return shell.errors().stream().map(DryShell.InputError::problem).toList();
+    /** @param errorsIn gives the first error of each line, for a release */
+    private static List<Refusal> refusals(int level, IntFunction<Map<Integer, CompileProblem>> errorsIn) {
+        int newest = Runtime.version().feature();
+        Map<Integer, CompileProblem> refused = errorsIn.apply(level);
+        if (!refused.isEmpty()) {
+            refused.keySet().removeAll(errorsIn.apply(newest).keySet());
         }
+        Map<Integer, Refusal> byLine = new TreeMap<>();
+        for (int next = level + 1; !refused.isEmpty(); next++) {
+            for (CompileProblem each : refused.values()) {
+                String reason = CompileProblem.inAClause(List.of(each));
+                byLine.put(each.line(), new Refusal(each.line(), each.lineText().strip(), next, reason));
+            }
+            refused.keySet()
+                    .retainAll(
+                            next == newest
+                                    ? Set.<Integer>of()
+                                    : errorsIn.apply(next).keySet());
+        }
+        return List.copyOf(byLine.values());
     }
 }

@@ -1,8 +1,10 @@
 package quorumbook.repl.engine.shell;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.program.NotRunnableException;
+import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.javadoc.JavadocEntry;
 import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.engine.source.SnippetLine;
@@ -126,6 +128,11 @@ public interface Shell extends AutoCloseable {
 
     /** The line of the learner's snippet that became this line of a generated class, if that is certain. */
     Optional<SnippetLine> snippetLine(String className, int line);
+
+    /** Calls {@link JavaLevel#refusals} in the JVM where this shell compiles. */
+    default List<JavaLevel.Refusal> refusals(String submission, int level, List<Path> libraries, Connections cluster) {
+        return JavaLevel.refusals(submission, level, libraries, cluster);
+    }
 
     default List<Completion> complete(String source, int cursor) {
         return List.of();

@@ -30,6 +30,7 @@ import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.engine.shell.AgentLink;
 import quorumbook.repl.engine.shell.Completeness;
 import quorumbook.repl.engine.shell.Completion;
+import quorumbook.repl.engine.shell.JavaLevel;
 import quorumbook.repl.engine.shell.Shell;
 import quorumbook.repl.engine.shell.Variable;
 import quorumbook.repl.engine.source.SnippetLine;
@@ -225,6 +226,14 @@ public final class LearnerJava implements AutoCloseable {
     /** The definitions that this source uses, and those that a trial has called since the last {@link #restart}. */
     public List<String> definitionsUsedBy(String source) {
         return locked(() -> shell.definitionsUsedBy(String.join(" ", calledByTrials) + "\n" + source));
+    }
+
+    /** The lines that need a newer Java than the learner's JVM. Empty while a snippet still runs. */
+    public List<JavaLevel.Refusal> refusals(String submission, Connections cluster) {
+        int level = settings.release().orElse(Runtime.version().feature());
+        return current.isPresent()
+                ? List.of()
+                : locked(() -> shell.refusals(submission, level, settings.spec().classPath(), cluster));
     }
 
     /** The id of the session of {@code zk}; empty until a snippet has mentioned {@code zk}. */

@@ -9,6 +9,7 @@ import java.util.OptionalInt;
 import quorumbook.agent.client.Slf4jProvider;
 import quorumbook.repl.engine.launch.JvmLauncher;
 import quorumbook.repl.engine.launch.JvmSpec;
+import quorumbook.repl.engine.source.ReleaseClasses;
 
 /**
  * The settings of the JVMs that run the learner's code.
@@ -65,8 +66,6 @@ public record LearnerSettings(JvmSpec spec, Optional<Duration> snippetLimit, Opt
         if (release.isEmpty() || release.getAsInt() >= Runtime.version().feature()) {
             return List.of();
         }
-        // With --release, each snippet would take four times as long.
-        String java = Integer.toString(release.getAsInt());
-        return List.of("-source", java, "-target", java);
+        return ReleaseClasses.compilerOptions(release.getAsInt());
     }
 }

@@ -23,6 +23,7 @@ import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
+import quorumbook.repl.engine.source.ReleaseClasses.SignatureFile;
 
 /**
  * The file manager for the JDK and the jars of a class path. One shell uses it at a time, and the next one reuses it,
@@ -36,6 +37,7 @@ public final class LibraryFiles extends ForwardingJavaFileManager<StandardJavaFi
     private final Key key;
     private final Map<String, String> options = new HashMap<>();
     private final Map<Listing, List<JavaFileObject>> listed = new HashMap<>();
+    private final boolean hasOlderRelease;
     private boolean corrupted;
     private List<ClassFile> learnersClasses = List.of();
 
@@ -43,6 +45,7 @@ public final class LibraryFiles extends ForwardingJavaFileManager<StandardJavaFi
         super(ToolProvider.getSystemJavaCompiler().getStandardFileManager(null, null, null));
         this.key = key;
         fileManager.handleOption("--class-path", List.of(key.classPath()).iterator());
+        this.hasOlderRelease = ReleaseClasses.install(fileManager, key.compilerOptions());
     }
 
     /**
@@ -117,7 +120,27 @@ public final class LibraryFiles extends ForwardingJavaFileManager<StandardJavaFi
 
     @Override
     public String inferBinaryName(Location location, JavaFileObject file) {
+        if (file instanceof SignatureFile signature) {
+            return super.inferBinaryName(location, signature.original());
+        }
         return file instanceof ClassFile own ? own.binaryName() : super.inferBinaryName(location, file);
+    }
+
+    /** Only a module's location is not a standard one, and all modules are the JDK's. */
+    private boolean hasSignatures(Location location) {
+        return hasOlderRelease && !(location instanceof StandardLocation);
+    }
+
+    @Override
+    public JavaFileObject getJavaFileForInput(Location location, String name, JavaFileObject.Kind kind)
+            throws IOException {
+        if (kind == JavaFileObject.Kind.CLASS
+                && hasSignatures(location)
+                && getFileForInput(location, "", name.replace('.', '/') + ReleaseClasses.EXTENSION)
+                        instanceof JavaFileObject file) {
+            return new SignatureFile(file);
+        }
+        return super.getJavaFileForInput(location, name, kind);
     }
 
     @Override
@@ -143,7 +166,12 @@ public final class LibraryFiles extends ForwardingJavaFileManager<StandardJavaFi
         }
         try {
             List<JavaFileObject> found = new ArrayList<>();
-            super.list(location, packageName, kinds, recurse).forEach(found::add);
+            if (kinds.contains(JavaFileObject.Kind.CLASS) && hasSignatures(location)) {
+                super.list(location, packageName, Set.of(JavaFileObject.Kind.OTHER), recurse)
+                        .forEach(file -> found.add(new SignatureFile(file)));
+            } else {
+                super.list(location, packageName, kinds, recurse).forEach(found::add);
+            }
             listed.put(wanted, found);
             return found;
         } catch (VirtualMachineError e) {

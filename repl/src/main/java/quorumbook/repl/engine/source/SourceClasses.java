@@ -10,6 +10,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.tools.Diagnostic;
+import javax.tools.JavaFileObject;
 import jdk.jshell.ImportSnippet;
 import jdk.jshell.JShell;
 import quorumbook.labs.text.Texts;
@@ -84,6 +86,22 @@ public final class SourceClasses {
         return sets().filter(each -> each.input().equals(input))
                 .flatMap(each -> each.names().stream())
                 .toList();
+    }
+
+    /** The errors that the source files have in that release of Java. */
+    public List<Result.Rejected> errorsIn(int release) {
+        return sets().map(set -> new Result.Rejected(
+                        set.input(),
+                        compiler.checking(release)
+                                .compile(set.sources().files())
+                                .errors(),
+                        Optional.empty()))
+                .toList();
+    }
+
+    /** The same for other files, which may use them. */
+    public List<Diagnostic<? extends JavaFileObject>> errorsIn(int release, List<JavaFileObject> others) {
+        return others.isEmpty() ? List.of() : compiler.checking(release).javac(others, new ArrayList<>());
     }
 
     /** Empty for classes in a script that may use its snippets. JShell has to take those. */

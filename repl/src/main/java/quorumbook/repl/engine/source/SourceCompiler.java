@@ -53,8 +53,17 @@ record SourceCompiler(LibraryFiles libraries, List<String> options) {
         return outcome.classes();
     }
 
-    private Outcome run(List<Unit> units) {
-        List<ClassFile> classes = new ArrayList<>();
+    /**
+     * One that only finds the errors for that release of Java, also those after a syntax error. It skips flow analysis, which would
+     * blame other lines for the exceptions of a missing method.
+     */
+    SourceCompiler checking(int release) {
+        return new SourceCompiler(
+                libraries, List.of("--release=" + release, "--should-stop=at=ATTR", "-Xmaxerrs", "1000"));
+    }
+
+    /** Runs javac, adds what it writes to {@code classes}, and returns its errors. */
+    List<Diagnostic<? extends JavaFileObject>> javac(List<? extends JavaFileObject> units, List<ClassFile> classes) {
         JavaFileManager output = new ForwardingJavaFileManager<>(libraries) {
             @Override
             public JavaFileObject getJavaFileForOutput(
@@ -65,8 +74,9 @@ record SourceCompiler(LibraryFiles libraries, List<String> options) {
             }
         };
         DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
-        List<String> all = new ArrayList<>(options);
-        all.addAll(List.of("-g", "-parameters", "-proc:none", "-implicit:none", "-nowarn", "-Xmaxerrs", "10"));
+        List<String> all = new ArrayList<>(
+                List.of("-g", "-parameters", "-proc:none", "-implicit:none", "-nowarn", "-Xmaxerrs", "10"));
+        all.addAll(options);
         boolean compiled = ToolProvider.getSystemJavaCompiler()
                 .getTask(new StringWriter(), output, diagnostics, all, null, units)
                 .call();
@@ -76,6 +86,12 @@ record SourceCompiler(LibraryFiles libraries, List<String> options) {
         if (!compiled && errors.isEmpty()) {
             throw new IllegalStateException("javac failed without an error message.");
         }
+        return errors;
+    }
+
+    private Outcome run(List<Unit> units) {
+        List<ClassFile> classes = new ArrayList<>();
+        List<Diagnostic<? extends JavaFileObject>> errors = javac(units, classes);
         return new Outcome(
                 classes,
                 errors.stream()

@@ -4,6 +4,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.labs.sandbox.ResourceLimit;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.runtime.JavaLevelNotes;
 
 /** The notes in a result that say which limit a submission has reached. */
 public final class LimitNotes {
@@ -35,7 +36,9 @@ public final class LimitNotes {
      * other note stays as it was stored.
      */
     public static String translatable(String stored, String submission, Limits limits) {
-        return possible(submission, limits).filter(stored::equals).findFirst().orElse(stored);
+        Stream<String> notes =
+                JavaLevelNotes.isOne(stored) ? JavaLevelNotes.possible(submission) : possible(submission, limits);
+        return notes.filter(stored::equals).findFirst().orElse(stored);
     }
 
     private static Stream<String> possible(String submission, Limits limits) {

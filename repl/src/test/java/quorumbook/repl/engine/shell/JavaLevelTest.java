@@ -6,13 +6,16 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import quorumbook.repl.engine.Connections;
+import quorumbook.repl.engine.launch.JvmSpec;
+import quorumbook.repl.engine.source.ReleaseClasses;
+import quorumbook.repl.engine.tools.LiveCluster;
 
 /** Java 11 takes the place of the grader's level, so that these tests also mean something on JDK 17. */
 @Tag("slow")
 class JavaLevelTest {
     private static List<String> refusedLines(String submission, int level) {
         return JavaLevel.refusals(submission, level, List.of(), Connections.none()).stream()
-                .map(problem -> problem.lineText().strip())
+                .map(JavaLevel.Refusal::text)
                 .toList();
     }
 
@@ -35,5 +38,53 @@ class JavaLevelTest {
     @Test
     void aLineThatNoReleaseCompilesIsNotBlamedOnTheLevel() {
         assertThat(refusedLines("int wrong = \"text\";", 11)).isEmpty();
+    }
+
+    private static List<String> linesAndReleases(String submission) {
+        return JavaLevel.refusals(submission, 11, LiveCluster.learnersJars(), Connections.none()).stream()
+                .map(each -> each.line() + " needs " + each.needs())
+                .toList();
+    }
+
+    @Test
+    void newerSyntaxHidesNoOtherLineAndBlamesNoCaller() {
+        assertThat(linesAndReleases("""
+                import java.util.HexFormat;
+                var text = "a".indent(1);
+                String first(Object value) {
+                    later();
+                    if (value instanceof String found) { later(); }
+                    return text.indent(2);
+                }
+                void later() { try { HexFormat.of().wait(); }
+                    catch (InterruptedException e) { first(1); } }
+                first(text).describeConstable()
+                """))
+                .containsExactly("1 needs 17", "2 needs 12", "5 needs 16", "6 needs 12", "8 needs 17", "10 needs 12");
+    }
+
+    @Test
+    void theLinesOfASourceFileAreFoundToo() {
+        assertThat(linesAndReleases("""
+                package shop;
+
+                public class Shop {
+                    boolean isText(Object value) { return value instanceof String found; }
+                    String indented() { return "a".indent(2); }
+                }
+                """)).containsExactly("4 needs 16", "5 needs 12");
+    }
+
+    @Test
+    void aShellForAnOlderReleaseSeesOnlyTheLibraryOfThatRelease() {
+        List<String> options = ReleaseClasses.compilerOptions(11);
+        assertThat(options).doesNotContain("--release");
+        try (DryShell shell = new DryShell(JvmSpec.agentPath().toString(), Connections.none(), options)) {
+            // Since Java 12, the common type of a String and an Integer includes Constable.
+            shell.load(List.of(
+                    "var mixed = List.of(\"a\", 1);", "java.sql.Date day;", "mixed.get(0).describeConstable();"));
+
+            assertThat(shell.errors()).extracting(DryShell.InputError::input).containsExactly(2);
+        }
     }
 }

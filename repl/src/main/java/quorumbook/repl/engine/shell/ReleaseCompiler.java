@@ -1,0 +1,97 @@
+package quorumbook.repl.engine.shell;
+
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import javax.tools.Diagnostic;
+import javax.tools.JavaFileObject;
+import javax.tools.SimpleJavaFileObject;
+import jdk.jshell.DeclarationSnippet;
+import jdk.jshell.JShell;
+import jdk.jshell.Snippet;
+import jdk.jshell.SourceCodeAnalysis.SnippetWrapper;
+import quorumbook.repl.engine.advice.Advice;
+import quorumbook.repl.engine.result.CompileProblem;
+import quorumbook.repl.engine.result.Result;
+
+/**
+ * Gives javac the classes that JShell wraps a shell's snippets in, to find their errors in another release of Java. JShell itself
+ * would stop at a snippet's first newer syntax, and then also reject the snippets that use it.
+ */
+final class ReleaseCompiler {
+    private final LearnerCode code;
+    private final Map<String, JavaFileObject> classes = new LinkedHashMap<>();
+
+    ReleaseCompiler(LearnerCode code) {
+        this.code = code;
+        JShell shell = code.shell();
+        // The other classes import these. One of them may hold several snippets, so its errors could not be placed.
+        shell.snippets()
+                .filter(each ->
+                        each instanceof DeclarationSnippet && shell.status(each).isDefined())
+                .map(shell.sourceCodeAnalysis()::wrapper)
+                .forEach(each -> add(each, ""));
+        shell.snippets()
+                .filter(each -> !LocalShell.isPreloaded(each))
+                .map(Snippet::source)
+                .distinct()
+                .flatMap(source -> shell.sourceCodeAnalysis().wrappers(source).stream())
+                .forEach(each -> add(each, "$" + classes.size()));
+    }
+
+    private void add(SnippetWrapper wrapper, String suffix) {
+        classes.put(wrapper.fullClassName() + suffix, new WrapperFile(wrapper, suffix));
+    }
+
+    /** Those of the snippets and of the source files. */
+    List<Result.Rejected> errors(int release) {
+        List<Result.Rejected> errors = new ArrayList<>(code.sources().errorsIn(release));
+        for (Diagnostic<?> error : code.sources().errorsIn(release, List.copyOf(classes.values()))) {
+            if (error.getSource() instanceof WrapperFile file) {
+                file.rejection(error).ifPresent(errors::add);
+            }
+        }
+        return errors;
+    }
+
+    private static final class WrapperFile extends SimpleJavaFileObject {
+        private final SnippetWrapper wrapper;
+        private final String text;
+        private final boolean isExamined;
+
+        /** @param suffix for the name of its class, which is the same for all examined snippets; empty for an imported class */
+        WrapperFile(SnippetWrapper wrapper, String suffix) {
+            super(URI.create("snippet:/" + wrapper.fullClassName() + suffix), Kind.SOURCE);
+            String header = "class " + wrapper.fullClassName().replaceFirst(".*\\.", "");
+            this.wrapper = wrapper;
+            this.text = wrapper.wrapped().replace(header, header + suffix);
+            this.isExamined = !suffix.isEmpty();
+        }
+
+        @Override
+        public CharSequence getCharContent(boolean ignoreEncodingErrors) {
+            return text;
+        }
+
+        /** Empty for an error in what JShell has added, such as an import or an inferred type. */
+        Optional<Result.Rejected> rejection(Diagnostic<?> error) {
+            int inWrapper = (int) error.getPosition()
+                    - (text.length() - wrapper.wrapped().length());
+            int inSnippet = wrapper.wrappedToSourcePosition(inWrapper);
+            // JShell maps its own text to some place of the snippet too.
+            boolean isLearnersText = wrapper.wrapped().regionMatches(inWrapper, wrapper.source(), inSnippet, 2);
+            if (!isExamined || !isLearnersText) {
+                return Optional.empty();
+            }
+            String written = SnippetEdits.written(wrapper.source());
+            int offset = SnippetEdits.writtenOffset(wrapper.source(), inSnippet);
+            CompileProblem problem = CompileProblem.at(written, offset, offset, error.getMessage(Locale.ROOT), true);
+            return Optional.of(new Result.Rejected(
+                    wrapper.source(), List.of(Advice.explain(problem, error.getCode(), written)), Optional.empty()));
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package quorumbook.repl.runtime;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.engine.shell.JavaLevel.Refusal;
+
+/** The notes in a result that say which lines need a newer Java than the grader's. */
+public final class JavaLevelNotes {
+    private static final int MAX_LINES = 3;
+    private static final int MAX_QUOTED_LENGTH = 100;
+    private static final int OLDEST_RELEASE = 17;
+    private static final int NEWEST_RELEASE = 40;
+
+    private JavaLevelNotes() {}
+
+    static List<String> of(List<Refusal> refusals) {
+        return Stream.concat(
+                        refusals.stream().limit(MAX_LINES).map(each -> line(each.line(), each.text(), each.needs())),
+                        refusals.stream().mapToInt(Refusal::needs).max().stream()
+                                .mapToObj(JavaLevelNotes::remedy))
+                .toList();
+    }
+
+    public static boolean isOne(String note) {
+        return note.startsWith("limit: java ");
+    }
+
+    /** Every note that this submission can get, on any grader. */
+    public static Stream<String> possible(String submission) {
+        List<String> lines = submission.lines().toList();
+        return IntStream.rangeClosed(OLDEST_RELEASE + 1, NEWEST_RELEASE)
+                .boxed()
+                .flatMap(needs -> Stream.concat(
+                        Stream.of(remedy(needs)),
+                        IntStream.range(0, lines.size()).mapToObj(index -> line(index + 1, lines.get(index), needs))));
+    }
+
+    private static String line(int number, String text, int needs) {
+        // The remarks are printed on the teacher's terminal.
+        String code = text.strip().replaceAll("\\p{Cc}", " ");
+        boolean isLong = code.codePointCount(0, code.length()) > MAX_QUOTED_LENGTH;
+        String quoted = isLong ? code.substring(0, code.offsetByCodePoints(0, MAX_QUOTED_LENGTH)) + "…" : code;
+        return Texts.of(
+                "limit: java (line {0} needs Java {1}, which is newer than the Java of the grader: {2})",
+                number, needs, quoted);
+    }
+
+    private static String remedy(int needs) {
+        return Texts.of(
+                "limit: java (a teacher can allow Java {0} by grading on JDK {0} or newer, with an image of that Java in QUORUMBOOK_IMAGE_SANDBOX)",
+                needs);
+    }
+}
