@@ -10,12 +10,13 @@
     </componentDescriptors>
     <fileSets>
         <fileSet>
-            <!-- For /answer, prove, and the known mistakes in a class report. -->
+            <!-- For /answer, prove, the known mistakes in a class report, and their cases in the classroom. -->
             <directory>${root}/answers</directory>
             <outputDirectory>answers</outputDirectory>
             <includes>
                 <include>**/*.jsh</include>
                 <include>**/*.page.txt</include>
+                <include>**/wrong/*.recording.gz</include>
             </includes>
             <excludes>
                 <exclude>src/**</exclude>

@@ -1,15 +1,20 @@
+@import quorumbook.labs.text.Texts
 @import quorumbook.repl.classroom.view.Dashboard
+@import quorumbook.repl.classroom.view.Wording
 @param Dashboard board
 <ol>
     @for(var failure : board.failures())
         <li class="failure">
             <b class="tally">${failure.learners()}</b>
             <div>
-                <p><b>${failure.check()}</b>${failure.exercise().equals(board.focus()) ? "" : " in " + failure.exercise()}</p>
-                <p class="detail">“${failure.claim()}”</p>
+                <p><b>${Wording.check(failure.check())}</b> ${failure.exercise().equals(board.focus()) ? "" : Texts.of("in {0}", failure.exercise())}</p>
+                <p class="detail">“${Texts.of(failure.claim())}”</p>
                 @for(var mistake : failure.mistakes())
-                    <p class="mistake"><b>${mistake.learners()} × ${mistake.name()}</b> ${mistake.why()}</p>
+                    <p class="mistake"><b>${mistake.learners()} × ${mistake.name()}</b> ${mistake.why()} <a href="${mistake.link()}" target="_blank">${Texts.of("Show our case")}</a></p>
                 @endfor
+                @if(failure.mistakes().isEmpty() && failure.link().isPresent())
+                    <a class="detail" href="${failure.link().get()}" target="_blank">${Texts.of("Show a case that fails this check")}</a>
+                @endif
             </div>
         </li>
     @endfor

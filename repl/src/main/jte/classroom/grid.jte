@@ -1,13 +1,14 @@
+@import quorumbook.labs.text.Texts
 @import quorumbook.repl.classroom.view.CellState
 @import quorumbook.repl.classroom.view.Dashboard
 @import quorumbook.repl.grading.term.Assignment
 @param Dashboard board
 !{var grid = board.grid();}
-<section id="grid" class="panel" aria-label="Learners and exercises">
+<section id="grid" class="panel" aria-label="${Texts.of("Learners and exercises")}">
     @if(grid.assignment().isPresent())
-        <h2 id="assignment"><bdi>${grid.assignment().get().name()}</bdi> <small>due ${Assignment.format(grid.assignment().get().due())}</small></h2>
+        <h2 id="assignment"><bdi>${grid.assignment().get().name()}</bdi> <small>${Texts.of("due {0}", Assignment.format(grid.assignment().get().due()))}</small></h2>
     @endif
-    <div id="grid-scroll" tabindex="0" role="group" aria-label="Grid, scrollable">
+    <div id="grid-scroll" tabindex="0" role="group" aria-label="${Texts.of("Grid, scrollable")}">
         <table class="${grid.columns().size() <= 6 ? "few" : ""}" style="--columns: ${grid.columns().size()}">
             <colgroup>
                 <col class="learner">
@@ -31,16 +32,16 @@
             </tbody>
         </table>
         @if(grid.rows().isEmpty())
-            <p class="empty">Nobody has joined yet. Learners type the <code>/join</code> line above, with their name.</p>
+            <p class="empty">${Texts.of("Nobody has joined yet. Learners type the /join line above, with their name.")}</p>
         @endif
     </div>
-    <ul class="key" aria-label="Legend">
+    <ul class="key" aria-label="${Texts.of("Legend")}">
         @for(var state : CellState.values())
             @if(state != CellState.NOT_OPENED)
                 <li><span class="symbol ${state.cssClass()}">${state.symbol()}</span> ${state.label()}</li>
             @endif
         @endfor
-        <li><span class="symbol open-now"></span> open now</li>
-        <li><span class="symbol handed-in"></span> handed in</li>
+        <li><span class="symbol open-now"></span> ${Texts.of("open now")}</li>
+        <li><span class="symbol handed-in"></span> ${Texts.of("handed in")}</li>
     </ul>
 </section>

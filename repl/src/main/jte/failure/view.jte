@@ -1,21 +1,16 @@
+@import java.util.List
 @import quorumbook.labs.text.Texts
 @import quorumbook.repl.page.failure.FailurePage
 @param FailurePage page
 !{int steps = page.diagram().rows().size();}
 <section class="failure" aria-label="${Texts.of("The failing case")}" data-first="${page.firstShown()}" data-text-step="${Texts.of("Step {0} of {1}")}">
-    <div class="verdict">
-        <h2><b role="img" aria-label="${Texts.of("fail:")}">✗</b> <span>${Texts.of(page.check().headline())}</span></h2>
-        <dl>
-            <dt>${Texts.of("expected")}</dt><dd>${page.check().expected()}</dd>
-            <dt>${Texts.of("actual")}</dt><dd>${page.check().actual()}</dd>
-        </dl>
-    </div>
+    @template.failure.verdict(page.check())
     @if(page.bars().isPresent())
         @template.failure.calls(page.bars().get())
     @endif
     @template.failure.diagram(page)
     <div class="beside">
-        @template.failure.source(page.source())
+        @template.failure.source(page.source(), List.of())
         @template.failure.state(page)
     </div>
     <div class="controls" hidden>

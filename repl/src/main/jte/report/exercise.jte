@@ -27,7 +27,7 @@
         <p class="remark unknown">${Texts.of("We could not tell, and that is not the learner's fault. It is for a person to look at; nothing is charged.")}</p>
     @endif
     @if(result.trouble().isPresent())
-        <p class="remark ${result.blame() == AttemptResult.Blame.LEARNER ? "skipped" : "unknown"}">${Plain.cut(Texts.of(result.trouble().get()))}</p>
+        <p class="remark ${result.blame() == AttemptResult.Blame.LEARNER ? "skipped" : "unknown"}">${Plain.cut(Texts.of(part.trouble().get()))}</p>
     @endif
     @for(var limit : part.limits())
         <p class="remark limit">${Plain.cut(limit)}</p>

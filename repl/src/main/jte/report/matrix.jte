@@ -1,4 +1,5 @@
 @import java.util.List
+@import quorumbook.labs.text.Texts
 @import quorumbook.repl.grading.report.ClassPage
 @import quorumbook.repl.grading.report.Gradebook
 @import quorumbook.repl.grading.report.Plain
@@ -9,17 +10,17 @@
 !{var columns = book.tracks().values().stream().flatMap(List::stream).toList();}
 !{var trackStarts = book.tracks().values().stream().map(track -> track.get(0)).toList();}
 <section aria-labelledby="learners">
-    <h2 id="learners" tabindex="-1">Learners and exercises</h2>
+    <h2 id="learners" tabindex="-1">${Texts.of("Learners and exercises")}</h2>
     <ul class="signs">
         @for(var standing : Gradebook.shown(book.tally()))
             <li>@template.report.badge(standing) ${standing.meaning()}</li>
         @endfor
     </ul>
-    <p class="about">Numbers beside a verdict are points. Where a person has to look first, they are open, and so is the sum.</p>
+    <p class="about">${Texts.of("Numbers beside a verdict are points. Where a person has to look first, they are open, and so is the sum.")}</p>
     @if(!book.marksInUse().isEmpty())
-        <p class="about">These labels change no points.
+        <p class="about">${Texts.of("These labels change no points.")}
             @for(var mark : book.marksInUse())
-                <b>${mark.label()}</b>: ${mark.meaning()}.
+                <b>${mark.label()}</b>: ${Texts.of("{0}.", mark.meaning())}
             @endfor
         </p>
     @endif
@@ -27,31 +28,31 @@
     <div class="matrix ${columns.size() > 14 ? "dense" : "fits"}" tabindex="0" role="region" aria-labelledby="learners"><table>
         <thead>
         <tr>
-            <th scope="col" rowspan="2" class="who">Learner</th>
+            <th scope="col" rowspan="2" class="who">${Texts.of("Learner")}</th>
             @for(var track : book.tracks().entrySet())
                 <th scope="colgroup" class="track" colspan="${track.getValue().size()}">${track.getKey()}</th>
             @endfor
             @for(var assignment : book.assignments())
                 <th scope="col" rowspan="2" class="number"><bdi>${assignment.name()}</bdi></th>
             @endfor
-            <th scope="col" rowspan="2" class="number">Passed</th>
-            <th scope="col" rowspan="2" class="number">Points</th>
+            <th scope="col" rowspan="2" class="number">${Texts.of("Passed")}</th>
+            <th scope="col" rowspan="2" class="number">${Texts.of("Points")}</th>
         </tr>
         <tr>
             @for(var exercise : columns)
-                <th scope="col" class="exercise${trackStarts.contains(exercise) ? " first" : ""}"><a href="#${exercise.anchor()}" title="${exercise.title()}">${exercise.name()}</a></th>
+                <th scope="col" class="exercise${trackStarts.contains(exercise) ? " first" : ""}"><a href="#${exercise.anchor()}" title="${Texts.of(exercise.title())}">${exercise.name()}</a></th>
             @endfor
         </tr>
         <tr class="passed">
-            <th scope="row" class="who">Passed</th>
+            <th scope="row" class="who">${Texts.of("Passed")}</th>
             @for(var exercise : columns)
                 <td class="${trackStarts.contains(exercise) ? "first" : ""}"><span>${book.tally(exercise).getOrDefault(Standing.PASS, 0)}/${book.learners().size()}</span></td>
             @endfor
             @for(var assignment : book.assignments())
-                <td class="number">of ${Score.plain(book.score(book.learners().get(0), assignment).max())}</td>
+                <td class="number">${Texts.of("of {0}", Score.plain(book.score(book.learners().get(0), assignment).max()))}</td>
             @endfor
             <td class="number">${book.tally().getOrDefault(Standing.PASS, 0)}/${book.learners().size() * columns.size()}</td>
-            <td class="number">of ${Score.plain(book.mostPoints())}</td>
+            <td class="number">${Texts.of("of {0}", Score.plain(book.mostPoints()))}</td>
         </tr>
         </thead>
         <tbody>

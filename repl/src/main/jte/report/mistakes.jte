@@ -1,20 +1,21 @@
+@import quorumbook.labs.text.Texts
 @import quorumbook.repl.grading.report.ClassPage
 @import quorumbook.repl.grading.report.Plain
 @param ClassPage page
 <section aria-labelledby="mistakes">
-    <h2 id="mistakes">Which wrong answers were given</h2>
+    <h2 id="mistakes">${Texts.of("Which wrong answers were given")}</h2>
     @if(page.known().isPresent())
-        <p class="about">A wrong answer has a name if the same checks fail with the same evidence as in the bundle of answers. Names and numbers that are drawn anew for each attempt are not compared.</p>
+        <p class="about">${Texts.of("A wrong answer has a name if the same checks fail with the same evidence as in the bundle of answers. Names and numbers that are drawn anew for each attempt are not compared.")}</p>
     @else
-        <p class="about">Wrong answers have no names here: the project&#39;s folder answers, which has them, was left out or cannot be read.</p>
+        <p class="about">${Texts.of("Wrong answers have no names here: the project's folder answers, which has them, was left out or cannot be read.")}</p>
     @endif
     @for(var exercise : page.book().exercises())
         !{var groups = page.wrongAnswers(exercise);}
         <article class="exercise" aria-labelledby="${exercise.anchor()}">
-            <h3 id="${exercise.anchor()}">${Plain.cut(exercise.title(), 200)} <code>${exercise.id()}</code></h3>
+            <h3 id="${exercise.anchor()}">${Plain.cut(Texts.of(exercise.title()), 200)} <code>${exercise.id()}</code></h3>
             <div class="summary small">@template.report.tally(page.book().tally(exercise))</div>
             @if(groups.isEmpty())
-                <p class="about">Nobody gave a wrong answer.</p>
+                <p class="about">${Texts.of("Nobody gave a wrong answer.")}</p>
             @else
                 <ol class="mistakes">@for(var group : groups)<li>@template.report.mistake(page, exercise, group)</li>@endfor</ol>
             @endif

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import quorumbook.labs.Report;
 import quorumbook.labs.history.Event;
+import quorumbook.repl.classroom.protocol.SharedProgram;
+import quorumbook.repl.classroom.view.ProblemView;
 import quorumbook.repl.grading.prove.Answer;
 import quorumbook.repl.page.failure.FailurePage;
 import quorumbook.repl.page.failure.Row;
@@ -36,11 +38,22 @@ class RecordedFailurePagesTest {
         }
         page.ifPresent(built -> {
             assertThat(built.document()).hasSizeLessThan(MAX_CHARACTERS);
+            assertTeacherSeesTheSame(answer, report, built);
             List<Row> rows = built.diagram().rows();
             for (int step = 0; step < rows.size(); step++) {
                 assertMarksItsLine(built, rows.get(step));
                 assertStateHasTheChildrenThatWereRead(built, step);
             }
+        });
+    }
+
+    /** Only a part of the history is shared, and it must fit the limit. */
+    private static void assertTeacherSeesTheSame(Answer answer, Report report, FailurePage page) {
+        SharedProgram.Failure failure = SharedProgram.Failure.of(page.check(), Optional.of(report.history()));
+        SharedProgram shared = new SharedProgram(page.exercise(), answer.text(), List.of(), Optional.of(failure));
+        assertThat(ProblemView.of(shared).steps()).hasValueSatisfying(seen -> {
+            assertThat(seen.diagram().rows()).hasSameSizeAs(page.diagram().rows());
+            assertThat(seen.state()).isEqualTo(page.state());
         });
     }
 

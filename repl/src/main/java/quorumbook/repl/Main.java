@@ -43,6 +43,15 @@ public final class Main {
         }
     }
 
+    private static void startLog(String level, String[] arguments) {
+        try {
+            LogSetup.start(Places.ofThisUser().state(), level);
+        } catch (ClusterException e) {
+            Quorumbook.selectLanguage(arguments, PromptLauncher::open);
+            throw e;
+        }
+    }
+
     private static int run(String[] arguments) throws IOException, InterruptedException {
         try {
             if (arguments.length > 1 && arguments[0].equals(Training.COMMAND)) {
@@ -56,7 +65,7 @@ public final class Main {
                 PlainScreen.ofStandardStreams().stream(Screen.Stream.ERR, LogSetup.notALevel(System.getenv()) + "\n");
                 return USAGE;
             }
-            LogSetup.start(Places.ofThisUser().state(), level.get());
+            startLog(level.get(), arguments);
             LogSetup.reportUncaughtTo(
                     message -> PlainScreen.ofStandardStreams().stream(Screen.Stream.ERR, message + "\n"));
             Optional<RuntimeChoice> choice =

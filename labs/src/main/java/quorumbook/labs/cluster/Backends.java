@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import quorumbook.labs.text.Texts;
 
 /** The backends that are on the class path, and the choice among them. */
@@ -67,11 +66,18 @@ public final class Backends {
                 refused.add(no);
                 continue;
             }
-            String instead = refused.isEmpty() ? "" : " (" + refused.get(0).why() + ")";
-            return new Chosen(backend, availability.why() + instead);
+            return new Chosen(
+                    backend,
+                    refused.isEmpty()
+                            ? availability.why()
+                            : Texts.of(
+                                    "{0} ({1})",
+                                    availability.why(), refused.get(0).why()));
         }
-        throw new ClusterException(refused.stream()
-                .map(no -> no.why() + ". " + no.remedy())
-                .collect(Collectors.joining(" ", "No servers can run here: ", "")));
+        throw new ClusterException(Texts.of(
+                "No servers can run here: {0}",
+                refused.stream()
+                        .map(no -> Texts.of("{0}. {1}", no.why(), no.remedy()))
+                        .collect(Texts.joining(" "))));
     }
 }

@@ -3,6 +3,7 @@ package quorumbook.labs.history;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import quorumbook.labs.text.Texts;
 import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
@@ -21,6 +22,11 @@ public final class StoredTemplates {
     private static final String ARGUMENTS = "arguments";
     private static final Set<String> SHOWN_AS_ARGUMENTS = Set.of(ARGUMENTS, "expected", "actual");
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+
+    /** A template may come from another machine, and nested ones that repeat an argument grow exponentially. */
+    private static final long MAX_EXPANSION = 16;
+
+    private static final int SLACK_CHARACTERS = 100;
 
     private StoredTemplates() {}
 
@@ -71,7 +77,11 @@ public final class StoredTemplates {
         event.remove(FIELD);
         for (Map.Entry<String, JsonNode> field : templates.properties()) {
             if (field.getKey().startsWith("/")) {
-                replace(event, JsonPointer.compile(field.getKey()), JSON.stringNode(read(field.getValue())));
+                JsonPointer at = JsonPointer.compile(field.getKey());
+                int length =
+                        event.at(at).isString() ? event.at(at).stringValue().length() : 0;
+                AtomicLong budget = new AtomicLong(MAX_EXPANSION * (length + SLACK_CHARACTERS));
+                replace(event, at, JSON.stringNode(read(field.getValue(), budget)));
             }
         }
     }
@@ -88,13 +98,17 @@ public final class StoredTemplates {
         }
     }
 
-    private static String read(JsonNode node) {
+    private static String read(JsonNode node, AtomicLong budget) {
         if (!node.isObject()) {
             return node.isString() ? node.stringValue() : "";
         }
         boolean isList = node.has(SEPARATOR);
-        List<String> arguments =
-                node.path(ARGUMENTS).valueStream().map(StoredTemplates::read).toList();
-        return new Texts.Source(read(node.path(isList ? SEPARATOR : TEMPLATE)), arguments, isList).text();
+        List<String> arguments = node.path(ARGUMENTS)
+                .valueStream()
+                .map(each -> read(each, budget))
+                .toList();
+        Texts.Source source =
+                new Texts.Source(read(node.path(isList ? SEPARATOR : TEMPLATE), budget), arguments, isList);
+        return budget.addAndGet(-source.maxLength()) < 0 ? "" : source.text();
     }
 }

@@ -27,6 +27,23 @@ public final class Texts {
             arguments = List.copyOf(arguments);
         }
 
+        /** At least the length of {@link #text}, without composing it. */
+        public long maxLength() {
+            if (isList) {
+                return arguments.stream()
+                        .mapToLong(each -> (long) each.length() + template.length())
+                        .sum();
+            }
+            return template.length()
+                    + PLACEHOLDER
+                            .matcher(template)
+                            .results()
+                            .mapToInt(found -> Integer.parseInt(found.group(1)))
+                            .filter(index -> index < arguments.size())
+                            .mapToLong(index -> arguments.get(index).length())
+                            .sum();
+        }
+
         /** A new string, for which {@link Texts#sourceOf} returns this. */
         public String text() {
             String text = new String(isList ? String.join(template, arguments) : fill(template, arguments));

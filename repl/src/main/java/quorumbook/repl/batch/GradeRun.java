@@ -130,7 +130,8 @@ public record GradeRun(GradeRequest request, GradeInput input, GradeListener lis
         List<AttemptResult> latest = listener.during("updating the index", step -> store.settle(judged.results()));
         ClassScores scores =
                 listener.during("computing the points", step -> ClassScores.of(latest, group, intakes(), store, step));
-        GradeOutputs outputs = new GradeOutputs(request, new StoredAttempts(store, request.book()));
+        GradeOutputs outputs =
+                new GradeOutputs(request, new StoredAttempts(store, request.book()).withRefusalsOf(intakes()));
         GradeOutputs.Written written =
                 listener.during("writing the pages", step -> outputs.write(scores, remarks.lines(), step));
         listener.warn(scores.findings());

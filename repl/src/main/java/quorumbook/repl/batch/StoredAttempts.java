@@ -6,11 +6,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import quorumbook.labs.Report;
 import quorumbook.labs.history.History;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.gradebook.ClassGrades;
+import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.report.Stored;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
@@ -18,15 +20,40 @@ import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.run.LimitNotes;
 import quorumbook.repl.grading.run.Limits;
+import quorumbook.repl.grading.run.NotRun;
 import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.store.Receipt;
 import quorumbook.repl.grading.store.Store;
 
-/** Reads from the receipts what pages and feedback show besides a result. */
-public record StoredAttempts(Store store, Book book) {
+/**
+ * Reads from the receipts what pages and feedback show besides a result.
+ *
+ * @param refusals for each reason for which this run has refused a file, the same text with its template
+ */
+public record StoredAttempts(Store store, Book book, Map<String, String> refusals) {
+    public StoredAttempts(Store store, Book book) {
+        this(store, book, Map.of());
+    }
+
+    StoredAttempts withRefusalsOf(List<Intake> intakes) {
+        return new StoredAttempts(
+                store,
+                book,
+                intakes.stream()
+                        .flatMap(intake -> intake.exercises().values().stream())
+                        .map(NotRun::reason)
+                        .distinct()
+                        .collect(Collectors.toMap(reason -> reason, reason -> reason)));
+    }
+
     Stored stored(AttemptResult result) {
         if (result.submitted().isEmpty()) {
-            return Stored.NOTHING;
+            return new Stored(
+                    Optional.empty(),
+                    Optional.empty(),
+                    Map.of(),
+                    reason -> refusals.getOrDefault(reason, reason),
+                    Optional.empty());
         }
         try {
             return store.receipt(result.attempt())
@@ -81,7 +108,7 @@ public record StoredAttempts(Store store, Book book) {
         return result.limits().isEmpty()
                 ? List.of()
                 : result.limits().stream()
-                        .map(stored(result).translatableLimit())
+                        .map(stored(result).translatableNote())
                         .toList();
     }
 

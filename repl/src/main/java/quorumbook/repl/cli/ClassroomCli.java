@@ -11,6 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.classroom.room.ClassFolder;
 import quorumbook.repl.classroom.room.Curriculum;
@@ -77,6 +78,7 @@ final class ClassroomCli implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        Quorumbook.selectLanguage(spec);
         ListenOptions options = ListenArguments.parse(listen, port, advertise, spec);
         Book book = Quorumbook.book(spec);
         Curriculum curriculum = Curriculum.of(book);
@@ -102,9 +104,9 @@ final class ClassroomCli implements Callable<Integer> {
         } catch (IOException e) {
             // The JDK's own messages are often only the name of a file.
             String reason = e instanceof FileSystemException
-                    ? e + ". Name a folder that you can write to with --dir"
+                    ? Texts.of("{0}. Name a folder that you can write to with --dir", e)
                     : e.getMessage();
-            screen.stream(Screen.Stream.ERR, "The class in " + folder + " cannot start: " + reason + ".\n");
+            screen.stream(Screen.Stream.ERR, Texts.of("The class in {0} cannot start: {1}.\n", folder, reason));
             return Quorumbook.TROUBLE;
         }
     }
@@ -113,17 +115,17 @@ final class ClassroomCli implements Callable<Integer> {
     private String instructions(ClassroomServer server, ListenOptions options) throws IOException {
         String shared =
                 option("--course", Quorumbook.course(spec)) + option("--roster", roster) + option("--term", term);
-        return """
+        return Texts.of(
+                """
                 Learners type:
-                  /join %s NAME
+                  /join {0} NAME
                 Your page (keep its address to yourself):
-                  %s
+                  {1}
                 To grade what is handed in:
-                  quorumbook grade %s%s
+                  quorumbook grade {2}{3}
 
-                %sCtrl-C ends the class. The same command continues it.
-                """.formatted(
-                        server.invitation(), server.page(), ShellWord.of(server.submissions()), shared, reach(options));
+                {4}Ctrl-C ends the class. The same command continues it.
+                """, server.invitation(), server.page(), ShellWord.of(server.submissions()), shared, reach(options));
     }
 
     private static String option(String name, Optional<Path> value) {

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 import quorumbook.labs.cluster.Availability;
 import quorumbook.labs.cluster.Backend;
 import quorumbook.labs.cluster.Backends;
@@ -14,6 +16,7 @@ import quorumbook.labs.cluster.Finding;
 import quorumbook.labs.cluster.Finding.Level;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.labs.sandbox.SandboxProvider;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.cli.terminal.ProgressScreen;
 import quorumbook.repl.file.Places;
@@ -34,8 +37,12 @@ final class DoctorCli implements Callable<Integer> {
     @Option(names = "--pull", description = "First pull every missing container image, for example before a class.")
     private boolean pull;
 
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
     @Override
     public Integer call() {
+        Quorumbook.selectLanguage(spec);
         RuntimeChoice choice = runtime.choice();
         if (pull) {
             pullImages(ProgressScreen.ofStandardStreams(System.getenv()));
@@ -47,7 +54,7 @@ final class DoctorCli implements Callable<Integer> {
         Backend containers = Backends.named(RuntimeChoice.CONTAINERS.word()).orElseThrow();
         if (containers.availability() instanceof Availability.Unavailable no) {
             throw new ClusterException(
-                    "Cannot pull images: %s. Servers that run as processes need none.".formatted(no.why()));
+                    Texts.of("Cannot pull images: {0}. Servers that run as processes need none.", no.why()));
         }
         try {
             containers.pullAll(screen::busy);
@@ -65,9 +72,9 @@ final class DoctorCli implements Callable<Integer> {
         for (Backend backend : Backends.all()) {
             List<Finding> findings = new ArrayList<>(backend.examine());
             if (backend.availability() instanceof Availability.Unavailable no) {
-                findings.add(new Finding(Level.BAD, backend.name(), no.why(), no.remedy()));
+                findings.add(new Finding(Level.BAD, Texts.of(backend.name()), no.why(), no.remedy()));
             }
-            show(page, "servers as " + backend.name(), findings);
+            show(page, Texts.of("servers as {0}", Texts.of(backend.name())), findings);
         }
         int code = conclude(page, machine, choice);
         screen.show(page.done());
@@ -80,14 +87,15 @@ final class DoctorCli implements Callable<Integer> {
                 .map(Finding::subject)
                 .toList();
         if (!bad.isEmpty()) {
-            page.line(Span.bad("No labs can run here until this is mended: " + String.join(", ", bad) + "."));
+            page.line(Span.bad(Texts.of("No labs can run here until this is mended: {0}.", bad)));
             return Quorumbook.TROUBLE;
         }
         try {
             Backends.Chosen chosen = Backends.choose(choice);
             page.line(
-                    Span.good("Labs can run here, with servers as "
-                            + chosen.backend().name() + ". "),
+                    Span.good(Texts.of(
+                            "Labs can run here, with servers as {0}. ",
+                            Texts.of(chosen.backend().name()))),
                     Span.plain(chosen.why()));
             if (machine.stream()
                     .anyMatch(each -> each.subject().equals(Machine.LIMITS) && each.level() != Level.GOOD)) {
@@ -103,9 +111,10 @@ final class DoctorCli implements Callable<Integer> {
     private static void show(Page.Writing page, String title, List<Finding> findings) {
         page.line(Span.title(title));
         for (Finding finding : findings) {
-            page.indented(6, mark(finding.level()), Span.plain(" " + finding.subject() + ": " + finding.found()));
+            page.indented(
+                    6, mark(finding.level()), Span.plain(Texts.of(" {0}: {1}", finding.subject(), finding.found())));
             if (!finding.remedy().isBlank()) {
-                page.indented(8, Span.plain("      → " + finding.remedy()));
+                page.indented(8, Span.plain(Texts.of("      → {0}", finding.remedy())));
             }
         }
         page.gap();

@@ -23,11 +23,12 @@ import quorumbook.labs.io.LockFile;
 import quorumbook.labs.machine.NativeCodecs;
 import quorumbook.labs.machine.Resource;
 import quorumbook.labs.machine.Resources;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.file.Places;
 
 /** What doctor finds of the machine itself: the JDK, the memory, the folders, the terminal. */
 final class Machine {
-    static final String LIMITS = "limits";
+    static final String LIMITS = Texts.of("limits");
 
     private static final int REFUSAL_MILLIS = 3_000;
 
@@ -64,24 +65,30 @@ final class Machine {
         return whole
                 ? new Finding(Level.GOOD, "JDK", version, "")
                 : new Finding(
-                        Level.BAD, "JDK", version + " has no compiler or no JShell", "Install a whole JDK, not a JRE.");
+                        Level.BAD,
+                        "JDK",
+                        Texts.of("{0} has no compiler or no JShell", version),
+                        "Install a whole JDK, not a JRE.");
     }
 
     private static Finding memory() {
         if (ManagementFactory.getOperatingSystemMXBean() instanceof com.sun.management.OperatingSystemMXBean system) {
             long free = system.getFreeMemorySize();
             long total = system.getTotalMemorySize();
-            String found = megabytes(total) + " in all, " + megabytes(free) + " unused";
+            String found = Texts.of("{0} in all, {1} unused", megabytes(total), megabytes(free));
             return total >> 20 >= Resource.MEMORY.recommended()
-                    ? new Finding(Level.GOOD, "memory", found, "")
+                    ? new Finding(Level.GOOD, Texts.of("memory"), found, "")
                     : new Finding(
                             Level.NOTE,
-                            "memory",
+                            Texts.of("memory"),
                             found,
                             "Labs with three Kafka servers want 2 GB; close other programs.");
         }
         return new Finding(
-                Level.NOTE, "memory", "cannot be told on this JVM", "Labs with three Kafka servers want 2 GB.");
+                Level.NOTE,
+                Texts.of("memory"),
+                "cannot be told on this JVM",
+                "Labs with three Kafka servers want 2 GB.");
     }
 
     /**
@@ -98,19 +105,19 @@ final class Machine {
                 channel.write(ByteBuffer.allocate(1));
                 if (!LockFile.lockIfSupported(channel)) {
                     String remedy = without == Level.BAD
-                            ? "Set " + variable + " to a folder on a local disk."
+                            ? Texts.of("Set {0} to a folder on a local disk.", variable)
                             : "Open only one workbook at a time.";
-                    return new Finding(without, subject, folder + " has no file locks", remedy);
+                    return new Finding(without, subject, Texts.of("{0} has no file locks", folder), remedy);
                 }
             }
             long free = Files.getFileStore(folder).getUsableSpace();
-            return new Finding(Level.GOOD, subject, folder + ", " + megabytes(free) + " free", "");
+            return new Finding(Level.GOOD, subject, Texts.of("{0}, {1} free", folder, megabytes(free)), "");
         } catch (IOException e) {
             return new Finding(
                     without,
                     subject,
-                    folder + " cannot be written, and " + why + " (" + e + ")",
-                    "Make it writable, or set " + variable + " to a folder that is.");
+                    Texts.of("{0} cannot be written, and {1} ({2})", folder, why, e),
+                    Texts.of("Make it writable, or set {0} to a folder that is.", variable));
         }
     }
 
@@ -122,8 +129,8 @@ final class Machine {
         } catch (IOException e) {
             return new Finding(
                     Level.BAD,
-                    "ports",
-                    "none can be bound on the loopback address (" + e.getMessage() + ")",
+                    Texts.of("ports"),
+                    Texts.of("none can be bound on the loopback address ({0})", e.getMessage()),
                     "Allow programs of yours to listen on 127.0.0.1.");
         }
     }
@@ -135,32 +142,39 @@ final class Machine {
         } catch (SocketTimeoutException e) {
             return new Finding(
                     Level.NOTE,
-                    "ports",
+                    Texts.of("ports"),
                     "a closed port does not refuse connections, so clients wait for each stopped server",
                     "Under WSL 2, remove networkingMode=mirrored from .wslconfig. Otherwise check your firewall.");
         } catch (IOException e) {
             // Refused, as it should be.
         }
         return new Finding(
-                Level.GOOD, "ports", "can be bound on " + address.getAddress().getHostAddress(), "");
+                Level.GOOD,
+                Texts.of("ports"),
+                Texts.of("can be bound on {0}", address.getAddress().getHostAddress()),
+                "");
+    }
+
+    static boolean hasTerminal() {
+        return System.console() != null;
     }
 
     private static Finding terminal() {
         String term = Optional.ofNullable(System.getenv("TERM")).orElse("");
-        if (System.console() == null) {
+        if (!hasTerminal()) {
             return new Finding(
                     Level.NOTE,
-                    "terminal",
+                    Texts.of("terminal"),
                     "standard input or output is not a terminal",
                     "The prompt wants one: type ./quorumbook without pipes. Commands such as check do without.");
         }
         return term.equals("dumb")
                 ? new Finding(
                         Level.NOTE,
-                        "terminal",
-                        "TERM is '" + term + "': no colours, no status line",
+                        Texts.of("terminal"),
+                        Texts.of("TERM is '{0}': no colours, no status line", term),
                         "If yours can do more, say which it is, such as TERM=xterm-256color.")
-                : new Finding(Level.GOOD, "terminal", term.isBlank() ? "taken for xterm" : term, "");
+                : new Finding(Level.GOOD, Texts.of("terminal"), term.isBlank() ? "taken for xterm" : term, "");
     }
 
     private static String megabytes(long bytes) {

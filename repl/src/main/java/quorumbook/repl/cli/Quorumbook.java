@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,7 +22,9 @@ import quorumbook.repl.file.SavedText;
 import quorumbook.repl.grading.prove.ProofException;
 import quorumbook.repl.grading.store.StoreException;
 import quorumbook.repl.i18n.LanguageSetting;
+import quorumbook.repl.i18n.Languages;
 import quorumbook.repl.i18n.TranslationException;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Screen;
 
 /** The command line: without a sub-command it opens the prompt. */
@@ -80,7 +83,7 @@ public final class Quorumbook implements Callable<Integer> {
             names = "--lang",
             paramLabel = "LANGUAGE",
             scope = CommandLine.ScopeType.INHERIT,
-            description = "The language of what learners read: en or zh. Default: QUORUMBOOK_LANG.")
+            description = "The language of lessons, pages and doctor: en or zh. Default: QUORUMBOOK_LANG.")
     private Optional<String> language = Optional.empty();
 
     @Option(names = "--web", description = "Also open the workbook in the browser, with the lesson beside an editor.")
@@ -111,6 +114,29 @@ public final class Quorumbook implements Callable<Integer> {
                 .orElse(book);
     }
 
+    /** For a failure that comes before any command runs. Mistakes in the arguments are ignored. */
+    public static void selectLanguage(String[] arguments, Prompt prompt) {
+        CommandLine line = line(prompt);
+        line.getCommandSpec().parser().collectErrors(true);
+        line.getSubcommands()
+                .values()
+                .forEach(each -> each.getCommandSpec().parser().collectErrors(true));
+        selectLanguage(line.parseArgs(arguments).commandSpec());
+    }
+
+    /** For all threads, by the prompt's rule: only a terminal gets a language that was not asked for. */
+    static void selectLanguage(CommandLine.Model.CommandSpec spec) {
+        Places places = Places.ofThisUser();
+        Languages languages =
+                new Languages(Stream.concat(Stream.of(places.home().resolve("lessons")), course(spec).stream())
+                        .toList());
+        LanguageSetting.requested(language(spec), System.getenv())
+                .or(() -> Machine.hasTerminal()
+                        ? Optional.of(new LanguageSetting(places.data()).preferred(languages, System.getenv()))
+                        : Optional.empty())
+                .ifPresent(name -> languages.load(name).select());
+    }
+
     private Quorumbook(Prompt prompt) {
         this.prompt = prompt;
     }
@@ -130,7 +156,7 @@ public final class Quorumbook implements Callable<Integer> {
             return USAGE;
         });
         line.setExecutionExceptionHandler((failure, command, parsed) -> {
-            command.getErr().println(sentence(failure));
+            command.getErr().println(Translator.current().text(sentence(failure)));
             return failure instanceof CourseException || failure instanceof TranslationException ? USAGE : TROUBLE;
         });
         // For a failure that neither handler gets; picocli's own code for it is 1.

@@ -19,8 +19,12 @@ final class ClassroomSetup {
                         .isPresent());
         for (LessonId id : book.syllabus().lessons()) {
             standing.lesson(id.toString())
-                    .ifPresent(was ->
-                            link.progress().restore(id, was.mark() == Standing.Mark.PASSED, was.tries(), was.hints()));
+                    .ifPresent(was -> link.progress()
+                            .restore(
+                                    id,
+                                    was.mark() == Standing.Mark.PASSED,
+                                    was.tries() + standing.failedCompilations(id.toString()),
+                                    was.hints()));
         }
         standing.quizAnswers()
                 .forEach(answer -> link.progress().answered(answer.lesson(), answer.question(), answer.option()));

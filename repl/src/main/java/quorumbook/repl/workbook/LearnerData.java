@@ -34,6 +34,7 @@ record LearnerData(
                 new UnfinishedAttempts(journal.map(each -> each.beside("unfinished")), screen),
                 ClassroomSetup.link(book, journal, progress.standing(), screen),
                 new Presence());
+        data.classroom.progress().watchPrograms(id -> data.programs.origin(id).equals(Optional.of(id)));
         if (journal.isPresent() && data.presence.enter(journal.get().beside("."))) {
             data.solutions.adopt();
             data.unfinished.adopt();

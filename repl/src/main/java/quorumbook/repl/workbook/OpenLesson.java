@@ -265,6 +265,16 @@ public final class OpenLesson {
         return inputs.isEmpty() ? Optional.empty() : Optional.of(submission(inputs));
     }
 
+    /** Tells the class. A failure is stored too, because a class notices only a count of checks that is higher than before. */
+    public void noteCompilation(boolean succeeded) {
+        if (succeeded) {
+            data.classroom().progress().compiled(id());
+        } else {
+            note(Standing.NOT_COMPILED, "");
+            data.classroom().progress().didNotCompile(id());
+        }
+    }
+
     /** Adds an entry about this lesson to the journal. */
     public void note(String kind, String details) {
         data.progress().write(kind, id(), details);

@@ -2,6 +2,7 @@ package quorumbook.repl.workbook;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,8 +13,11 @@ import quorumbook.repl.workbook.quiz.QuizAnswer;
 
 /** How far the learner has come: the journal, folded. */
 public final class Standing {
+    static final String NOT_COMPILED = "not-compiled";
+
     private final Map<String, Lesson> lessons = new LinkedHashMap<>();
     private final Map<String, String> positions = new LinkedHashMap<>();
+    private final Map<String, Integer> failedCompilations = new HashMap<>();
     private final Set<String> answersOpened = new HashSet<>();
     private final Set<String> extendedPasses = new HashSet<>();
     private final List<QuizAnswer> quizAnswers = new ArrayList<>();
@@ -64,6 +68,10 @@ public final class Standing {
         return extendedPasses.contains(id);
     }
 
+    int failedCompilations(String id) {
+        return failedCompilations.getOrDefault(id, 0);
+    }
+
     /** Oldest first. */
     List<QuizAnswer> quizAnswers() {
         return List.copyOf(quizAnswers);
@@ -98,6 +106,9 @@ public final class Standing {
         }
         if (entry.kind().equals("extended") && entry.words().equals("pass")) {
             extendedPasses.add(entry.lesson());
+        }
+        if (entry.kind().equals(NOT_COMPILED)) {
+            failedCompilations.merge(entry.lesson(), 1, Integer::sum);
         }
         if (entry.kind().equals("answer")) {
             answersOpened.add(entry.lesson());

@@ -135,7 +135,7 @@ class TeacherPageIT {
             exercises.add(new Curriculum.Exercise(
                     "more/" + name, name, "More", Duration.ofMinutes(5), Map.of(), Map.of(), Map.of(), List.of()));
         }
-        Curriculum course = new Curriculum(Fixtures.COURSE.lessons(), exercises);
+        Curriculum course = new Curriculum(Fixtures.COURSE.lessons(), exercises, Fixtures.BOOK);
         fill(course, 299);
         try (LocalClass teacher = new LocalClass(folder, course)) {
             open(teacher, "", 1280);

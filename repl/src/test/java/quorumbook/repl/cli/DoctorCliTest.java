@@ -16,8 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.cluster.Finding;
 import quorumbook.labs.cluster.Finding.Level;
 import quorumbook.labs.cluster.RuntimeChoice;
+import quorumbook.repl.classroom.Fixtures;
 import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.file.Places;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.look.Look;
 
 class DoctorCliTest {
@@ -46,6 +48,17 @@ class DoctorCliTest {
                 .contains("set QUORUMBOOK_STATE to a folder that is.")
                 .endsWith("No labs can run here until this is mended: state folder. ")
                 .doesNotContain("Labs can run here");
+    }
+
+    @Test
+    void findingsAndRemediesAreTranslated() {
+        Translator chinese = Fixtures.BOOK.languages().load("zh");
+
+        assertThat(Machine.examine(new Places(folder, folder, impossible)))
+                .filteredOn(finding -> finding.level() != Finding.Level.GOOD)
+                .isNotEmpty()
+                .flatMap(finding -> List.of(finding.subject(), finding.found(), finding.remedy()))
+                .allSatisfy(text -> assertThat(chinese.value(text)).containsPattern("\\p{IsHan}"));
     }
 
     @Test

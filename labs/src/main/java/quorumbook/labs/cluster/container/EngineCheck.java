@@ -140,7 +140,7 @@ public record EngineCheck(EngineAddress address, Images images) {
         if (engine.isPodman()) {
             return Optional.of(new Finding(
                     Level.NOTE,
-                    "sandbox",
+                    Texts.of("sandbox"),
                     Texts.of(
                             "grade needs --trust, because Podman may not report that a program has exceeded its memory limit"),
                     Texts.of("Set DOCKER_HOST to a Docker engine, or grade on a machine that has one.")));
@@ -148,7 +148,7 @@ public record EngineCheck(EngineAddress address, Images images) {
         return unenforcedLimits()
                 .map(limits -> new Finding(
                         Level.NOTE,
-                        "sandbox",
+                        Texts.of("sandbox"),
                         Texts.of("grade needs --trust, because the engine lacks these cgroup controllers: {0}", limits),
                         CGROUPS));
     }
@@ -236,7 +236,7 @@ public record EngineCheck(EngineAddress address, Images images) {
     }
 
     private static Finding memory(long bytes) {
-        String found = String.format(Locale.ROOT, "%.1f GB for containers", (double) bytes / GIGABYTE);
+        String found = Texts.of("{0} GB for containers", String.format(Locale.ROOT, "%.1f", (double) bytes / GIGABYTE));
         return bytes >= 2 * GIGABYTE
                 ? new Finding(Level.GOOD, "engine's memory", found, "")
                 : new Finding(

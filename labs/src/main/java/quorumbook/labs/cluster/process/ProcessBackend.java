@@ -104,7 +104,7 @@ public final class ProcessBackend implements Backend {
 
     Cluster launch(ClusterSpec spec, Run run, Commands commands, Progress progress) {
         if (!spec.nodes().stream().map(NodeSpec::software).allMatch(this::canRun)) {
-            throw new ClusterException(NOT_ON_WINDOWS + KAFKA_ON_WINDOWS);
+            throw new ClusterException(Texts.of("{0}{1}", NOT_ON_WINDOWS, KAFKA_ON_WINDOWS));
         }
         requireResources(spec);
         progress.phase(Texts.of("preparing {0}", spec.describe()));

@@ -42,7 +42,7 @@ final class ServerJars {
     List<Path> required(Software software) {
         List<Path> jars = list(software);
         if (jars.isEmpty()) {
-            throw new ClusterException(absence(software) + " " + remedy());
+            throw new ClusterException(Texts.of("{0} {1}", absence(software), remedy()));
         }
         return jars;
     }

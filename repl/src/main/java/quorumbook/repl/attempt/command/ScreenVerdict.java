@@ -155,14 +155,6 @@ public final class ScreenVerdict {
                 .filter(each -> each.verdict() instanceof Verdict.Fail
                         && !Verdicts.heading(report, each).equals(Verdicts.heading(report, failed)))
                 .forEach(each -> heading(page, each));
-        long passed = report.judged().stream()
-                .filter(each -> each.verdict() instanceof Verdict.Pass)
-                .count();
-        String more = passed == 0 || report.extended().isPresent()
-                ? Message.of(" shows more.")
-                : Message.of(
-                        " shows more. Checks passed: {0} of {1}.",
-                        passed, report.judged().size());
         return page.line(
                         Verdicts.outcome(report),
                         Span.plain(" "),
@@ -170,7 +162,25 @@ public final class ScreenVerdict {
                         Span.plain(" helps."),
                         Span.plain(" "),
                         Span.code("/check details"),
-                        Span.plain(more))
+                        Span.plain(progress(failed)))
                 .done();
+    }
+
+    /** The case that failed last time runs first. If it fails again, a count would look as if the program had got worse. */
+    private String progress(Judged failed) {
+        long passed = report.judged().stream()
+                .filter(each -> each.verdict() instanceof Verdict.Pass)
+                .count();
+        if (passed == 0 || report.extended().isPresent()) {
+            return Message.of(" shows more.");
+        }
+        boolean skippedEarlierChecks = report.judged().stream()
+                .takeWhile(each -> !each.equals(failed))
+                .anyMatch(each -> each.verdict() instanceof Verdict.Skipped);
+        return skippedEarlierChecks
+                ? Message.of(" shows more. Not all checks were run.")
+                : Message.of(
+                        " shows more. Checks passed: {0} of {1}.",
+                        passed, report.judged().size());
     }
 }

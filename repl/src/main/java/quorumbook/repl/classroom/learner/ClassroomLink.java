@@ -145,19 +145,12 @@ public final class ClassroomLink implements AutoCloseable {
     }
 
     public Outcome raiseHand(HelpRequest request) throws InterruptedException {
-        int lines = request.lines().size();
-        String shared = lines == 0
-                ? ""
-                : Texts.of(
-                        lines == 1
-                                ? " Your teacher can read your last line."
-                                : " Your teacher can read your last {0} lines.",
-                        lines);
+        Sharing sharing = new Sharing(request);
         Connection connection = required();
         return await(
                 connection,
-                connection.raiseHand(request, Texts.of("Your hand is raised.{0} /ask --cancel lowers it.", shared)),
-                "Your hand is raised as soon as it answers.");
+                connection.raiseHand(sharing),
+                Texts.of("{0}{1}", "Your hand is raised as soon as it answers.", sharing.description()));
     }
 
     public Outcome lowerHand() throws InterruptedException {

@@ -17,7 +17,6 @@ import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.learner.Membership.State;
-import quorumbook.repl.classroom.protocol.HelpRequest;
 import quorumbook.repl.classroom.protocol.Inbox;
 import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.classroom.protocol.RefusedException;
@@ -32,6 +31,8 @@ import quorumbook.repl.page.Span;
  * calls only queue work, and no lock is held during a request.
  */
 final class Connection {
+    private static final long SECONDS_BETWEEN_LOOKS = 3;
+
     private final Invitation invitation;
     private final MembershipFile file;
     private final ProgressTracker progress;
@@ -52,6 +53,7 @@ final class Connection {
     // Only the connection's thread uses these.
     private final Backoff backoff = new Backoff();
     private boolean firstUpdate = true;
+    private boolean showsPrograms;
 
     private record Job(Request request, CompletableFuture<Outcome> outcome) {}
 
@@ -116,11 +118,8 @@ final class Connection {
         return !jobs.isEmpty() || progress.hasUnsent() || !idle;
     }
 
-    CompletableFuture<Outcome> raiseHand(HelpRequest request, String confirmation) {
-        return queue(client -> {
-            client.raiseHand(request);
-            return Outcome.done(confirmation);
-        });
+    CompletableFuture<Outcome> raiseHand(Sharing sharing) {
+        return queue(client -> sharing.send(client, showsPrograms));
     }
 
     CompletableFuture<Outcome> lowerHand() {
@@ -275,6 +274,7 @@ final class Connection {
             update(current -> current.withState(State.JOINED));
         }
         keepDueDates(welcome);
+        showsPrograms = welcome.showsPrograms().orElse(false);
         progress.resendAll();
         idle = false;
         connected = true;
@@ -292,6 +292,7 @@ final class Connection {
             while (true) {
                 checkNotStopped();
                 idle = false;
+                progress.lookForEdits();
                 Job job = jobs.peek();
                 if (poll.isDone()) {
                     show(poll.await());
@@ -304,7 +305,7 @@ final class Connection {
                 } else {
                     recovered();
                     idle = true;
-                    wakeUp.acquire();
+                    boolean unused = wakeUp.tryAcquire(SECONDS_BETWEEN_LOOKS, TimeUnit.SECONDS);
                 }
             }
         } finally {

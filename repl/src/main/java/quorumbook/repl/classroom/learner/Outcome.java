@@ -13,7 +13,7 @@ public record Outcome(boolean succeeded, Page page) {
         return new Outcome(false, Page.of(Span.bad(sentence)));
     }
 
-    Outcome withWarning(String sentence) {
+    public Outcome withWarning(String sentence) {
         return new Outcome(succeeded, page.then(Page.of(Span.warning(sentence))));
     }
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
@@ -29,6 +30,7 @@ public final class ProgressTracker {
     private String lesson = "";
     private boolean changed;
     private Runnable listener = () -> {};
+    private volatile Predicate<LessonId> isEdited = id -> false;
 
     ProgressTracker() {}
 
@@ -52,6 +54,40 @@ public final class ProgressTracker {
         if (entry == null || !entry.started) {
             change(id, each -> each.started = true);
         }
+    }
+
+    /** @param test whether the learner has changed that exercise's program; it runs on the connection's thread */
+    public void watchPrograms(Predicate<LessonId> test) {
+        isEdited = test;
+    }
+
+    /** Another editor tells the workbook nothing, so the files are read, without holding the lock. */
+    void lookForEdits() {
+        notStarted().stream().filter(isEdited).forEach(this::typed);
+    }
+
+    /** Of the open lesson, and those that are about to be sent. */
+    private synchronized List<LessonId> notStarted() {
+        return entries.entrySet().stream()
+                .filter(each -> !each.getValue().started)
+                .map(Map.Entry::getKey)
+                .filter(id -> id.equals(lesson) || unsent.contains(id))
+                .map(LessonId::of)
+                .toList();
+    }
+
+    /** It counts as a failed check. */
+    public void didNotCompile(LessonId id) {
+        change(id, entry -> {
+            entry.started = true;
+            entry.checks++;
+            entry.compiles = false;
+            entry.lastCheck = Optional.empty();
+        });
+    }
+
+    public void compiled(LessonId id) {
+        change(id, entry -> entry.compiles = true);
     }
 
     public void hinted(LessonId id) {
@@ -78,6 +114,7 @@ public final class ProgressTracker {
             entry.started = true;
             entry.passed |= report.outcome() == Verdict.Outcome.PASS;
             entry.checks++;
+            entry.compiles = true;
             entry.lastCheck = Optional.of(new Verdicts(report.outcome(), report.judged()));
         });
     }
@@ -150,6 +187,7 @@ public final class ProgressTracker {
         private final Map<String, Integer> quizChoices = new HashMap<>();
         private boolean started;
         private boolean passed;
+        private boolean compiles = true;
         private int checks;
         private int hints;
         private Optional<Verdicts> lastCheck = Optional.empty();
@@ -160,6 +198,7 @@ public final class ProgressTracker {
             copy.quizChoices.putAll(quizChoices);
             copy.started = started;
             copy.passed = passed;
+            copy.compiles = compiles;
             copy.checks = checks;
             copy.hints = hints;
             copy.lastCheck = lastCheck;
@@ -175,7 +214,7 @@ public final class ProgressTracker {
                     passed,
                     checks,
                     hints,
-                    lastCheck.map(each -> each.shared(welcome)),
+                    compiles ? lastCheck.map(each -> each.shared(welcome)) : Optional.of(CheckSummary.NOT_COMPILED),
                     answers,
                     Optional.of(quizChoices).filter(chosen -> !chosen.isEmpty()));
         }

@@ -11,6 +11,12 @@ import java.util.Optional;
  * @param mistake one of {@link Welcome#knownMistakes}
  */
 public record CheckSummary(Result result, int achieved, List<String> failed, Optional<String> mistake) {
+    /** Stands among the failed checks. A class of an earlier release drops the id, and still counts the failure. */
+    public static final String DOES_NOT_COMPILE = "does-not-compile";
+
+    public static final CheckSummary NOT_COMPILED =
+            new CheckSummary(Result.FAIL, 0, List.of(DOES_NOT_COMPILE), Optional.empty());
+
     public CheckSummary {
         failed = List.copyOf(failed);
     }

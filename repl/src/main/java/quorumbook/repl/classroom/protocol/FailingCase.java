@@ -18,7 +18,7 @@ import quorumbook.labs.history.HistoryFile;
 import quorumbook.lessons.text.LimitedInput;
 
 /**
- * What a workbook needs to draw a failure's page. No HTML is sent, so the page is in the learner's language, and runs no script from
+ * What is needed to draw a failure's page. No HTML is sent, so the page is in its reader's language, and runs no script from
  * another machine.
  *
  * @param check the id of one of the exercise's failed checks
@@ -33,9 +33,13 @@ public record FailingCase(String check, List<Integer> events, String history, St
 
     /** Empty if it is too large to be sent. */
     public static Optional<FailingCase> of(String check, List<Integer> events, History history, String submission) {
+        return of(check, events, history, submission, MAX_CHARACTERS);
+    }
+
+    static Optional<FailingCase> of(String check, List<Integer> events, History history, String submission, int limit) {
         try {
             return Optional.of(new FailingCase(check, events, pack(HistoryFile.text("", history)), pack(submission)))
-                    .filter(packed -> packed.history.length() + packed.submission.length() <= MAX_CHARACTERS);
+                    .filter(packed -> packed.history.length() + packed.submission.length() <= limit);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -9,6 +9,7 @@ public final class Limits {
     public static final int REQUEST_BURST = 120;
     public static final int REQUESTS_PER_SECOND = 5;
     public static final int REQUEST_BYTES = 64 * 1024;
+    public static final int HELP_REQUEST_BYTES = 256 * 1024;
     public static final int RESPONSE_BYTES = 1024 * 1024;
 
     /** What {@code grade} reads at most. */
@@ -20,6 +21,9 @@ public final class Limits {
     public static final int PREDICTION_LENGTH = 80;
     public static final int SHARED_LINES = 40;
     public static final int SHARED_LINE_LENGTH = 200;
+    public static final int SHARED_PROGRAM_LENGTH = 30_000;
+    public static final int SHARED_ERRORS = 10;
+    public static final int SHARED_CASE_LENGTH = 100_000;
     public static final int EXERCISES_PER_UPDATE = 50;
 
     /** How long the teacher's process holds a request for messages while there are none. */

@@ -1,6 +1,7 @@
 package quorumbook.repl.classroom.protocol;
 
 import java.text.Normalizer;
+import java.util.stream.Collectors;
 import quorumbook.labs.text.Texts;
 
 /** Prepares text from another machine for a terminal or a page. Markup stays as it is, since the templates escape it. */
@@ -19,6 +20,16 @@ public final class SafeText {
         String safe = length(text) > limit ? line + "…" : line.toString().stripTrailing();
         // Only the same object keeps its template.
         return safe.equals(text) ? text : safe;
+    }
+
+    /** Like {@link #line}, but keeps the line breaks and the indentation. */
+    static String lines(String text, int limit) {
+        String safe = text.replace("\t", "    ")
+                .lines()
+                .map(each -> line(each, limit))
+                .collect(Collectors.joining("\n"))
+                .stripTrailing();
+        return length(safe) > limit ? safe.substring(0, safe.offsetByCodePoints(0, limit - 1)) + "…" : safe;
     }
 
     /**

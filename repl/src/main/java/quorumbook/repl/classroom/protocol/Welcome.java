@@ -11,9 +11,14 @@ import java.util.Set;
  * @param exercises the ids of the exercises of the teacher's course
  * @param knownMistakes the digests of the wrong answers that have a name; a workbook sends no other digest
  * @param dueDates absent if the class runs an earlier release
+ * @param showsPrograms absent if the class would ignore a {@link SharedProgram}
  */
 public record Welcome(
-        String name, List<String> exercises, Set<String> knownMistakes, Optional<List<DueDate>> dueDates) {
+        String name,
+        List<String> exercises,
+        Set<String> knownMistakes,
+        Optional<List<DueDate>> dueDates,
+        Optional<Boolean> showsPrograms) {
     public Welcome {
         exercises = List.copyOf(exercises);
         knownMistakes = Set.copyOf(knownMistakes);

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -37,6 +38,11 @@ public record ClassRow(String name, List<Learner> workbooks, boolean removed) {
 
     public boolean isNumbered() {
         return NUMBER.matcher(name).find();
+    }
+
+    /** The latest of its workbooks'. */
+    public Optional<Learner.Hand> hand() {
+        return workbooks.stream().flatMap(each -> each.hand().stream()).max(Comparator.comparing(Learner.Hand::raised));
     }
 
     List<String> tokenHashes() {
@@ -85,9 +91,7 @@ public record ClassRow(String name, List<Learner> workbooks, boolean removed) {
                         active.activity(),
                         exercises,
                         handedIn,
-                        workbooks.stream()
-                                .flatMap(each -> each.hand().stream())
-                                .max(Comparator.comparing(Learner.Hand::raised))),
+                        hand()),
                 heard);
     }
 }

@@ -15,6 +15,7 @@ import quorumbook.labs.Lab;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Question;
 import quorumbook.lessons.Syllabus;
+import quorumbook.repl.classroom.protocol.CheckSummary;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.report.KnownMistakes;
 
@@ -23,8 +24,9 @@ import quorumbook.repl.grading.report.KnownMistakes;
  *
  * @param lessons the short name of each lesson, by its id
  * @param exercises in the order of the syllabus
+ * @param book has the recorded wrong answers
  */
-public record Curriculum(Map<String, String> lessons, List<Exercise> exercises) {
+public record Curriculum(Map<String, String> lessons, List<Exercise> exercises, Book book) {
     private static final int DEFAULT_MINUTES = 15;
 
     public Curriculum {
@@ -75,11 +77,14 @@ public record Curriculum(Map<String, String> lessons, List<Exercise> exercises) 
                                 book.lesson(id).questions())));
             }
         }
-        return new Curriculum(lessons, exercises);
+        return new Curriculum(lessons, exercises, book);
     }
 
     private static Map<String, String> claims(Lab lab) {
         Map<String, String> claims = new LinkedHashMap<>();
+        if (lab.programs() > 0) {
+            claims.put(CheckSummary.DOES_NOT_COMPILE, "the program compiles, and has the methods of the task");
+        }
         lab.checks().forEach(check -> claims.put(check.id(), check.claim()));
         return claims;
     }

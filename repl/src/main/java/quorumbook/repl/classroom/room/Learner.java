@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import quorumbook.repl.classroom.protocol.ExerciseProgress;
 import quorumbook.repl.classroom.protocol.HelpRequest;
+import quorumbook.repl.classroom.protocol.Json;
 
 /**
  * Everything that is stored of one learner, except their submissions.
@@ -21,7 +22,8 @@ public record Learner(
         Activity activity,
         Map<String, ExerciseProgress> exercises,
         Set<String> handedIn,
-        Optional<Hand> hand) {
+        Optional<Hand> hand)
+        implements Json.Translatable {
     public Learner {
         exercises = Map.copyOf(exercises);
         handedIn = Set.copyOf(handedIn);

@@ -43,13 +43,15 @@ final class ProgressMerge {
                 predictions.put(question, SafeText.line(answer, Limits.PREDICTION_LENGTH));
             }
         });
+        // A program that compiles again has no verdict until it is checked.
+        Optional<CheckSummary> earlier = old.lastCheck().filter(each -> !each.equals(CheckSummary.NOT_COMPILED));
         Learner merged = learner.withProgress(new ExerciseProgress(
                 exercise.id(),
                 old.started() || reported.started(),
                 old.passed() || reported.passed(),
                 Math.max(old.checks(), reported.checks()),
                 Math.max(old.hints(), reported.hints()),
-                checkedAgain || check.isPresent() ? check : old.lastCheck(),
+                checkedAgain || check.isPresent() ? check : earlier,
                 predictions,
                 quizChoices(old, reported, exercise)));
         return checkedAgain

@@ -72,7 +72,7 @@ public final class Room {
             Instant written = Files.getLastModifiedTime(file).toInstant();
             byTokenHash.put(learner.identity().tokenHash(), new Member(file, learner, written));
         } catch (IOException e) {
-            warnings.accept(e.getMessage() + ". That learner has to /join again. Their submissions stay.");
+            warnings.accept(Texts.of("{0}. That learner has to /join again. Their submissions stay.", e.getMessage()));
         }
     }
 
@@ -218,7 +218,8 @@ public final class Room {
     public Welcome welcome(Member member, List<DueDate> dueDates) {
         List<String> exercises =
                 curriculum.exercises().stream().map(Curriculum.Exercise::id).toList();
-        return new Welcome(rowOf(member).name(), exercises, curriculum.mistakeDigests(), Optional.of(dueDates));
+        return new Welcome(
+                rowOf(member).name(), exercises, curriculum.mistakeDigests(), Optional.of(dueDates), Optional.of(true));
     }
 
     public Feedback feedback(Member member) {

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.DueDate;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.intake.Learners;
@@ -54,7 +55,7 @@ public final class TermFiles {
     }
 
     private static String notApplied(IllegalArgumentException mistake) {
-        return "Your last change is not applied. " + mistake.getMessage();
+        return Texts.of("Your last change is not applied. {0}", mistake.getMessage());
     }
 
     /** The page asks several times a second, so names are matched again only when they or the files have changed. */

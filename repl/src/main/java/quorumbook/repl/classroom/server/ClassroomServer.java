@@ -13,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.function.Consumer;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.classroom.protocol.Json;
 import quorumbook.repl.classroom.room.Announcements;
@@ -112,17 +113,19 @@ public final class ClassroomServer implements Closeable {
                     : Connectors.bindPreferring(listen.address(), Invitation.DEFAULT_PORT);
         } catch (BindException e) {
             throw new IOException(
-                    "it cannot listen on " + listen.address().getHostAddress()
-                            + port.map(each -> ", port " + each).orElse("") + " (" + e.getMessage()
-                            + "). --listen takes an address of this machine, and --port a free port",
+                    Texts.of(
+                            "it cannot listen on {0}{1} ({2}). --listen takes an address of this machine, and --port a free port",
+                            listen.address().getHostAddress(),
+                            port.map(each -> Texts.of(", port {0}", each)).orElse(""),
+                            e.getMessage()),
                     e);
         }
     }
 
     private static String changed(Invitation previous) {
-        return "The invitation has changed; last time it was " + previous
-                + ". Learners who joined with that one have to"
-                + " /join again, unless you restart with the --listen and --port of that time.";
+        return Texts.of(
+                "The invitation has changed; last time it was {0}. Learners who joined with that one have to /join again, unless you restart with the --listen and --port of that time.",
+                previous);
     }
 
     /** At most once a minute, since every workbook repeats its request. */
@@ -130,8 +133,9 @@ public final class ClassroomServer implements Closeable {
         TokenBucket limit = new TokenBucket(1, Duration.ofMinutes(1), clock);
         return failure -> {
             if (limit.tryTake()) {
-                warnings.accept("Cannot write to " + root + " (" + failure.getMessage() + "). Free some disk space, or"
-                        + " correct its permissions. The workbooks keep what is unsent, and try again.");
+                warnings.accept(Texts.of(
+                        "Cannot write to {0} ({1}). Free some disk space, or correct its permissions. The workbooks keep what is unsent, and try again.",
+                        root, failure.getMessage()));
             }
         };
     }

@@ -52,7 +52,10 @@ record LearnerEndpoint(
         config.routes.delete(Endpoints.MEMBERSHIP, request -> room.leave(sender(request)));
         config.routes.post(
                 Endpoints.PROGRESS, request -> room.report(sender(request), read(request, ProgressUpdate.class)));
-        config.routes.put(Endpoints.HAND, request -> room.raiseHand(sender(request), read(request, HelpRequest.class)));
+        config.routes.put(
+                Endpoints.HAND,
+                request ->
+                        room.raiseHand(sender(request), read(request, HelpRequest.class, Limits.HELP_REQUEST_BYTES)));
         config.routes.delete(
                 Endpoints.HAND,
                 request -> room.lowerHand(room.rowOf(sender(request)).id()));
@@ -91,7 +94,11 @@ record LearnerEndpoint(
     }
 
     private static <T extends Record> T read(Context request, Class<T> type) {
-        byte[] body = body(request, Limits.REQUEST_BYTES);
+        return read(request, type, Limits.REQUEST_BYTES);
+    }
+
+    private static <T extends Record> T read(Context request, Class<T> type, int limit) {
+        byte[] body = body(request, limit);
         try {
             return Json.decode(body, type);
         } catch (IOException e) {

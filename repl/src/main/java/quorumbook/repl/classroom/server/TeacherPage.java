@@ -17,12 +17,17 @@ import quorumbook.repl.classroom.room.TermFiles;
 import quorumbook.repl.classroom.view.Dashboard;
 import quorumbook.repl.classroom.view.Enrolment;
 import quorumbook.repl.classroom.view.PageModel;
+import quorumbook.repl.classroom.view.RecordedCase;
 import quorumbook.repl.classroom.view.RowForm;
+import quorumbook.repl.classroom.view.SharedWork;
 import quorumbook.repl.classroom.view.ViewOptions;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.net.http.Assets;
 import quorumbook.repl.net.http.PageGuard;
 import quorumbook.repl.net.http.PageUpdates;
 import quorumbook.repl.net.http.Templates;
+import quorumbook.repl.page.failure.FailurePage;
+import quorumbook.repl.page.timeline.Markup;
 import quorumbook.repl.page.timeline.Timeline;
 
 /** The routes of the teacher's page. */
@@ -56,16 +61,35 @@ record TeacherPage(
             room.lowerHand(row(request));
         });
         installRowEditor(config);
+        installProblemPages(config);
         config.routes.exception(
                 IllegalArgumentException.class,
                 (wrong, request) -> request.status(HttpStatus.BAD_REQUEST)
                         .contentType(TEXT)
-                        .result(String.valueOf(wrong.getMessage())));
+                        .result(Translator.current().text(String.valueOf(wrong.getMessage()))));
         config.routes.exception(IOException.class, (failure, request) -> {
             Unexpected.log("The class's folder could not be written.", failure);
             request.status(HttpStatus.SERVICE_UNAVAILABLE)
                     .contentType(TEXT)
-                    .result("The class's folder cannot be written. Free some disk space, and try again.");
+                    .result(Translator.current()
+                            .text("The class's folder cannot be written. Free some disk space, and try again."));
+        });
+    }
+
+    private void installProblemPages(JavalinConfig config) {
+        Assets.serve(config, guard, FailurePage.class, "failure.css", "failure.js");
+        Assets.serve(config, guard, TeacherPage.class, "problem.css", "problem.js");
+        config.routes.get(guard.path("shared-{learner}"), request -> {
+            SharedWork work = SharedWork.of(room.row(row(request)));
+            request.contentType(HTML).result(Templates.render("classroom/shared.jte", work, Markup::escaped));
+        });
+        config.routes.get(guard.path("case"), request -> {
+            RecordedCase recorded = RecordedCase.of(
+                    room.curriculum(),
+                    options(request).exercise(),
+                    Objects.requireNonNullElse(request.queryParam("answer"), ""),
+                    request.queryParamMap().containsKey("code"));
+            request.contentType(HTML).result(Templates.render("classroom/recorded.jte", recorded, Markup::escaped));
         });
     }
 

@@ -3,6 +3,7 @@ package quorumbook.repl.classroom.view;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.ExerciseProgress;
 import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.classroom.room.Learner;
@@ -10,7 +11,14 @@ import quorumbook.repl.classroom.room.Learner;
 /** The learners whom the teacher may want to visit. In projector mode the entries have no names and no typed text. */
 public record Attention(List<Hand> hands, List<Stuck> stuck, List<NotStarted> notStarted) {
     /** @param learner the learner's id; 0 in projector mode */
-    public record Hand(int learner, String name, String lesson, String waiting, String question, List<String> lines) {}
+    public record Hand(
+            int learner,
+            String name,
+            String lesson,
+            String waiting,
+            String question,
+            List<String> lines,
+            boolean hasProgram) {}
 
     public record Stuck(String name, String lesson, String time, String detail) {}
 
@@ -39,23 +47,24 @@ public record Attention(List<Hand> hands, List<Stuck> stuck, List<NotStarted> no
 
     private static String where(LearnerStatus status, Optional<Curriculum.Exercise> focus) {
         if (!status.isConnected()) {
-            return "away";
+            return Texts.of("away");
         }
-        return focus.filter(status::hasOpen).isPresent() ? "has it open" : "in " + status.lesson();
+        return focus.filter(status::hasOpen).isPresent() ? "has it open" : Texts.of("in {0}", status.lesson());
     }
 
     private static Hand hand(LearnerStatus status, boolean projector) {
         Learner.Hand hand = status.learner().hand().orElseThrow();
         String waiting = Wording.duration(status.since(hand.raised()));
         return projector
-                ? new Hand(0, "", status.lesson(), waiting, "", List.of())
+                ? new Hand(0, "", status.lesson(), waiting, "", List.of(), false)
                 : new Hand(
                         status.learner().identity().id(),
                         status.name(),
                         status.lesson(),
                         waiting,
                         hand.request().question(),
-                        hand.request().lines());
+                        hand.request().lines(),
+                        hand.request().program().isPresent());
     }
 
     private static Stuck stuck(LearnerStatus status, boolean projector) {
@@ -63,7 +72,8 @@ public record Attention(List<Hand> hands, List<Stuck> stuck, List<NotStarted> no
                 status.learner().progress(status.learner().activity().lesson()).orElseThrow();
         String detail = progress.lastCheck()
                 .flatMap(check -> check.failed().stream().findFirst())
-                .orElse(progress.checks() == 0 ? "no check yet" : Wording.count(progress.checks(), "check"));
+                .map(Wording::check)
+                .orElse(progress.checks() == 0 ? "no check yet" : Wording.checks(progress.checks()));
         return new Stuck(
                 projector ? "" : status.name(),
                 status.lesson(),

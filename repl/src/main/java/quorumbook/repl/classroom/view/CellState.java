@@ -1,16 +1,17 @@
 package quorumbook.repl.classroom.view;
 
 import java.util.Locale;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.CheckSummary;
 import quorumbook.repl.classroom.protocol.ExerciseProgress;
 
 /** A learner's state in one exercise. Each has a symbol, so that the page does not depend on colour. */
 public enum CellState {
-    PASSED("✓", "passed"),
-    FAILED("✗", "failing"),
-    UNKNOWN("?", "unknown"),
-    WORKING("●", "working"),
-    OPENED("○", "opened"),
+    PASSED("✓", Texts.of("passed")),
+    FAILED("✗", Texts.of("failing")),
+    UNKNOWN("?", Texts.of("unknown")),
+    WORKING("●", Texts.of("working")),
+    OPENED("○", Texts.of("opened")),
     NOT_OPENED("", "not opened");
 
     private final String symbol;

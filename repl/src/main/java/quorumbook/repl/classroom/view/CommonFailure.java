@@ -6,19 +6,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.CheckSummary;
 import quorumbook.repl.classroom.protocol.ExerciseProgress;
 import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.grading.report.KnownMistakes;
 
-/** A check that fails for some learners who have not passed its exercise, and the known mistakes behind it. */
-public record CommonFailure(String exercise, String check, String claim, int learners, List<Mistake> mistakes) {
-    /** More wrong answers than this look alike mostly if nothing was done, and then their names mislead. */
-    private static final int MOST_ALIKE = 3;
-
-    /** @param why the author's explanation; empty if several wrong answers look alike */
-    public record Mistake(String name, String why, int learners) {}
+/**
+ * A check that fails for some learners who have not passed its exercise, and the known mistakes behind it.
+ *
+ * @param link to the recorded case of some wrong answer that this check catches
+ */
+public record CommonFailure(
+        String exercise, String check, String claim, int learners, List<Mistake> mistakes, Optional<String> link) {
+    /**
+     * @param why the author's explanation; empty if several wrong answers are named
+     * @param link to its recorded case
+     */
+    public record Mistake(String name, String why, int learners, String link) {}
 
     /** The most frequent first. */
     static List<CommonFailure> in(Curriculum.Exercise exercise, List<LearnerStatus> learners) {
@@ -33,8 +38,16 @@ public record CommonFailure(String exercise, String check, String claim, int lea
             List<CheckSummary> failing =
                     checks.stream().filter(check -> check.failed().contains(id)).toList();
             if (!failing.isEmpty()) {
-                failures.add(
-                        new CommonFailure(exercise.name(), id, claim, failing.size(), mistakes(exercise, id, failing)));
+                failures.add(new CommonFailure(
+                        exercise.name(),
+                        id,
+                        claim,
+                        failing.size(),
+                        mistakes(exercise, id, failing),
+                        RecordedCase.mistakes(exercise).stream()
+                                .filter(each -> each.caughtBy().equals(id))
+                                .findFirst()
+                                .map(each -> RecordedCase.link(exercise, each))));
             }
         });
         failures.sort(Comparator.comparingInt(CommonFailure::learners).reversed());
@@ -50,9 +63,14 @@ public record CommonFailure(String exercise, String check, String claim, int lea
         List<Mistake> mistakes = new ArrayList<>();
         counts.forEach((digest, count) -> {
             List<KnownMistakes.Mistake> alike = exercise.mistakes().getOrDefault(digest, List.of());
-            if (!alike.isEmpty() && alike.size() <= MOST_ALIKE) {
-                String names = alike.stream().map(KnownMistakes.Mistake::name).collect(Collectors.joining(" or "));
-                mistakes.add(new Mistake(names, alike.size() == 1 ? alike.get(0).why() : "", count));
+            Optional<KnownMistakes.Mistake> typical = KnownMistakes.typical(alike);
+            if (typical.isPresent()) {
+                String name = Texts.of("{0}, or similar", typical.get().name());
+                mistakes.add(new Mistake(name, typical.get().why(), count, RecordedCase.link(exercise, typical.get())));
+            } else if (!alike.isEmpty() && alike.size() <= KnownMistakes.MOST_ALIKE) {
+                String names = alike.stream().map(KnownMistakes.Mistake::name).collect(Texts.joining(" or "));
+                String why = alike.size() == 1 ? alike.get(0).why() : "";
+                mistakes.add(new Mistake(names, why, count, RecordedCase.link(exercise, alike.get(0))));
             }
         });
         mistakes.sort(Comparator.comparingInt(Mistake::learners).reversed());

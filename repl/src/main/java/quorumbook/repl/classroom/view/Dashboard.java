@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.Inbox;
 import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.classroom.room.Room;
@@ -19,6 +20,7 @@ import quorumbook.repl.grading.term.Term;
  *
  * @param learners how many have joined and not left
  * @param focus the short name of the exercise that {@code shares}, the predictions, the quiz and "not started" refer to
+ * @param recordedCases the link to those of the exercise in focus
  * @param lastMessage the teacher's latest message with its age, or empty
  */
 public record Dashboard(
@@ -30,6 +32,7 @@ public record Dashboard(
         int handedIn,
         Attention attention,
         List<CommonFailure> failures,
+        Optional<String> recordedCases,
         List<Histogram> predictions,
         List<QuizTally> quiz,
         Grid grid,
@@ -67,7 +70,10 @@ public record Dashboard(
                         .orElse(0),
                 Attention.of(members, focus, options.projector()),
                 chosen.map(exercise -> CommonFailure.in(exercise, members))
-                        .orElseGet(() -> currentFailures(curriculum, members)),
+                        .orElseGet(() -> currentFailures(curriculum, members, focus)),
+                focus.flatMap(exercise -> RecordedCase.mistakes(exercise).stream()
+                        .findFirst()
+                        .map(first -> RecordedCase.link(exercise, first))),
                 focus.map(exercise -> Histogram.of(exercise, members)).orElse(List.of()),
                 focus.map(exercise -> QuizTally.of(exercise, members)).orElse(List.of()),
                 Grid.of(
@@ -104,12 +110,16 @@ public record Dashboard(
         return shares;
     }
 
-    /** Of every exercise, for the learners who are working on it now. */
-    private static List<CommonFailure> currentFailures(Curriculum curriculum, List<LearnerStatus> members) {
+    /** Of the exercise in focus for everybody, as the summary counts them. Of the others, for those who are working on them now. */
+    private static List<CommonFailure> currentFailures(
+            Curriculum curriculum, List<LearnerStatus> members, Optional<Curriculum.Exercise> focus) {
         return curriculum.exercises().stream()
-                .flatMap(exercise ->
-                        CommonFailure.in(exercise, where(members, each -> each.isConnected() && each.hasOpen(exercise)))
-                                .stream())
+                .flatMap(exercise -> {
+                    boolean isInFocus = focus.map(Curriculum.Exercise::id).equals(Optional.of(exercise.id()));
+                    List<LearnerStatus> counted =
+                            isInFocus ? members : where(members, each -> each.isConnected() && each.hasOpen(exercise));
+                    return CommonFailure.in(exercise, counted).stream();
+                })
                 .sorted(Comparator.comparingInt(CommonFailure::learners).reversed())
                 .limit(MOST_FAILURES)
                 .toList();
@@ -118,7 +128,8 @@ public record Dashboard(
     private static String lastMessage(Inbox sent, Instant now) {
         return sent.messages().stream()
                 .reduce((earlier, later) -> later)
-                .map(last -> "Sent " + Wording.duration(Duration.between(last.sent(), now)) + " ago: " + last.text())
+                .map(last -> Texts.of(
+                        "Sent {0} ago: {1}", Wording.duration(Duration.between(last.sent(), now)), last.text()))
                 .orElse("");
     }
 

@@ -2,6 +2,7 @@ package quorumbook.repl.classroom.view;
 
 import java.util.List;
 import java.util.Optional;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.room.ClassRow;
 import quorumbook.repl.classroom.room.TermFiles;
 import quorumbook.repl.grading.roster.Matching;
@@ -43,7 +44,7 @@ public record Enrolment(
         }
         return Optional.ofNullable(matching.get().unmatched().get(row.key())).map(students -> switch (students.size()) {
             case 0 -> "Not on the roster.";
-            case 1 -> "One of several rows for " + students.get(0).label() + ".";
+            case 1 -> Texts.of("One of several rows for {0}.", students.get(0).label());
             default -> "Fits several students. Rename it to name and student id.";
         });
     }

@@ -6,6 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.classroom.protocol.CheckSummary;
 import quorumbook.repl.classroom.protocol.ExerciseProgress;
 import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.grading.term.Assignment;
@@ -49,7 +51,7 @@ public record Grid(Optional<Assignment> assignment, List<Track> tracks, List<Col
         return new Grid(
                 assignment,
                 tracks.entrySet().stream()
-                        .map(each -> new Track(each.getKey(), each.getValue()))
+                        .map(each -> new Track(Texts.of(each.getKey()), each.getValue()))
                         .toList(),
                 columns,
                 projector ? anonymousRows(learners, shown) : namedRows(learners, shown));
@@ -60,7 +62,13 @@ public record Grid(Optional<Assignment> assignment, List<Track> tracks, List<Col
                 .sorted(Comparator.comparing(each -> each.learner().left()))
                 .map(each -> {
                     String flag = flag(each);
-                    String text = flag.equals("away") ? "away " + Wording.duration(each.since(each.lastHeard())) : flag;
+                    String text = switch (flag) {
+                        case "away" -> Texts.of("away {0}", Wording.duration(each.since(each.lastHeard())));
+                        case "left" -> Texts.of("has left");
+                        case "hand" -> Texts.of("hand");
+                        case "stuck" -> Texts.of("stuck");
+                        default -> "";
+                    };
                     return new Row(each.learner().identity().id(), each.name(), flag, text, cells(each, shown));
                 })
                 .toList();
@@ -105,11 +113,15 @@ public record Grid(Optional<Assignment> assignment, List<Track> tracks, List<Col
         }
         List<String> facts = new ArrayList<>(List.of(state.label()));
         status.learner().progress(exercise.id()).ifPresent(progress -> {
-            facts.add(Wording.count(progress.checks(), "check"));
-            facts.add(Wording.count(progress.hints(), "hint"));
+            facts.add(Wording.checks(progress.checks()));
+            facts.add(Wording.hints(progress.hints()));
             progress.lastCheck()
                     .filter(check -> state == CellState.FAILED)
-                    .ifPresent(check -> check.failed().forEach(id -> facts.add("fails " + id)));
+                    .ifPresent(check -> check.failed()
+                            .forEach(id -> facts.add(
+                                    id.equals(CheckSummary.DOES_NOT_COMPILE)
+                                            ? Wording.check(id)
+                                            : Texts.of("fails {0}", id))));
         });
         String cssClass = state.cssClass();
         if (handedIn) {
@@ -120,6 +132,6 @@ public record Grid(Optional<Assignment> assignment, List<Track> tracks, List<Col
             facts.add("open now");
             cssClass += " open-now";
         }
-        return new Cell(state.symbol(), cssClass, exercise.name() + ": " + String.join(", ", facts));
+        return new Cell(state.symbol(), cssClass, Texts.of("{0}: {1}", exercise.name(), facts));
     }
 }

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.room.Curriculum;
 
 /** The latest answers to one question. It does not mark the right one, since it is discussed before the experiment. */
@@ -31,7 +32,7 @@ public record Histogram(String id, String question, int answered, List<Bar> bars
         bars.sort(Comparator.comparingInt(Bar::learners).reversed());
         if (bars.size() > MOST_BARS) {
             List<Bar> rare = bars.subList(MOST_BARS - 1, bars.size());
-            Bar other = new Bar(rare.size() + " other answers", sum(rare));
+            Bar other = new Bar(Texts.of("{0} other answers", rare.size()), sum(rare));
             rare.clear();
             bars.add(other);
         }

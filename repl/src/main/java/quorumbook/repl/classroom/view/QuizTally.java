@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import quorumbook.lessons.Question;
 import quorumbook.repl.classroom.room.Curriculum;
+import quorumbook.repl.i18n.Translator;
 
 /**
  * The learners' first answers to one question of {@code /quiz}.
@@ -49,7 +50,9 @@ public record QuizTally(String id, String question, int answered, List<WrongOpti
 
     /** The panel is too narrow for blocks of code. */
     private static String plain(String markdown) {
-        return markdown.replaceAll("(?ms)^(```|~~~).*?^\\1", "")
+        return Translator.current()
+                .markdown(markdown)
+                .replaceAll("(?ms)^(```|~~~).*?^\\1", "")
                 .replace("`", "")
                 .strip();
     }

@@ -1,9 +1,11 @@
 package quorumbook.repl.classroom.view;
 
 import java.time.Duration;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.classroom.protocol.CheckSummary;
 
 /** Durations and counts as the page shows them. */
-final class Wording {
+public final class Wording {
     private Wording() {}
 
     /** In whole minutes, so that a page on which nothing happens does not flicker. */
@@ -12,12 +14,23 @@ final class Wording {
             return "< 1 min";
         }
         if (duration.toHours() < 2) {
-            return duration.toMinutes() + " min";
+            return Texts.of("{0} min", duration.toMinutes());
         }
-        return duration.toDays() < 2 ? duration.toHours() + " h" : duration.toDays() + " days";
+        return duration.toDays() < 2
+                ? Texts.of("{0} hours", duration.toHours())
+                : Texts.of("{0} days", duration.toDays());
     }
 
-    static String count(long count, String noun) {
-        return count + " " + noun + (count == 1 ? "" : "s");
+    static String checks(int count) {
+        return Texts.of(count == 1 ? "{0} check" : "{0} checks", count);
+    }
+
+    static String hints(int count) {
+        return Texts.of(count == 1 ? "{0} hint" : "{0} hints", count);
+    }
+
+    /** A failed check is shown by its id. */
+    public static String check(String id) {
+        return id.equals(CheckSummary.DOES_NOT_COMPILE) ? "does not compile" : id;
     }
 }

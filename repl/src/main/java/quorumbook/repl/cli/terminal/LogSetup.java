@@ -46,8 +46,9 @@ public final class LogSetup {
             Files.createDirectories(folder);
         } catch (IOException e) {
             throw new ClusterException(
-                    "Cannot write to " + folder + " (" + e.getMessage() + "). Free some space there, or set "
-                            + "QUORUMBOOK_STATE to a folder that you can write to.",
+                    Texts.of(
+                            "Cannot write to {0} ({1}). Free some space there, or set QUORUMBOOK_STATE to a folder that you can write to.",
+                            folder, e.getMessage()),
                     e);
         }
         System.setProperty(Unexpected.LOG_PROPERTY, log.file().toString());

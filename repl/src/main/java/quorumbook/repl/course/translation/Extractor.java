@@ -72,7 +72,14 @@ public final class Extractor {
                     LABS
                             + "(cluster/(?!config)|sandbox/ResourceLimit\\.|machine/(Resource|Shortage|NativeCodecs)\\.|fault/|observe/|await/|workload/).*|"
                             + REPL + "runtime/.*"),
-            new Area("site", JTE + "site/.*"));
+            new Area("site", JTE + "site/.*"),
+            new Area("doctor", REPL + "cli/(DoctorCli|Machine)\\.java"),
+            new Area("teacher-page", REPL + "(classroom/.*|cli/ClassroomCli\\.java)|" + JTE + "classroom/.*"),
+            new Area(
+                    "class-report",
+                    REPL
+                            + "grading/(intake/.*|(report/(ClassPage|SubmissionMark)|rubric/Adjustment|run/NotRun)\\.java)|"
+                            + REPL + "batch/(SubmissionReview|MixedPoints|ClassScores|GradeClass)\\.java"));
 
     private static final Pattern IN_TEMPLATE =
             Pattern.compile("(?:Texts|Message)\\.of\\(\"((?:[^\"\\\\]++|\\\\.)*+)\"");

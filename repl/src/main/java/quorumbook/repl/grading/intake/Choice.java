@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.grading.intake.Inventory.Found;
 
 /** Chooses each exercise's file from an {@link Inventory}, by the rule in docs/grading.md, and says what it assumed. */
@@ -53,7 +54,7 @@ final class Choice {
         } else if (!unnamed().isEmpty()
                 && handed.values().stream().allMatch(Handed.Text.class::isInstance)
                 && !inventory.exercises().isEmpty()) {
-            remarks.add("Not graded, because no exercise has that name: " + names(unnamed()) + ".");
+            remarks.add(Texts.of("Not graded, because no exercise has that name: {0}.", names(unnamed())));
         }
     }
 
@@ -91,8 +92,8 @@ final class Choice {
                 .findFirst()
                 .or(() -> unnamed.isEmpty()
                         ? Optional.empty()
-                        : Optional.of(new Handed.Unopened(
-                                "No exercise has the name of " + names(unnamed) + ". Rename it if it is an answer.")));
+                        : Optional.of(new Handed.Unopened(Texts.of(
+                                "No exercise has the name of {0}. Rename it if it is an answer.", names(unnamed)))));
     }
 
     /** Files that may be answers under another name. If there are answers already, other Java classes and documents are ignored. */
@@ -170,14 +171,14 @@ final class Choice {
     private Handed take(String exercise, List<Found> best, List<Found> all) {
         Found chosen = best.get(0);
         if (best.stream().anyMatch(other -> !other.content().equals(chosen.content()))) {
-            return new Handed.Unopened(
-                    "There is more than one %s: %s. Keep one of them; if they are different people's, give the folder around them by itself."
-                            .formatted(exercise, names(best)));
+            return new Handed.Unopened(Texts.of(
+                    "There is more than one {0}: {1}. Keep one of them; if they are different people's, give the folder around them by itself.",
+                    exercise, names(best)));
         }
         Handed content = chosen.content().orElseThrow();
         if (content instanceof Handed.Text) {
             if (!Set.of(Rank.IN_ITS_TRACK, Rank.WHOLE_PROJECT).contains(rank(chosen, exercise))) {
-                remarks.add(chosen.shown() + " is graded as " + exercise + ".");
+                remarks.add(Texts.of("{0} is graded as {1}.", chosen.shown(), exercise));
             }
             remarks.addAll(chosen.assumptions());
         }
@@ -185,13 +186,13 @@ final class Choice {
                 .filter(other -> !other.content().equals(chosen.content()))
                 .toList();
         if (!others.isEmpty()) {
-            remarks.add("For %s, %s is taken, and not %s.".formatted(exercise, chosen.shown(), names(others)));
+            remarks.add(Texts.of("For {0}, {1} is taken, and not {2}.", exercise, chosen.shown(), names(others)));
         }
         return content;
     }
 
     private static String names(List<Found> files) {
         String some = files.stream().limit(MOST_NAMED).map(Found::shown).collect(Collectors.joining(", "));
-        return files.size() > MOST_NAMED ? some + " and " + (files.size() - MOST_NAMED) + " more" : some;
+        return files.size() > MOST_NAMED ? Texts.of("{0} and {1} more", some, files.size() - MOST_NAMED) : some;
     }
 }

@@ -11,6 +11,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import quorumbook.labs.text.Texts;
 
 /**
  * On a disk. Links are seen and never followed; what is no regular file is never opened: opening a pipe would wait for
@@ -68,7 +69,7 @@ record DiskItem(Path root, Path path, Kind kind) implements Item {
                 }
                 found.add(new DiskItem(root, child, kind(child)));
                 if (found.size() > MOST_ENTRIES) {
-                    throw new Refusal("The folder holds more than " + MOST_ENTRIES + " files.");
+                    throw new Refusal(Texts.of("The folder holds more than {0} files.", MOST_ENTRIES));
                 }
             }
         } catch (DirectoryIteratorException e) {
@@ -81,12 +82,12 @@ record DiskItem(Path root, Path path, Kind kind) implements Item {
     @Override
     public byte[] bytes(int most) throws IOException {
         if (!path.toRealPath().startsWith(root)) {
-            throw new Refusal(shown() + " leads out of the submission.");
+            throw new Refusal(Texts.of("{0} leads out of the submission.", shown()));
         }
         try (InputStream in = Files.newInputStream(path, LinkOption.NOFOLLOW_LINKS)) {
             byte[] bytes = in.readNBytes(most + 1);
             if (bytes.length > most) {
-                throw new Refusal(shown() + " is larger than " + Item.size(most) + ".");
+                throw new Refusal(Texts.of("{0} is larger than {1}.", shown(), Item.size(most)));
             }
             return bytes;
         }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import quorumbook.labs.text.Texts;
 
 /**
  * What one learner handed in.
@@ -46,8 +47,9 @@ public record Intake(
     static Intake of(
             String key, Identity identity, List<Item> items, Collection<String> exercises, Collection<String> known) {
         if (items.size() == 1 && items.get(0).kind() == Item.Kind.LINK) {
-            Handed why = new Handed.Unread(
-                    Names.shown(items.get(0).name()) + " is a link, which is not followed; give what it leads to.");
+            Handed why = new Handed.Unread(Texts.of(
+                    "{0} is a link, which is not followed; give what it leads to.",
+                    Names.shown(items.get(0).name())));
             Map<String, Handed> all = new LinkedHashMap<>();
             exercises.forEach(exercise -> all.put(exercise, why));
             return new Intake(key, identity, all, List.of(why.why()));

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Project;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.course.Book;
 
 /**
@@ -57,7 +58,8 @@ public record Intakes(List<Intake> learners, List<String> remarks, Map<Path, Str
                         remarks.stream(),
                         learners.stream()
                                 .sorted(Comparator.comparing(each -> !each.needsAPerson()))
-                                .flatMap(each -> each.remarks().stream().map(remark -> each.learner() + ": " + remark)))
+                                .flatMap(each -> each.remarks().stream()
+                                        .map(remark -> Texts.of("{0}: {1}", each.learner(), remark))))
                 .toList();
     }
 }

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.text.Texts;
 
 /**
  * Every file of one submission that may be an answer, wherever it lies, and everything that could not be searched. Files are read
@@ -117,7 +118,7 @@ final class Inventory {
             archive(path, item, packed);
         } else if (item.kind() == Item.Kind.LINK
                 && known.stream().map(AnswerName::trackOf).anyMatch(item.name()::equalsIgnoreCase)) {
-            obstacles.add(new Handed.Unopened(shown(path) + " is a link, where a folder should be."));
+            obstacles.add(new Handed.Unopened(Texts.of("{0} is a link, where a folder should be.", shown(path))));
         } else {
             file(path, item);
         }
@@ -157,8 +158,9 @@ final class Inventory {
             } else if (Archives.isZip(item.name())) {
                 try (Zip zip = Zip.open(item.bytes(Zip.LARGEST))) {
                     if (!zip.odd().isEmpty()) {
-                        remarks.add("%d of the zip's names lead elsewhere and are not taken, such as '%s'."
-                                .formatted(zip.odd().size(), zip.odd().get(0)));
+                        remarks.add(Texts.of(
+                                "{0} of the zip's names lead elsewhere and are not taken, such as '{1}'.",
+                                zip.odd().size(), zip.odd().get(0)));
                     }
                     folder(path, zip.root(), true);
                 }
@@ -210,10 +212,12 @@ final class Inventory {
 
     private Handed read(String shown, AnswerName name, Item item, List<String> assumptions) {
         if (name.form() == AnswerName.Form.DOCUMENT) {
-            return new Handed.Unopened(shown + " is a document, not plain text. Save the answer in it as a .jsh file.");
+            return new Handed.Unopened(
+                    Texts.of("{0} is a document, not plain text. Save the answer in it as a .jsh file.", shown));
         }
         if (item.kind() != Item.Kind.FILE) {
-            return new Handed.Refused(shown + " is " + item.kind().words() + ", where a file should be.");
+            return new Handed.Refused(Texts.of(
+                    "{0} is {1}, where a file should be.", shown, item.kind().words()));
         }
         try {
             return Handed.Text.of(SubmittedText.of(item.bytes(SubmittedText.LARGEST), shown, assumptions::add));
@@ -227,14 +231,17 @@ final class Inventory {
     private void obstacle(List<String> path, IOException e) {
         String shown = path.isEmpty() ? "The submission" : shown(path);
         String place = path.isEmpty() ? "" : shown + ": ";
-        obstacles.add(e instanceof Refusal ? new Handed.Unopened(place + e.getMessage()) : unread(shown, e));
+        obstacles.add(
+                e instanceof Refusal
+                        ? new Handed.Unopened(Texts.of("{0}{1}", place, e.getMessage()))
+                        : unread(shown, e));
     }
 
     private static Handed unread(String shown, IOException e) {
         String why = e instanceof AccessDeniedException
                 ? "permission denied"
                 : e.getClass().getSimpleName() + ": " + Names.shown(String.valueOf(e.getMessage()));
-        return new Handed.Unread(shown + " cannot be read here (" + why + ").");
+        return new Handed.Unread(Texts.of("{0} cannot be read here ({1}).", shown, why));
     }
 
     private static List<String> below(List<String> path, List<String> more) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.grading.intake.Inventory.Found;
 import quorumbook.repl.input.JavaFile;
 import quorumbook.repl.input.SolutionFiles;
@@ -76,8 +77,9 @@ final class JavaProject {
         return with(
                 file,
                 text.length() > SubmittedText.LARGEST
-                        ? new Handed.Refused("%s and the classes that it uses are larger than %s."
-                                .formatted(file.shown(), Item.size(SubmittedText.LARGEST)))
+                        ? new Handed.Refused(Texts.of(
+                                "{0} and the classes that it uses are larger than {1}.",
+                                file.shown(), Item.size(SubmittedText.LARGEST)))
                         : Handed.Text.of(text));
     }
 

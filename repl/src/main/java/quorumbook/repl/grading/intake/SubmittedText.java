@@ -1,6 +1,7 @@
 package quorumbook.repl.grading.intake;
 
 import java.util.function.Consumer;
+import quorumbook.labs.text.Texts;
 import quorumbook.lessons.text.NotTextException;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.input.SubmissionText;
@@ -22,7 +23,7 @@ final class SubmittedText {
             submission.remarks().forEach(remarks);
             return submission.text();
         } catch (NotTextException e) {
-            throw new Refusal(e.about(shown));
+            throw new Refusal(Texts.of("{0}.", e.problem(shown, Texts::of)));
         }
     }
 }

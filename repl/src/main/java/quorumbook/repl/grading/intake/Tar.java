@@ -11,6 +11,7 @@ import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
+import quorumbook.labs.text.Texts;
 
 /** Reads a tar or tar.gz in memory, with the limits of a {@link Zip}. Nothing is written to a disk. */
 final class Tar {
@@ -36,7 +37,8 @@ final class Tar {
             for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 // A sparse file can claim terabytes, all of which would be read to get past it.
                 if (++entries > Item.MOST_ENTRIES || entry.isSparse()) {
-                    throw new Refusal("The archive holds a sparse file, or more than " + Item.MOST_ENTRIES + " files.");
+                    throw new Refusal(
+                            Texts.of("The archive holds a sparse file, or more than {0} files.", Item.MOST_ENTRIES));
                 }
                 if (!entry.isDirectory()) {
                     visit(entry.getName(), kind(entry), tar, visitor);
@@ -69,7 +71,7 @@ final class Tar {
         try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
             byte[] all = in.readNBytes(Zip.LARGEST + 1);
             if (all.length > Zip.LARGEST) {
-                throw new Refusal("The archive holds more than " + Item.size(Zip.LARGEST) + ".");
+                throw new Refusal(Texts.of("The archive holds more than {0}.", Item.size(Zip.LARGEST)));
             }
             return all;
         }
@@ -103,7 +105,7 @@ final class Tar {
                 throw damaged();
             }
             if (bytes.length > most) {
-                throw new Refusal(shown + " is larger than " + Item.size(most) + ".");
+                throw new Refusal(Texts.of("{0} is larger than {1}.", shown, Item.size(most)));
             }
             return bytes;
         }

@@ -12,6 +12,7 @@ import org.apache.commons.compress.archivers.zip.UnixStat;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
+import quorumbook.labs.text.Texts;
 
 /**
  * A zip in memory, as a tree; nothing is ever written to a disk, and an entry is inflated only when it is asked for, up to
@@ -75,10 +76,10 @@ final class Zip implements AutoCloseable {
             }
         }
         if (marks > Item.MOST_ENTRIES) {
-            throw new Refusal("The zip holds more than " + Item.MOST_ENTRIES + " files.");
+            throw new Refusal(Texts.of("The zip holds more than {0} files.", Item.MOST_ENTRIES));
         }
         if (said > MOST_SAID) {
-            throw new Refusal("The zip says more than " + Item.size(MOST_SAID) + " about its files.");
+            throw new Refusal(Texts.of("The zip says more than {0} about its files.", Item.size(MOST_SAID)));
         }
     }
 
@@ -182,7 +183,7 @@ final class Zip implements AutoCloseable {
 
         @Override
         public byte[] bytes(int most) throws Refusal {
-            throw new Refusal(shown() + " is a folder.");
+            throw new Refusal(Texts.of("{0} is a folder.", shown()));
         }
     }
 
@@ -225,10 +226,11 @@ final class Zip implements AutoCloseable {
         @Override
         public byte[] bytes(int most) throws Refusal {
             if (entry.getGeneralPurposeBit().usesEncryption()) {
-                throw new Refusal(shown() + " is locked with a password.");
+                throw new Refusal(Texts.of("{0} is locked with a password.", shown()));
             }
             if (entry.getMethod() != ZipArchiveEntry.STORED && entry.getMethod() != ZipArchiveEntry.DEFLATED) {
-                throw new Refusal(shown() + " is packed by a method that few programs know; pack it as a plain zip.");
+                throw new Refusal(
+                        Texts.of("{0} is packed by a method that few programs know; pack it as a plain zip.", shown()));
             }
             byte[] bytes;
             try (InputStream in = file.getInputStream(entry)) {
@@ -237,12 +239,12 @@ final class Zip implements AutoCloseable {
                 throw broken();
             }
             if (bytes.length > most) {
-                throw new Refusal(shown() + " is larger than " + Item.size(most) + ".");
+                throw new Refusal(Texts.of("{0} is larger than {1}.", shown(), Item.size(most)));
             }
             CRC32 sum = new CRC32();
             sum.update(bytes);
             if (bytes.length != entry.getSize() || sum.getValue() != entry.getCrc()) {
-                throw new Refusal(shown() + " is damaged: the zip says that it holds something else.");
+                throw new Refusal(Texts.of("{0} is damaged: the zip says that it holds something else.", shown()));
             }
             return bytes;
         }

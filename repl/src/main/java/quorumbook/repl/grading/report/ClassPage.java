@@ -10,14 +10,19 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.grading.report.Gradebook.Exercise;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.rubric.Scored;
 
-/** What a teacher sees first: how the class stands, whom to look at, and which mistakes were made. */
-public record ClassPage(Gradebook book, Optional<KnownMistakes> known) {
+/**
+ * What a teacher sees first: how the class stands, whom to look at, and which mistakes were made.
+ *
+ * @param translatable for a stored text, the same one with its template
+ */
+public record ClassPage(Gradebook book, Optional<KnownMistakes> known, Map<String, String> translatable) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -28,7 +33,8 @@ public record ClassPage(Gradebook book, Optional<KnownMistakes> known) {
         Map<List<String>, OpenCase> cases = new LinkedHashMap<>();
         for (Scored each : book.open()) {
             AttemptResult result = each.result();
-            String reason = Plain.cut(each.whyOpen()) + (result.again() ? " (second run)" : "");
+            String why = Plain.cut(withTemplate(each.whyOpen()));
+            String reason = result.again() ? Texts.of("{0} (second run)", why) : why;
             OpenCase open = cases.computeIfAbsent(
                     List.of(result.learner(), reason),
                     any -> new OpenCase(result.learner(), reason, new ArrayList<>()));
@@ -50,13 +56,23 @@ public record ClassPage(Gradebook book, Optional<KnownMistakes> known) {
     public String about() {
         List<Instant> times =
                 book.results().map(AttemptResult::gradedAt).sorted().toList();
-        String counts = Document.count(book.learners().size(), "learner") + ", "
-                + Document.count(book.exercises().size(), "exercise") + ", "
-                + Document.count((int) book.results().count(), "result") + ".";
+        int learners = book.learners().size();
+        int exercises = book.exercises().size();
+        String counts = Texts.of(
+                "{0}.",
+                List.of(
+                        Texts.of(learners == 1 ? "{0} learner" : "{0} learners", learners),
+                        Texts.of(exercises == 1 ? "{0} exercise" : "{0} exercises", exercises),
+                        Texts.of(times.size() == 1 ? "{0} result" : "{0} results", times.size())));
         return times.isEmpty()
                 ? counts
-                : counts + " Judged from " + TIME.format(times.get(0)) + " to "
-                        + TIME.format(times.get(times.size() - 1)) + ".";
+                : Texts.of(
+                        "{0} Judged from {1} to {2}.",
+                        counts, TIME.format(times.get(0)), TIME.format(times.get(times.size() - 1)));
+    }
+
+    public String withTemplate(String stored) {
+        return translatable.getOrDefault(stored, stored);
     }
 
     public String name(String learner) {

@@ -26,8 +26,4 @@ public final class Document {
             throw new UncheckedIOException("report.css cannot be read", e);
         }
     }
-
-    public static String count(int count, String noun) {
-        return count + " " + noun + (count == 1 ? "" : "s");
-    }
 }

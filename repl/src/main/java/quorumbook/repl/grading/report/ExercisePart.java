@@ -66,8 +66,12 @@ public final class ExercisePart {
     public List<String> limits() {
         return result.limits().stream()
                 .limit(MOST_LIMITS)
-                .map(stored.translatableLimit())
+                .map(stored.translatableNote())
                 .toList();
+    }
+
+    public Optional<String> trouble() {
+        return result.trouble().map(stored.translatableNote());
     }
 
     public Optional<String> submission() {

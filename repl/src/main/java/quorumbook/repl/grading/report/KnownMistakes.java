@@ -5,9 +5,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import quorumbook.labs.io.Unexpected;
@@ -20,6 +23,9 @@ import quorumbook.repl.grading.result.AttemptResult;
  * has a name.
  */
 public final class KnownMistakes {
+    /** How many wrong answers with the same evidence are named one by one. */
+    public static final int MOST_ALIKE = 3;
+
     private static final String CAUGHT_BY = "// caught by:";
     private static final String ENDING = ".jsh";
     private static final String PAGE = ".page.txt";
@@ -41,7 +47,12 @@ public final class KnownMistakes {
      * @param caughtBy the check that refuses it
      * @param why what is wrong with it, in a sentence of its author's; may be empty
      */
-    public record Mistake(String name, String caughtBy, String why) {}
+    public record Mistake(String name, String caughtBy, String why) {
+        /** Whether a learner might write it. The answers w1 to w8 test the grader, with an empty file or endless output. */
+        public boolean isRealistic() {
+            return !name.matches("w\\d+-.*|starter-unchanged|only-.*-the-lesson.*");
+        }
+    }
 
     /** @throws IllegalArgumentException if the folder holds no wrong answer: it is not the one that was meant */
     public static KnownMistakes in(Path folder) {
@@ -94,16 +105,36 @@ public final class KnownMistakes {
 
     private static Map<Fingerprint, List<Mistake>> of(Path folder) {
         Map<Fingerprint, List<Mistake>> known = new LinkedHashMap<>();
+        Map<Mistake, Integer> lengths = new HashMap<>();
         for (Path file : within(folder)) {
             String name = file.getFileName().toString();
             Path page = file.resolveSibling(name.replace(ENDING, PAGE));
             if (name.endsWith(ENDING) && Files.isRegularFile(page)) {
+                String text = text(file);
+                Mistake mistake = mistake(name.replace(ENDING, ""), text);
+                lengths.put(
+                        mistake,
+                        text.lines()
+                                .filter(line -> !line.startsWith("//"))
+                                .mapToInt(String::length)
+                                .sum());
                 known.computeIfAbsent(Fingerprint.ofPage(text(page)), print -> new ArrayList<>())
-                        .add(mistake(name.replace(ENDING, ""), text(file)));
+                        .add(mistake);
             }
         }
         known.remove(new Fingerprint(List.of()));
+        // The shortest program shows a mistake in its plainest form.
+        known.values().stream()
+                .filter(alike -> alike.size() > MOST_ALIKE)
+                .forEach(alike -> alike.sort(Comparator.comparing((Mistake each) -> !each.isRealistic())
+                        .thenComparingInt(each -> lengths.getOrDefault(each, 0))));
         return known;
+    }
+
+    /** The one that names a group which is too large to list. Empty if the group is that of doing nothing, where any name misleads. */
+    public static Optional<Mistake> typical(List<Mistake> alike) {
+        long realistic = alike.stream().filter(Mistake::isRealistic).count();
+        return alike.size() > MOST_ALIKE && 2 * realistic > alike.size() ? Optional.of(alike.get(0)) : Optional.empty();
     }
 
     private static String text(Path file) {

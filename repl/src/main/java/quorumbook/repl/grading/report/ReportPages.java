@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,6 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.rubric.Scored;
-import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.failure.FailurePage;
 
 /** Writes the report of a class: {@code index.html}, and a page for each learner in {@code learners}. */
@@ -79,10 +79,12 @@ public final class ReportPages {
             throws IOException {
         Gradebook book = new Gradebook(results, info);
         List<Path> files = new ArrayList<>();
-        try (Translator.Scope ignored = Translator.ENGLISH.selectForThread()) {
-            files.add(AtomicFiles.write(
-                    out.resolve(INDEX), Document.render("report/index.jte", new ClassPage(book, known))));
-        }
+        Map<String, String> translatable = new HashMap<>();
+        Function<AttemptResult, Stored> collecting = result -> {
+            Stored receipt = stored.apply(result);
+            receipt.translatableTexts(result).forEach(text -> translatable.put(text, text));
+            return receipt;
+        };
         for (String learner : book.learners()) {
             Map<String, FailurePage> cases = new LinkedHashMap<>();
             Function<FailurePage, String> linkTo = failure -> {
@@ -91,7 +93,8 @@ public final class ReportPages {
                 return name;
             };
             String page = Document.render(
-                    "report/learner.jte", new LearnerPage(book, learner, stored, Optional.of("../" + INDEX), linkTo));
+                    "report/learner.jte",
+                    new LearnerPage(book, learner, collecting, Optional.of("../" + INDEX), linkTo));
             files.add(AtomicFiles.write(out.resolve(LEARNERS).resolve(book.file(learner)), page));
             for (Map.Entry<String, FailurePage> each : cases.entrySet()) {
                 files.add(AtomicFiles.write(
@@ -99,6 +102,11 @@ public final class ReportPages {
                         each.getValue().document()));
             }
         }
+        files.add(
+                0,
+                AtomicFiles.write(
+                        out.resolve(INDEX),
+                        Document.render("report/index.jte", new ClassPage(book, known, translatable))));
         return files;
     }
 

@@ -4,10 +4,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.History;
 import quorumbook.labs.kit.Headline;
+import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.page.failure.FailedCheck;
@@ -18,14 +20,14 @@ import quorumbook.repl.page.failure.SourceFile;
  * What a learner's page shows from the receipt of a result.
  *
  * @param translatable for a stored check, the same one with texts that have their templates
- * @param translatableLimit does the same for the note of a limit
+ * @param translatableNote does the same for the note of a limit, or the reason for refusing a file
  * @param today the history as this version judges it, if a check has failed
  */
 public record Stored(
         Optional<History> history,
         Optional<String> submission,
         Map<CheckResult, CheckResult> translatable,
-        UnaryOperator<String> translatableLimit,
+        UnaryOperator<String> translatableNote,
         Optional<Report> today) {
     public static final Stored NOTHING = new Stored(Optional.empty(), Optional.empty());
 
@@ -42,6 +44,14 @@ public record Stored(
                         : check.verdict() == Outcome.SKIPPED || now.why().equals(check.why()))
                 .findFirst()
                 .orElse(check);
+    }
+
+    /** Those that the page of the class may repeat. */
+    Stream<String> translatableTexts(AttemptResult result) {
+        return Stream.concat(
+                result.trouble().map(translatableNote).stream(),
+                translatable.values().stream()
+                        .flatMap(check -> Stream.of(check.claim(), check.expected(), check.actual(), check.why())));
     }
 
     /** Of a failed check. It is neutral unless the history still shows that failure. */

@@ -1,9 +1,11 @@
 package quorumbook.repl.grading.report;
 
+import quorumbook.labs.text.Texts;
+
 /** What the class's table says about a submitted text. It never changes points, and is on no learner's page. */
 public enum SubmissionMark {
     SAME_AS_ANOTHER("same code", "another learner has the same program"),
-    PUBLISHED("published", "it has the code or a comment of a published answer"),
+    PUBLISHED(Texts.of("published"), "it has the code or a comment of a published answer"),
     ANSWER_OPENED(
             "/answer",
             "the file says that /answer was opened; a learner can edit that, and a bare program does not say"),

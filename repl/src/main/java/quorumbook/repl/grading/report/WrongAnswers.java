@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.grading.report.KnownMistakes.Mistake;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
@@ -52,8 +52,9 @@ public final class WrongAnswers {
 
         public String quotedClaims() {
             return evidence().values().stream()
-                    .map(kinds -> "“" + Plain.cut(kinds.get(0).claim(), 200) + "”")
-                    .collect(Collectors.joining("; "));
+                    .map(kinds ->
+                            Texts.of("“{0}”", Plain.cut(Texts.of(kinds.get(0).claim()), 200)))
+                    .collect(Texts.joining("; "));
         }
 
         public int count() {

@@ -1,12 +1,12 @@
 package quorumbook.repl.grading.rubric;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.history.Sentence;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.text.Texts;
 
 /**
  * What the late rule and the teacher have added to a result. The receipt knows nothing of it.
@@ -46,14 +46,18 @@ public record Adjustment(Set<Flag> flags, List<Sentence> notes, String comment, 
     public List<String> labels() {
         return flags.stream()
                 .sorted()
-                .map(flag -> flag.name().toLowerCase(Locale.ROOT))
+                .map(flag -> switch (flag) {
+                    case LATE -> Texts.of("late");
+                    case OVERRIDDEN -> Texts.of("overridden");
+                    case CHANGED -> Texts.of("changed");
+                })
                 .toList();
     }
 
     /** The notes and the comment; empty if there are none. */
     public String text() {
-        return (notes.stream().map(Sentence::toString).collect(Collectors.joining(" "))
-                        + (comment.isEmpty() ? "" : " " + Message.of("Comment: {0}", comment)))
-                .strip();
+        Stream<String> commented =
+                comment.isEmpty() ? Stream.empty() : Stream.of(Message.of("Comment: {0}", comment.stripTrailing()));
+        return Stream.concat(notes.stream().map(Sentence::toString), commented).collect(Texts.joining(" "));
     }
 }

@@ -99,10 +99,7 @@ public final class Results {
     /** There is no text to judge: nothing was handed in, or what was is not to be taken, or cannot be read here. */
     public NotRun unjudged(String learner, LessonId exercise, long seed, Optional<Handed> handed) {
         NotRun.State state = handed.map(NotRun.State::of).orElse(NotRun.State.MISSING);
-        String why = handed.map(each -> state == NotRun.State.UNOPENED
-                        ? AttemptResult.NOTHING_HANDED_IN + " that can be opened: " + each.why()
-                        : each.why())
-                .orElse(AttemptResult.NOTHING_HANDED_IN);
+        String why = handed.map(NotRun::reason).orElse(AttemptResult.NOTHING_HANDED_IN);
         AttemptResult like =
                 unjudged.computeIfAbsent(exercise, id -> troubled(new Paper("", id, "", "", 0), "", false));
         return new NotRun(like.withoutRun(learner, UUID.randomUUID().toString(), seed, why, state.blame), state);

@@ -47,6 +47,11 @@ public final class SourcePanel {
         listings = used.isEmpty() ? all.stream().limit(1).toList() : used;
     }
 
+    /** One text, to which no step refers. */
+    public static SourcePanel of(String text) {
+        return new SourcePanel(List.of(new SourceFile("", text)), List.of());
+    }
+
     public List<Listing> listings() {
         return listings;
     }

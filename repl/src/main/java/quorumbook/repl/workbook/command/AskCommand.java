@@ -1,14 +1,22 @@
 package quorumbook.repl.workbook.command;
 
 import java.util.List;
+import java.util.Optional;
 import quorumbook.labs.kit.Message;
+import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Words;
+import quorumbook.repl.classroom.learner.Outcome;
 import quorumbook.repl.classroom.protocol.HelpRequest;
 import quorumbook.repl.classroom.protocol.SafeText;
+import quorumbook.repl.classroom.protocol.SharedProgram;
+import quorumbook.repl.input.ProgramSource;
+import quorumbook.repl.page.failure.FailedCheck;
+import quorumbook.repl.workbook.OpenLesson;
 import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.web.LastFailure;
 
 /** Raises or lowers the learner's hand on the teacher's page. */
 final class AskCommand implements CommandHandler<Workbook> {
@@ -36,6 +44,38 @@ final class AskCommand implements CommandHandler<Workbook> {
                         .toList()
                 : List.of();
         String question = SafeText.message(share ? words.rest() : words.text());
-        return JoinCommand.reply(workbook.classroom().raiseHand(new HelpRequest(question, lines)));
+        Optional<SharedProgram> program = share ? program(workbook.lesson()) : Optional.empty();
+        Outcome outcome = workbook.classroom().raiseHand(new HelpRequest(question, lines, program));
+        boolean hasNothingToShare = share && lines.isEmpty() && program.isEmpty();
+        return JoinCommand.reply(
+                hasNothingToShare
+                        ? outcome.withWarning("You have typed nothing in this attempt, so no lines are shared.")
+                        : outcome);
+    }
+
+    private static Optional<SharedProgram> program(OpenLesson lesson) {
+        return lesson.program().map(program -> {
+            ProgramSource source = program.saved();
+            List<SharedProgram.CompileError> errors = program.errors(source).stream()
+                    .map(error -> new SharedProgram.CompileError(error.line(), error.summary(), error.advice()))
+                    .toList();
+            boolean wasChecked = program.checked()
+                    .filter(checked -> checked.text().equals(source.text()))
+                    .isPresent();
+            return new SharedProgram(
+                    lesson.id().toString(),
+                    source.text(),
+                    errors,
+                    wasChecked && errors.isEmpty() ? failure(lesson.session()) : Optional.empty());
+        });
+    }
+
+    private static Optional<SharedProgram.Failure> failure(AttemptSession session) {
+        return session.latestReport()
+                .flatMap(report -> LastFailure.build(session)
+                        .map(page -> SharedProgram.Failure.of(page.check(), Optional.of(report.history())))
+                        .or(() -> FailedCheck.allOf(report).stream()
+                                .findFirst()
+                                .map(check -> SharedProgram.Failure.of(check, Optional.empty()))));
     }
 }

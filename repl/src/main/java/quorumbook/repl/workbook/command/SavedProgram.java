@@ -46,6 +46,7 @@ final class SavedProgram {
     /** Empty if a check can call the program. Otherwise the last report is forgotten, because it describes older code. */
     Page errors() {
         List<CompileProblem> errors = program.errors(source);
+        lesson.noteCompilation(errors.isEmpty());
         if (errors.isEmpty()) {
             return Page.empty();
         }

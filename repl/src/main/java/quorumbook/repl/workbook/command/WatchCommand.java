@@ -109,6 +109,7 @@ final class WatchCommand implements CommandHandler<Workbook> {
         private boolean compiles() throws InterruptedException {
             if (workbook.openProgram().isPresent()) {
                 List<CompileProblem> errors = OpenCommand.errors(workbook, file, latest);
+                workbook.lesson().noteCompilation(errors.isEmpty());
                 if (!errors.isEmpty()) {
                     workbook.screen().show(CompileErrors.page(errors));
                 }

@@ -114,7 +114,7 @@ async function request(method, path, body) {
     status.textContent = response.ok ? '' : await response.text();
     return response.ok ? response : null;
   } catch {
-    status.textContent = 'That was not done: quorumbook classroom does not answer.';
+    status.textContent = statusLine.dataset.textOffline;
     return null;
   }
 }
@@ -127,7 +127,7 @@ document.getElementById('announce').addEventListener('submit', async event => {
   const text = message.value;
   if (await request('POST', 'messages', text)) {
     if (message.value === text) message.value = '';
-    statusLine.textContent = 'Sent.';
+    statusLine.textContent = statusLine.dataset.textSent;
   }
   sending = false;
 });
@@ -164,10 +164,10 @@ dialogContent.addEventListener('submit', async event => {
   sending = false;
   if (done && form.id === 'answer') {
     dialog.close();
-    statusLine.textContent = 'Sent.';
+    statusLine.textContent = statusLine.dataset.textSent;
   } else if (done) {
     await editLearner(form.id === 'merge' ? body : (document.getElementById('chosen')?.value ?? 0));
-    dialogStatus.textContent = 'Saved.';
+    dialogStatus.textContent = statusLine.dataset.textSaved;
   }
 });
 dialogContent.addEventListener('change', event => {

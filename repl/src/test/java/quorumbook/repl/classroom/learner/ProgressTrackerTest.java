@@ -35,6 +35,7 @@ class ProgressTrackerTest {
             "Ana",
             List.of(TREE),
             Set.copyOf(Fixtures.COURSE.exercise(TREE).orElseThrow().mistakes().keySet()),
+            Optional.empty(),
             Optional.empty());
 
     private final ProgressTracker tracker = new ProgressTracker();

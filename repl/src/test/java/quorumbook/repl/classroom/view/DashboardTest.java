@@ -33,7 +33,9 @@ import quorumbook.repl.classroom.room.ClassFolder;
 import quorumbook.repl.classroom.room.Member;
 import quorumbook.repl.classroom.room.Room;
 import quorumbook.repl.grading.term.Term;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.net.http.Secrets;
+import quorumbook.repl.net.http.Templates;
 
 class DashboardTest {
     private static final String ELECTION = "zookeeper/first-start";
@@ -145,8 +147,44 @@ class DashboardTest {
                 .extracting("check", "learners")
                 .containsExactly(tuple("znodes-are-persistent", 2), tuple(CHECK, 1));
         assertThat(board().failures().get(0).mistakes())
-                .containsExactly(
-                        new CommonFailure.Mistake("ephemeral-leaves", "These leaves go when their session ends.", 2));
+                .containsExactly(new CommonFailure.Mistake(
+                        "ephemeral-leaves",
+                        "These leaves go when their session ends.",
+                        2,
+                        "case?exercise=zookeeper/tree&answer=ephemeral-leaves"));
+    }
+
+    @Test
+    void theFailingChecksIncludeEverybodyWhomTheSummaryCountsAsFailing() throws IOException {
+        report("Ana", opened(TREE));
+        report("Ben", checked(TREE, 1, failure(0, CHECK)));
+        report("Ben", opened(ELECTION));
+
+        assertThat(board().shares()).contains(new Dashboard.Share(CellState.FAILED, "failing", 1));
+        assertThat(board().failures()).extracting("check").containsExactly(CHECK);
+    }
+
+    @Test
+    void aProgramThatCompilesAgainIsNoLongerFailing() throws IOException {
+        report("Ana", checked("zookeeper/java-client", 1, CheckSummary.NOT_COMPILED));
+        assertThat(board().failures()).extracting("check").containsExactly(CheckSummary.DOES_NOT_COMPILE);
+
+        report("Ana", working("zookeeper/java-client", Map.of()));
+        assertThat(board().failures()).isEmpty();
+    }
+
+    @Test
+    void theDashboardIsTranslatedButNotWhatALearnerWrote() throws IOException {
+        room.raiseHand(
+                report("Ana", checked(TREE, 1, failure(0, CHECK))),
+                new HelpRequest(new String("Raised hands"), List.of()));
+
+        try (Translator.Scope ignored = Fixtures.BOOK.languages().load("zh").selectForThread()) {
+            assertThat(Templates.render("classroom/dashboard.jte", board()))
+                    .contains("举手", "class=\"flag hand\"")
+                    .containsOnlyOnce("Raised hands")
+                    .doesNotContain("Nobody", "passed<", "1 check");
+        }
     }
 
     @Test

@@ -165,7 +165,8 @@ class KnownMistakesTest {
                                 "you changed 1011 to 1010, so an update is lost")
                         .done()))
                 .extracting(Mistake::name)
-                .containsExactly(
+                .startsWith("any-version-will-do")
+                .containsExactlyInAnyOrder(
                         "a-lock-that-others-do-not-know",
                         "any-version-will-do",
                         "counts-on-without-reading",

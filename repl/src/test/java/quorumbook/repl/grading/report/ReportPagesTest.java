@@ -24,8 +24,11 @@ import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.classroom.Fixtures;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.timeline.Story;
 
 /** The pages as text; what a browser makes of them is seen in a browser. */
@@ -49,6 +52,25 @@ class ReportPagesTest {
                 .filteredOn(href -> href.startsWith("learners/"))
                 .allSatisfy(href ->
                         assertThat(out.resolve(href.replaceFirst("#.*", ""))).exists());
+    }
+
+    @Test
+    void aStoredRefusalIsTranslatedOnBothPages() throws Exception {
+        String reason = Texts.of("{0} is locked with a password.", "tree.jsh");
+        try (Translator.Scope ignored = Fixtures.BOOK.languages().load("zh").selectForThread()) {
+            List<Path> files = ReportPages.write(
+                    out,
+                    Handmade.scored(new Handmade("ada", TREE)
+                            .trouble(Blame.NOBODY, new String(reason))
+                            .done()),
+                    new ClassInfo(List.of(), Set.of(TREE), Map.of(), List.of()),
+                    each -> new Stored(
+                            Optional.empty(), Optional.empty(), Map.of(), stored -> reason, Optional.empty()),
+                    Optional.empty());
+
+            assertThat(text(files.get(0))).contains("班级成绩报告", "tree.jsh 设有密码");
+            assertThat(text(files.get(1))).contains("tree.jsh 设有密码");
+        }
     }
 
     @Test

@@ -36,6 +36,34 @@ class ClassroomCommandsTest extends AtThePrompt {
     }
 
     @Test
+    void aLearnerWhoseProgramDoesNotCompileIsWorkingThenStuckAndCanShareIt() throws Exception {
+        try (LocalClass teacher = new LocalClass(folder.resolve("class"))) {
+            dialogue.submit("/join " + teacher.invitation() + " Ana");
+            dialogue.submit("/goto compare-and-set");
+            eventuallyContains(teacher::html, "has it open");
+            Path file = workbook.openProgram().orElseThrow().file().path();
+            Files.createDirectories(file.resolveSibling(""));
+            Files.writeString(file, "void increment(String path) {\n    String myValue = 1;\n}\n");
+            eventuallyContains(teacher::html, "Everybody has started.");
+
+            for (int checks = 1; checks <= 3; checks++) {
+                dialogue.submit("/check");
+                eventuallyContains(teacher::html, "failing, " + checks + " check");
+            }
+            assertThat(teacher.html()).contains("does not compile").doesNotContain("Nobody is stuck");
+            assertThat(folder.resolve("class/private/learners/1.json"))
+                    .content()
+                    .doesNotContain("myValue");
+
+            dialogue.submit("/ask --share");
+            eventuallyContains(screen::text, "Your teacher can read your program");
+            assertThat(LocalClass.request("GET", teacher.page().resolve("shared-1"), "")
+                            .body())
+                    .contains("myValue", "line 2", "incompatible types");
+        }
+    }
+
+    @Test
     void outsideAClassEachCommandSaysWhatToDo() {
         assertThat(dialogue.submit("/ask")).isEqualTo(Turn.FAILED);
         assertThat(dialogue.submit("/leave")).isEqualTo(Turn.FAILED);

@@ -1,0 +1,69 @@
+package quorumbook.repl.classroom.learner;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.classroom.protocol.HelpRequest;
+import quorumbook.repl.classroom.protocol.Limits;
+import quorumbook.repl.classroom.protocol.SharedProgram;
+
+/** What a raised hand sends, and how the learner is told of it. */
+record Sharing(HelpRequest request) {
+    /** One sentence for each part, each after a space. */
+    String description() {
+        List<String> sentences = new ArrayList<>();
+        request.program().ifPresent(program -> {
+            sentences.add(describe(program));
+            if (program.reachesLimit()) {
+                sentences.add(Texts.of(" Only its first {0} characters are sent.", Limits.SHARED_PROGRAM_LENGTH));
+            }
+        });
+        int lines = request.lines().size();
+        if (lines > 0) {
+            sentences.add(Texts.of(
+                    lines == 1
+                            ? " Your teacher can read your last line."
+                            : " Your teacher can read your last {0} lines.",
+                    lines));
+        }
+        return Texts.join("", sentences);
+    }
+
+    private static String describe(SharedProgram program) {
+        if (!program.errors().isEmpty()) {
+            return " Your teacher can read your program and its compile errors.";
+        }
+        return program.failure()
+                .map(failure -> failure.steps().isPresent()
+                        ? " Your teacher can read your program and its failing case, with what it printed in that check."
+                        : " Your teacher can read your program and why its check failed.")
+                .orElse(" Your teacher can read your program. To add a failing case, type /check and ask again.");
+    }
+
+    Outcome send(ClassroomClient client, boolean classShowsPrograms) throws IOException, InterruptedException {
+        if (request.program().isPresent() && !classShowsPrograms) {
+            client.raiseHand(new HelpRequest(
+                    request.question(), asLines(request.program().get())));
+            return raised("")
+                    .withWarning(Texts.of(
+                            "Your teacher has an earlier version of Quorumbook. It shows only {0} lines: the end of your program, and what is wrong with it.",
+                            Limits.SHARED_LINES));
+        }
+        client.raiseHand(request);
+        return raised(description());
+    }
+
+    private static Outcome raised(String shared) {
+        return Outcome.done(Texts.of("Your hand is raised.{0} /ask --cancel lowers it.", shared));
+    }
+
+    private static List<String> asLines(SharedProgram program) {
+        List<String> lines = new ArrayList<>(
+                program.text().lines().filter(line -> !line.isBlank()).toList());
+        program.errors().forEach(error -> lines.add("// " + error.line() + ": " + error.message()));
+        program.failure()
+                .ifPresent(failure -> lines.addAll(List.of("// " + failure.headline(), "// " + failure.actual())));
+        return lines;
+    }
+}

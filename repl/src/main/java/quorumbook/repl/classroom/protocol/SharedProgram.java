@@ -1,0 +1,66 @@
+package quorumbook.repl.classroom.protocol;
+
+import java.util.List;
+import java.util.Optional;
+import quorumbook.labs.history.History;
+import quorumbook.repl.page.failure.FailedCheck;
+
+/**
+ * The program that {@code /ask --share} sends. Its text is safe to show and within the limits, on whichever side it was created.
+ *
+ * @param failure present if the last check ran this text, and failed
+ */
+public record SharedProgram(String exercise, String text, List<CompileError> errors, Optional<Failure> failure) {
+    public SharedProgram {
+        exercise = SafeText.line(exercise, Limits.SHARED_LINE_LENGTH);
+        text = SafeText.lines(text, Limits.SHARED_PROGRAM_LENGTH);
+        errors = List.copyOf(errors.subList(0, Math.min(errors.size(), Limits.SHARED_ERRORS)));
+    }
+
+    /** @param line from 1 */
+    public record CompileError(int line, String message, String advice) {
+        public CompileError {
+            message = SafeText.line(message, Limits.MESSAGE_LENGTH);
+            advice = SafeText.line(advice, Limits.MESSAGE_LENGTH);
+        }
+    }
+
+    /** @param steps empty if the failure has none, or if they are too large to be sent */
+    public record Failure(String headline, String expected, String actual, Optional<FailingCase> steps) {
+        public Failure {
+            headline = SafeText.line(headline, Limits.MESSAGE_LENGTH);
+            expected = SafeText.line(expected, Limits.MESSAGE_LENGTH);
+            actual = SafeText.line(actual, Limits.MESSAGE_LENGTH);
+        }
+
+        /** @param history empty if it has no steps that lead to the failure */
+        public static Failure of(FailedCheck check, Optional<History> history) {
+            return new Failure(
+                    check.headline(),
+                    check.expected(),
+                    check.actual(),
+                    history.flatMap(each -> lastTrial(check, each)));
+        }
+
+        /** The history before it has the learner's predictions and earlier checks, which are not shared. */
+        private static Optional<FailingCase> lastTrial(FailedCheck check, History history) {
+            int start = history.lastNoted(History.TRIAL).orElse(0);
+            List<Integer> events = check.events().stream()
+                    .filter(index -> index >= start)
+                    .map(index -> index - start)
+                    .toList();
+            return FailingCase.of(
+                    "", events, history.part(start, history.events().size()), "", Limits.SHARED_CASE_LENGTH);
+        }
+
+        public FailedCheck check() {
+            return new FailedCheck(
+                    headline, expected, actual, steps.map(FailingCase::events).orElse(List.of()));
+        }
+    }
+
+    /** Whether the end of the program was left out. */
+    public boolean reachesLimit() {
+        return text.codePointCount(0, text.length()) >= Limits.SHARED_PROGRAM_LENGTH;
+    }
+}

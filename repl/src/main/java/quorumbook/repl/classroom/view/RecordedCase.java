@@ -1,0 +1,85 @@
+package quorumbook.repl.classroom.view;
+
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import quorumbook.labs.Report;
+import quorumbook.labs.text.Texts;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.classroom.room.Curriculum;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.grading.prove.Answer;
+import quorumbook.repl.grading.prove.AnswerFolder;
+import quorumbook.repl.grading.prove.ProofException;
+import quorumbook.repl.grading.prove.Recordings;
+import quorumbook.repl.grading.report.KnownMistakes.Mistake;
+import quorumbook.repl.page.failure.FailedCheck;
+import quorumbook.repl.page.failure.FailurePage;
+import quorumbook.repl.page.failure.SourceFile;
+
+/** The page of one of the course's wrong answers, for the projector. It is made from the course alone, so it has nothing of a learner. */
+public record RecordedCase(Curriculum.Exercise exercise, Mistake mistake, boolean showsCode, ProblemView problem) {
+    /**
+     * @param showsCode most of a wrong answer is right, so its code may give the solution away
+     * @throws IllegalArgumentException with a message for the teacher
+     */
+    public static RecordedCase of(Curriculum curriculum, String exerciseId, String name, boolean showsCode) {
+        Curriculum.Exercise exercise = curriculum.exercise(exerciseId).orElseThrow(RecordedCase::unknown);
+        Mistake mistake = mistakes(exercise).stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow(RecordedCase::unknown);
+        try {
+            Answer answer = answer(curriculum.book(), LessonId.of(exerciseId), name);
+            return new RecordedCase(exercise, mistake, showsCode, problem(answer, showsCode ? answer.text() : ""));
+        } catch (IOException | ProofException e) {
+            throw new IllegalArgumentException(
+                    Texts.of(
+                            "The recording of {0} cannot be read ({1}). quorumbook prove --record writes it.",
+                            name, e.getMessage()),
+                    e);
+        }
+    }
+
+    private static IllegalArgumentException unknown() {
+        return new IllegalArgumentException("The course has no such wrong answer. Choose one on the class's page.");
+    }
+
+    private static Answer answer(Book book, LessonId exercise, String name) {
+        return new AnswerFolder(book.answers(exercise), book)
+                .answers(book.lab(exercise).orElseThrow()).stream()
+                        .filter(each -> each.name().equals(name))
+                        .findFirst()
+                        .orElseThrow(RecordedCase::unknown);
+    }
+
+    private static ProblemView problem(Answer answer, String code) throws IOException {
+        Report all = Report.of(answer.lab(), Recordings.read(answer).run().history());
+        List<Report.Judged> catching = all.judged().stream()
+                .filter(each ->
+                        answer.caughtBy().equals(Optional.of(each.check().id())))
+                .toList();
+        Report report = new Report(all.lab(), all.seed(), catching, all.history());
+        return new ProblemView(
+                code,
+                List.of(),
+                FailedCheck.allOf(report).stream().findFirst(),
+                FailurePage.of(report, List.of(new SourceFile("", code))));
+    }
+
+    /** All of that exercise, with those that a learner might make first. */
+    public static List<Mistake> mistakes(Curriculum.Exercise exercise) {
+        return exercise.mistakes().values().stream()
+                .flatMap(List::stream)
+                .sorted(Comparator.comparing(each -> !each.isRealistic()))
+                .toList();
+    }
+
+    static String link(Curriculum.Exercise exercise, Mistake mistake) {
+        return "case?exercise=" + exercise.id() + "&answer="
+                + URLEncoder.encode(mistake.name(), StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,31 @@
+package quorumbook.repl.classroom.view;
+
+import java.util.List;
+import java.util.Optional;
+import quorumbook.repl.classroom.protocol.HelpRequest;
+import quorumbook.repl.classroom.protocol.SharedProgram;
+import quorumbook.repl.classroom.room.ClassRow;
+
+/**
+ * The page on which the teacher reads what came with a raised hand, and answers.
+ *
+ * @param lines typed lines that are shown besides a program
+ */
+public record SharedWork(
+        int learner, String name, String exercise, String question, ProblemView problem, List<String> lines) {
+    /** @throws IllegalArgumentException with a message for the teacher */
+    public static SharedWork of(ClassRow row) {
+        HelpRequest request = row.hand()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "This hand is no longer raised, so nothing is shared. You can close this tab."))
+                .request();
+        Optional<SharedProgram> program = request.program();
+        return new SharedWork(
+                row.id(),
+                row.name(),
+                program.map(SharedProgram::exercise).orElse(""),
+                request.question(),
+                program.map(ProblemView::of).orElseGet(() -> ProblemView.ofCode(String.join("\n", request.lines()))),
+                program.isPresent() ? request.lines() : List.of());
+    }
+}
