@@ -176,6 +176,18 @@ public final class KnownMistakes {
 
     /** The wrong answers that fail the same checks with the same evidence: none, one, or some that cannot be told apart. */
     List<Mistake> like(AttemptResult result) {
-        return ofExercise(result.exercise()).getOrDefault(Fingerprint.of(result), List.of());
+        Map<Fingerprint, List<Mistake>> known = ofExercise(result.exercise());
+        List<Fingerprint.Failed> failed = Fingerprint.of(result).failed();
+        // A page ends with the trial's failure, and a scoring run may have added later ones to the result.
+        boolean wasScored =
+                result.checks().stream().anyMatch(check -> check.shares().isPresent());
+        int fewest = wasScored ? 1 : failed.size();
+        for (int count = failed.size(); count >= fewest; count--) {
+            List<Mistake> alike = known.get(new Fingerprint(failed.subList(0, count)));
+            if (alike != null) {
+                return alike;
+            }
+        }
+        return List.of();
     }
 }

@@ -141,4 +141,10 @@ public final class Handmade {
                 output,
                 false);
     }
+
+    /** Marks the checks so far as those of an exercise with partial credit. */
+    Handmade withShares() {
+        checks.replaceAll(check -> check.withShares(Optional.of(1)));
+        return this;
+    }
 }

@@ -76,6 +76,19 @@ class KnownMistakesTest {
     }
 
     @Test
+    void aFailureThatTheScoringRunAddsDoesNotHideTheFirstMistake() throws IOException {
+        AttemptResult result = new Handmade("ada", ACKS)
+                .fail("topic-keeps-copies", "payments-ffe1 with 1 partition, 3 replicas", "1 partition, 1 replicas")
+                .fail("records-are-acknowledged", "1000", "999")
+                .withShares()
+                .done();
+
+        assertThat(KnownMistakes.in(bundle(folder)).like(result))
+                .extracting(Mistake::name)
+                .containsExactly("one-replica", "two-replicas");
+    }
+
+    @Test
     void checksThatSaySoTogetherAreReadTogether() throws IOException {
         AttemptResult result = new Handmade("ada", ACKS)
                 .fail("foretold-the-first", "an answer, sealed before the experiment", "no answer yet")
