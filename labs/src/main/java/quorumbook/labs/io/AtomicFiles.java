@@ -29,7 +29,11 @@ public final class AtomicFiles {
 
     /** Syncs the content first, so that a power cut too leaves the old content or the new. */
     public static Path writeDurably(Path file, String text) throws IOException {
-        return replace(file, draft(file), utf8(text), StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
+        return writeDurably(file, utf8(text));
+    }
+
+    public static Path writeDurably(Path file, byte[] bytes) throws IOException {
+        return replace(file, draft(file), bytes, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
     }
 
     /** On POSIX systems the file gets mode 0600, like all temporary files of the JDK. */

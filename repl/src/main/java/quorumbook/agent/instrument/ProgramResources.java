@@ -9,17 +9,28 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 public final class ProgramResources {
     private static final ThreadLocal<ProgramResources> OF_THREAD = new InheritableThreadLocal<>();
 
+    /** Is initialized once in each thread that runs the learner's code. */
+    private static final ThreadLocal<Boolean> IS_TRACKED = ThreadLocal.withInitial(() -> {
+        track(Thread.currentThread());
+        return true;
+    });
+
     // Soft, so that a loop which opens and closes clients does not fill the heap.
     private final Queue<SoftReference<Object>> created = new ConcurrentLinkedQueue<>();
 
     public ProgramResources() {}
 
-    /** Called by the learner's instrumented classes. A thread stands for a shutdown hook. */
+    /** Called by the learner's instrumented classes. A thread is a shutdown hook, or has run their code. */
     public static void track(Object resource) {
         ProgramResources resources = OF_THREAD.get();
         if (resources != null) {
             resources.created.add(new SoftReference<>(resource));
         }
+    }
+
+    /** Called at the start of each of the learner's methods, because the JDK has no list of virtual threads. */
+    public static void enter() {
+        var unused = IS_TRACKED.get();
     }
 
     public void trackThisThread() {

@@ -2,9 +2,11 @@ package quorumbook.agent.snippet;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.Timer;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -22,6 +24,7 @@ final class ProgramTask extends SnippetTask {
     private static final Duration AFTER_WAKEUP = Duration.ofSeconds(1);
     private static final Duration FOR_THREADS = Duration.ofMillis(200);
     private static final Duration FOR_CLIENTS = Duration.ofMillis(1500);
+    private static final int MAX_ROUNDS = 10;
 
     private final ProgramResources resources = new ProgramResources();
     private final Object asking = new Object();
@@ -78,13 +81,7 @@ final class ProgramTask extends SnippetTask {
         askToEnd(ended);
         resources.all(ExecutorService.class).forEach(ExecutorService::shutdownNow);
         resources.all(Timer.class).forEach(Timer::cancel);
-        for (int times = 0; times < 2; times++) {
-            List<Thread> threads = threadsInLearnerCode();
-            for (Thread thread : threads) {
-                super.requestStop(thread, times);
-                join(List.of(thread), FOR_THREADS.dividedBy(threads.size()));
-            }
-        }
+        stopThreads();
         List<Thread> closing = resources.all(AutoCloseable.class).stream()
                 .filter(each -> !(each instanceof ExecutorService))
                 .map(ProgramTask::startClosing)
@@ -95,14 +92,32 @@ final class ProgramTask extends SnippetTask {
         }
     }
 
+    /** Interrupts each, and then stops it by force. A virtual thread may begin only when another has freed its carrier. */
+    private void stopThreads() throws InterruptedException {
+        Map<Thread, Integer> requests = new HashMap<>();
+        for (int round = 0; round < MAX_ROUNDS; round++) {
+            List<Thread> threads = threadsInLearnerCode().stream()
+                    .filter(each -> requests.getOrDefault(each, 0) < 2)
+                    .toList();
+            for (Thread thread : threads) {
+                thread.setUncaughtExceptionHandler((ended, causedByTheStop) -> {});
+                super.requestStop(thread, requests.merge(thread, 1, Integer::sum) - 1);
+                join(List.of(thread), FOR_THREADS.dividedBy(threads.size()));
+            }
+        }
+    }
+
     /** Not every thread of the group: an earlier consumer starts its heartbeat thread in the snippet that first polls it. */
     private List<Thread> threadsInLearnerCode() {
-        return Thread.getAllStackTraces().entrySet().stream()
-                .filter(each -> group.filter(own -> own.parentOf(each.getKey().getThreadGroup()))
-                        .isPresent())
+        Set<Thread> platform = Thread.getAllStackTraces().keySet();
+        Stream<Thread> inGroup = platform.stream()
                 .filter(each ->
-                        Stream.of(each.getValue()).anyMatch(frame -> "learner".equals(frame.getClassLoaderName())))
-                .map(Map.Entry::getKey)
+                        group.filter(own -> own.parentOf(each.getThreadGroup())).isPresent());
+        Stream<Thread> virtual =
+                resources.all(Thread.class).stream().filter(each -> each.isAlive() && !platform.contains(each));
+        return Stream.concat(inGroup, virtual)
+                .filter(each ->
+                        Stream.of(each.getStackTrace()).anyMatch(frame -> "learner".equals(frame.getClassLoaderName())))
                 .toList();
     }
 

@@ -24,6 +24,7 @@ import quorumbook.labs.sandbox.ResourceLimit;
 import quorumbook.labs.search.FailedCase;
 import quorumbook.repl.course.PracticeCluster;
 import quorumbook.repl.engine.result.Evaluation;
+import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
@@ -186,11 +187,32 @@ public final class AttemptSession {
         return evaluation;
     }
 
-    /** Removes the Java definitions of that name, also the stored ones. Tells whether there were any. */
+    /** Removes the Java definitions of that name or signature, also the stored ones. Tells whether there were any. */
     public boolean drop(String name) throws InterruptedException {
         awaitReady();
-        boolean dropped = interpreters().drop(name);
-        return listener.dropped(name) || dropped;
+        boolean wasStored = listener.beforeDrop(name);
+        boolean wasDefined =
+                name.contains("(") ? dropOverload(name) : interpreters().drop(name);
+        listener.dropped();
+        return wasStored || wasDefined;
+    }
+
+    /** The interpreter drops by name, so the other methods of that name are defined again. */
+    private boolean dropOverload(String signature) {
+        String name = signature.substring(0, signature.indexOf('(')).strip();
+        List<ParsedInput> named = interpreters().definitions().stream()
+                .map(ParsedInput::of)
+                .filter(each -> each.names().contains(name))
+                .toList();
+        List<ParsedInput> others = named.stream()
+                .filter(input -> input.declarations().stream().noneMatch(each -> each.isCalled(signature)))
+                .toList();
+        if (others.equals(named)) {
+            return false;
+        }
+        interpreters().drop(name);
+        others.forEach(each -> interpreters().define(each.text()));
+        return true;
     }
 
     /** Locks in a prediction. Returns false if the answer has a form that cannot be judged. */

@@ -19,6 +19,8 @@ public final class CompileErrors {
     /** Of 22, which leaves room for the count of the other errors and for a sentence of the caller's. */
     private static final int ROWS = 18;
 
+    private static final int MAX_WARNINGS = 3;
+
     private CompileErrors() {}
 
     /** The first errors of a file, as many as fit on one screen, and the number of the others. */
@@ -40,9 +42,15 @@ public final class CompileErrors {
         return page;
     }
 
+    /** The first few, because they share a screen with a failure. One without a file is about a typed line. */
+    public static Page warnings(List<CompileProblem> warnings) {
+        return warnings.stream().limit(MAX_WARNINGS).map(CompileErrors::one).reduce(Page.empty(), Page::then);
+    }
+
     private static Page one(CompileProblem error) {
-        Page.Writing page = Page.writing()
-                .indented(2, Span.strong(error.file() + ":" + error.line() + ": "), Span.bad(error.summary()));
+        String place = error.file().isEmpty() ? "" : error.file() + ":" + error.line() + ": ";
+        Span message = error.isError() ? Span.bad(error.summary()) : Span.warning(error.summary());
+        Page.Writing page = Page.writing().indented(2, Span.strong(place), message);
         if (!error.lineText().isBlank()) {
             page.page(new Page(List.of(error.excerpt("    "))));
         }

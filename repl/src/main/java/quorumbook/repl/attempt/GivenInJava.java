@@ -1,30 +1,21 @@
 package quorumbook.repl.attempt;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import quorumbook.repl.input.JavaScanner;
 
 /**
  * Writes given values in the string literals of Java by their names: {@code "/shop-4f2a/x"} becomes {@code (given("app") +
  * "/x")}. A literal stays as it is where Java takes nothing but a constant.
  */
 final class GivenInJava {
-    // What is repeated gives nothing back: a long literal would otherwise need a deep stack.
-    private static final String STRING = "\"(?:[^\"\\\\\n]|\\\\.)*+\"";
-    private static final String CHARACTER = "'(?:[^'\\\\\n]|\\\\.)*+'";
-    private static final String TEXT_BLOCK = "\"\"\"(?:(?!\"\"\")[^\\\\]|\\\\[\\s\\S])*+\"\"\"";
-    /** One that is never closed goes to the end: a text must not be searched from each of many beginnings. */
-    private static final String COMMENT = "//[^\n]*+|/\\*[\\s\\S]*?(?:\\*/|\\z)";
-
-    private static final String CASE_LABEL = "\\bcase\\b(?:" + STRING + "|" + CHARACTER + "|[^\"':>])*+[:>]";
-    private static final String ANNOTATION = "@[\\w.]+\\s*\\((?:" + STRING + "|" + CHARACTER + "|[^\"')])*+\\)";
-
-    private static final Pattern LITERAL = Pattern.compile(
-            String.join("|", TEXT_BLOCK, COMMENT, CHARACTER, CASE_LABEL, ANNOTATION, "(" + STRING + ")"));
+    /** A case label or an annotation, in code without its literals and comments. */
+    private static final Pattern NEEDS_CONSTANTS = Pattern.compile("\\bcase\\b[^:>]*+[:>]|@[\\w.]+\\s*\\([^)]*+\\)");
 
     private final Map<String, String> names;
     private final Pattern value;
@@ -43,9 +34,18 @@ final class GivenInJava {
     }
 
     String general(String java) {
-        return LITERAL.matcher(java)
-                .replaceAll(found ->
-                        Matcher.quoteReplacement(found.group(1) == null ? found.group() : expression(found.group(1))));
+        List<JavaScanner.Region> regions = JavaScanner.regions(java);
+        String code = regions.stream()
+                .map(each ->
+                        each.kind() == JavaScanner.Kind.CODE ? each.in(java) : " ".repeat(each.end() - each.start()))
+                .collect(Collectors.joining());
+        BitSet constant = new BitSet();
+        NEEDS_CONSTANTS.matcher(code).results().forEach(found -> constant.set(found.start(), found.end()));
+        return regions.stream()
+                .map(each -> each.kind() == JavaScanner.Kind.STRING && each.isClosed() && !constant.get(each.start())
+                        ? expression(each.in(java))
+                        : each.in(java))
+                .collect(Collectors.joining());
     }
 
     private String expression(String literal) {

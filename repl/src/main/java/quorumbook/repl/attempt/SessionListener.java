@@ -27,10 +27,12 @@ public interface SessionListener {
 
     default void javaEvaluated(String source, Evaluation evaluation) {}
 
-    /** The session has dropped that name. Tells whether the stored program had it. */
-    default boolean dropped(String name) {
+    /** Removes that name or signature from the stored program, and tells whether that had it. */
+    default boolean beforeDrop(String name) {
         return false;
     }
+
+    default void dropped() {}
 
     default void beforePrediction(Attempt attempt, String question) throws InterruptedException {}
 

@@ -20,6 +20,7 @@ import javax.lang.model.SourceVersion;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.input.JavaScanner;
 
 /** Finds submissions to one exercise that are the same as each other, or as a published answer. It works on tokens, so they need not compile. */
 final class SamePrograms {
@@ -39,8 +40,7 @@ final class SamePrograms {
 
     private static final Pattern NOT_CODE =
             Pattern.compile("(?m)^[ \\t]*+(?:(?:zk[ \\t]+[a-z]|kafka-|/[a-z]|#).*|(?:import|package) [\\w.* ]++;?)");
-    private static final Pattern TOKEN = Pattern.compile(
-            "//.*|/\\*(?s:.*?)(?:\\*/|\\z)|\"(?:[^\"\\\\\\n]|\\\\.)*+\"?|'\\\\?.'|\\p{javaJavaIdentifierPart}++|\\S");
+    private static final Pattern TOKEN = Pattern.compile("\\p{javaJavaIdentifierPart}++|\\S");
 
     /** The runs of tokens and of words, and the single words, that every learner is given. */
     private final Set<List<String>> provided = new HashSet<>();
@@ -182,7 +182,11 @@ final class SamePrograms {
     }
 
     private static Stream<String> lexed(String text) {
-        return TOKEN.matcher(NOT_CODE.matcher(text).replaceAll("")).results().map(MatchResult::group);
+        String java = NOT_CODE.matcher(text).replaceAll("");
+        return JavaScanner.regions(java).stream()
+                .flatMap(region -> region.kind() == JavaScanner.Kind.CODE
+                        ? TOKEN.matcher(region.in(java)).results().map(MatchResult::group)
+                        : Stream.of(region.in(java)));
     }
 
     private static boolean isComment(String token) {

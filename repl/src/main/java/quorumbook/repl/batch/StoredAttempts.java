@@ -11,6 +11,7 @@ import quorumbook.labs.Report;
 import quorumbook.labs.history.History;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.engine.advice.ProgramWarnings;
 import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.report.Stored;
@@ -73,7 +74,7 @@ public record StoredAttempts(Store store, Book book, Map<String, String> refusal
                 history.filter(any -> !book.translator().isEnglish())
                         .map(each -> Results.translatable(book, LessonId.of(result.exercise()), each))
                         .orElse(Map.of()),
-                note -> LimitNotes.translatable(note, receipt.submission().orElse(""), Limits.of(receipt)),
+                note -> translatableNote(note, result, receipt),
                 history.filter(any -> result.verdict() != Outcome.PASS)
                         .flatMap(
                                 each -> book.lab(LessonId.of(result.exercise())).map(lab -> Report.of(lab, each))));
@@ -91,6 +92,18 @@ public record StoredAttempts(Store store, Book book, Map<String, String> refusal
             store.receipt(result.attempt()).flatMap(Receipt::submission).ifPresent(text -> texts.put(result, text));
         }
         return texts;
+    }
+
+    private String translatableNote(String note, AttemptResult result, Receipt receipt) {
+        String submission = receipt.submission().orElse("");
+        return book
+                .lab(LessonId.of(result.exercise()))
+                .filter(any -> !book.translator().isEnglish())
+                .stream()
+                .flatMap(lab -> ProgramWarnings.notes(submission, lab).stream())
+                .filter(note::equals)
+                .findFirst()
+                .orElseGet(() -> LimitNotes.translatable(note, submission, Limits.of(receipt)));
     }
 
     /** The result's checks, with templates where its history still gives the same texts. */

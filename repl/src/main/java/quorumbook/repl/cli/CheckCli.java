@@ -24,6 +24,7 @@ import quorumbook.repl.attempt.command.SearchFeedback;
 import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.engine.advice.ProgramWarnings;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.grading.run.Examined;
@@ -153,6 +154,8 @@ final class CheckCli implements Callable<Integer> {
                     .translatedText()
                     .lines()
                     .forEach(line -> screen.stream(Screen.Stream.ERR, line + "\n"));
+            ProgramWarnings.notes(submission, book.lab(id).orElseThrow())
+                    .forEach(note -> screen.stream(Screen.Stream.ERR, Message.of("{0}\n", note)));
             screen.show(Page.of(Span.faint(Message.of("seed {0}", drawn))));
             writeFiles(examined.report(), submission, screen);
             if (examined.report().isSolved() && isTestOfIde()) {

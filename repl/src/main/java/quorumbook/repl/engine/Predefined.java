@@ -1,7 +1,6 @@
 package quorumbook.repl.engine;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,34 +9,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.repl.input.JavaFile;
 import quorumbook.repl.input.JavaWords;
+import quorumbook.repl.input.PredefinedImports;
 
 /**
  * The Java that exists before the learner types any: imports, the variables {@code zk} and {@code admin}, and methods.
  * Their implementations are in {@code quorumbook.agent}, and {@code Preloader} declares each when it is first needed.
  */
 public final class Predefined {
-    public static final List<String> IMPORTS = imports(
-            "java.io.*",
-            "java.math.*",
-            "java.net.*",
-            "java.nio.file.*",
-            "java.time.Duration",
-            "java.util.*",
-            "java.util.concurrent.*",
-            "java.util.function.*",
-            "java.util.regex.*",
-            "java.util.stream.*",
-            "java.nio.charset.StandardCharsets");
+    public static final List<String> IMPORTS = imports(PredefinedImports.JDK);
 
-    public static final List<String> ZOOKEEPER_IMPORTS =
-            imports("org.apache.zookeeper.*", "org.apache.zookeeper.data.ACL", "org.apache.zookeeper.data.Stat");
+    public static final List<String> ZOOKEEPER_IMPORTS = imports(PredefinedImports.ZOOKEEPER);
 
-    public static final List<String> KAFKA_IMPORTS = imports(
-            "org.apache.kafka.clients.admin.*",
-            "org.apache.kafka.clients.consumer.*",
-            "org.apache.kafka.clients.producer.*",
-            "org.apache.kafka.common.*",
-            "org.apache.kafka.common.serialization.*");
+    public static final List<String> KAFKA_IMPORTS = imports(PredefinedImports.KAFKA);
 
     public static final List<String> GIVEN =
             List.of("String given(String name) { return quorumbook.agent.Given.value(name); }");
@@ -133,7 +116,7 @@ public final class Predefined {
         return Stream.of(zk, admin).flatMap(Optional::stream).toList();
     }
 
-    private static List<String> imports(String... names) {
-        return Arrays.stream(names).map(name -> "import " + name + ";").toList();
+    private static List<String> imports(List<String> names) {
+        return names.stream().map(name -> "import " + name + ";").toList();
     }
 }

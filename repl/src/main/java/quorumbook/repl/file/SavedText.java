@@ -1,7 +1,10 @@
 package quorumbook.repl.file;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Optional;
 import quorumbook.agent.tools.FileNames;
 import quorumbook.labs.text.Texts;
 import quorumbook.lessons.text.DecodedText;
@@ -12,6 +15,8 @@ import quorumbook.lessons.text.NotTextException;
 public final class SavedText {
     /** The size limit of a submission, in bytes. A long answer has 10 KiB. */
     public static final int LARGEST_SUBMISSION = 256 * 1024;
+
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     private SavedText() {}
 
@@ -41,5 +46,27 @@ public final class SavedText {
     /** The file that a person means by that name, which may begin with {@code ~} or {@code file://}. */
     public static Path path(String name) {
         return Path.of(FileNames.expand(name));
+    }
+
+    /** The text in the encoding and with the line ends of a file's earlier content. Empty if those bytes would be read as another text. */
+    public static Optional<byte[]> encodeLike(byte[] earlier, String text) {
+        try {
+            DecodedText decoded = DecodedText.of(earlier);
+            Charset encoding = decoded.encoding();
+            if (encoding.equals(StandardCharsets.UTF_16)) {
+                encoding = earlier[0] == (byte) 0xff ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_16BE;
+            }
+            String content = decoded.text().contains("\r\n") ? text.replaceAll("\r?\n", "\r\n") : text;
+            String mark = new String(earlier, encoding).startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK : "";
+            byte[] bytes = (mark + content).getBytes(encoding);
+            return of(bytes).equals(content) ? Optional.of(bytes) : Optional.empty();
+        } catch (NotTextException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Where the built-in editor keeps the text that has not been saved to that file. */
+    public static Path recoveryFile(Path file) {
+        return file.resolveSibling(file.getFileName() + ".unsaved");
     }
 }

@@ -20,8 +20,8 @@ import quorumbook.labs.kit.Project;
 import quorumbook.lessons.Lesson;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.Predefined;
-import quorumbook.repl.engine.declaration.ParsedMembers;
 import quorumbook.repl.input.Language;
+import quorumbook.repl.input.ParsedMembers;
 import quorumbook.repl.input.SolutionFiles;
 import quorumbook.repl.workbook.TaskText;
 

@@ -8,6 +8,7 @@ public enum Correction {
     SPACES("no-break, full-width or other special spaces", "they are read as plain spaces"),
     PUNCTUATION("full-width punctuation or long dashes", "they are read as plain punctuation"),
     PROMPTS("pasted prompts", "they are ignored"),
+    MARKDOWN("Markdown fences or backticks around code", "they are ignored"),
     OUTPUT("lines that look like the output of a command", "they are not run"),
     COMMENTS("comments on command lines", "they are ignored"),
     SEMICOLONS("commands that end in a semicolon", "the semicolon is ignored"),

@@ -16,6 +16,13 @@ public record InputReader(Predicate<String> needsMoreJava) {
     public static final InputReader FOR_VALID_JAVA =
             new InputReader(java -> !JavaOutline.of(java).endsDeclaration());
 
+    /** For any text, where there is no JShell. It takes a bare expression such as {@code 1 + 1} for unfinished. */
+    public static final InputReader WITHOUT_JSHELL =
+            new InputReader(java -> !JavaOutline.of(java).endsDeclaration()
+                    && !java.startsWith("import ")
+                    && ParsedMembers.of("{" + java + "\n;}").hasErrors()
+                    && Continuation.beginsValidJava(java));
+
     /** @param line the index of its first line in the text */
     public record Input(String text, int line) {}
 
@@ -38,7 +45,7 @@ public record InputReader(Predicate<String> needsMoreJava) {
      * {@code main} method, a call of it is added. See also {@link SealedOrder}.
      */
     public List<String> inputs(String text) {
-        List<String> inputs = inRunningOrder(text);
+        List<String> inputs = inRunningOrder(CompactSource.runnable(text));
         return MainMethod.withCall(inputs, List.of()).orElse(inputs);
     }
 
@@ -291,7 +298,9 @@ public record InputReader(Predicate<String> needsMoreJava) {
     }
 
     private boolean needsMore(String java) {
-        return awaitsDeclaration(java) || needsMoreJava.test(JavaOutline.unescaped(java));
+        boolean isForShell =
+                ShellAssignment.of(java).filter(ShellAssignment::hasCapitalName).isPresent();
+        return !isForShell && (awaitsDeclaration(java) || needsMoreJava.test(JavaOutline.unescaped(java)));
     }
 
     /** JShell takes annotations and modifiers for an error until their declaration has begun. */

@@ -10,17 +10,13 @@ final class JavaNormalizer {
     private static final int TEXT_BLOCK_QUOTES = 3;
     private static final String CONTINUING_OPERATORS = "=+-*/%&|^<>?:,.";
 
-    private enum Place {
-        CODE,
-        COMMENT,
-        TEXT_BLOCK,
-        /** A text block that was opened with word-processor quotes, and so may be closed with them. */
-        CURLY_TEXT_BLOCK
-    }
-
     private final Consumer<Correction> corrections;
     private final StringBuilder out = new StringBuilder();
-    private Place place = Place.CODE;
+    private final JavaScanner scanner = new JavaScanner();
+
+    /** In a text block that was opened with word-processor quotes, and so may be closed with them. */
+    private boolean isInCurlyTextBlock;
+
     private int brackets;
     private char lastCode = ';';
 
@@ -29,7 +25,7 @@ final class JavaNormalizer {
     }
 
     boolean isInCommentOrTextBlock() {
-        return place != Place.CODE;
+        return scanner.isOpen() || isInCurlyTextBlock;
     }
 
     boolean isInBrackets() {
@@ -50,25 +46,21 @@ final class JavaNormalizer {
         out.setLength(0);
         int at = 0;
         while (at < line.length()) {
-            at = switch (place) {
-                case CODE -> inCode(line, at);
-                case COMMENT -> inComment(line, at);
-                case TEXT_BLOCK, CURLY_TEXT_BLOCK -> inTextBlock(line, at);
-            };
+            at = isInCurlyTextBlock ? inCurlyTextBlock(line, at) : next(line, at);
         }
         return out.toString();
     }
 
     /** Each of these methods writes some characters, and returns the offset after them. */
-    private int inCode(String line, int at) {
+    private int next(String line, int at) {
+        if (scanner.isOpen()
+                || JavaScanner.beginsComment(line, at)
+                || line.startsWith(JavaScanner.TEXT_BLOCK_QUOTES, at)) {
+            JavaScanner.Region region = scanner.next(line, at);
+            lastCode = region.kind() == JavaScanner.Kind.COMMENT ? lastCode : '"';
+            return copy(line, at, region.end());
+        }
         char next = Typography.plainPunctuation(line.charAt(at));
-        if (line.startsWith("//", at)) {
-            return copy(line, at, line.length());
-        }
-        if (line.startsWith("/*", at)) {
-            place = Place.COMMENT;
-            return copy(line, at, at + 2);
-        }
         if (Typography.isSpecialSpace(next) || Typography.isZeroWidth(next)) {
             corrections.accept(Correction.SPACES);
             out.append(Typography.isZeroWidth(next) ? "" : " ");
@@ -76,12 +68,11 @@ final class JavaNormalizer {
         }
         lastCode = Character.isWhitespace(next) ? lastCode : next;
         // Unlike three quotes in a row, as in "“", the start of a text block is the last thing on its line.
-        if (line.startsWith("\"\"\"", at)
-                || (hasThreeQuotes(line, at)
-                        && Typography.withPlainSpaces(line.substring(at + TEXT_BLOCK_QUOTES))
-                                .isBlank()
-                        && next != '"')) {
-            place = next == '"' ? Place.TEXT_BLOCK : Place.CURLY_TEXT_BLOCK;
+        if (next != '"'
+                && hasThreeQuotes(line, at)
+                && Typography.withPlainSpaces(line.substring(at + TEXT_BLOCK_QUOTES))
+                        .isBlank()) {
+            isInCurlyTextBlock = true;
             return quotes(line, at, TEXT_BLOCK_QUOTES);
         }
         if (Typography.isQuote(next)) {
@@ -95,15 +86,9 @@ final class JavaNormalizer {
         return at + 1;
     }
 
-    private int inComment(String line, int at) {
-        int end = line.indexOf("*/", at);
-        place = end < 0 ? Place.COMMENT : Place.CODE;
-        return copy(line, at, end < 0 ? line.length() : end + 2);
-    }
-
-    private int inTextBlock(String line, int at) {
-        if (place == Place.TEXT_BLOCK ? line.startsWith("\"\"\"", at) : hasThreeQuotes(line, at)) {
-            place = Place.CODE;
+    private int inCurlyTextBlock(String line, int at) {
+        if (hasThreeQuotes(line, at)) {
+            isInCurlyTextBlock = false;
             return quotes(line, at, TEXT_BLOCK_QUOTES);
         }
         return copy(line, at, Math.min(line.length(), at + (line.charAt(at) == '\\' ? 2 : 1)));

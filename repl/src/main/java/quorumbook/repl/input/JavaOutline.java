@@ -8,7 +8,6 @@ import java.util.regex.Pattern;
  * Questions about structure go to javac's parser; see {@link JavaFile}.
  */
 final class JavaOutline {
-    private static final String TEXT_BLOCK = "\"\"\"";
 
     /** An escaped backslash does not begin a Unicode escape (JLS 3.3). */
     private static final Pattern ESCAPE = Pattern.compile("\\\\(?:\\\\|u++(\\p{XDigit}{4}))");
@@ -16,8 +15,7 @@ final class JavaOutline {
     /** The text with comments blanked out and literals masked. Its offsets are those of the {@link #unescaped} text. */
     private final StringBuilder code = new StringBuilder();
 
-    /** What ends the comment or text block that is open; empty if none is. */
-    private String closer = "";
+    private final JavaScanner scanner = new JavaScanner();
 
     private int braces;
     private int parentheses;
@@ -53,72 +51,48 @@ final class JavaOutline {
     private void addUnescaped(String line) {
         int at = 0;
         while (at < line.length()) {
-            at = closer.isEmpty() ? inCode(line, at) : inCommentOrTextBlock(line, at);
+            boolean continues = scanner.isOpen();
+            JavaScanner.Region region = scanner.next(line, at);
+            append(masked(region, line, continues));
+            hasUnclosedLiteral |= !region.isClosed() && !scanner.isOpen();
+            at = region.end();
         }
         code.append('\n');
     }
 
-    /** Each of these methods takes some characters, and returns the offset after them. */
-    private int inCode(String line, int at) {
-        char next = line.charAt(at);
-        if (line.startsWith("//", at)) {
-            return blank(at, line.length());
-        }
-        if (line.startsWith("/*", at)) {
-            closer = "*/";
-            return blank(at, at + 2);
-        }
-        hasCode |= !Character.isWhitespace(next);
-        last = Character.isWhitespace(next) ? last : next;
-        if (line.startsWith(TEXT_BLOCK, at)) {
-            closer = TEXT_BLOCK;
-            code.append(TEXT_BLOCK);
-            return at + TEXT_BLOCK.length();
-        }
-        if (next == '"' || next == '\'') {
-            return literal(line, at);
-        }
-        braces += next == '{' ? 1 : next == '}' ? -1 : 0;
-        parentheses = next == ';' ? 0 : parentheses + (next == '(' ? 1 : next == ')' ? -1 : 0);
-        code.append(next);
-        return at + 1;
+    /** @param continues whether the region began in an earlier line */
+    private static String masked(JavaScanner.Region region, String line, boolean continues) {
+        int length = region.end() - region.start();
+        return switch (region.kind()) {
+            case CODE -> region.in(line);
+            case COMMENT -> " ".repeat(length);
+            case STRING, CHARACTER -> line.charAt(region.start()) + "~".repeat(length - 1);
+            case TEXT_BLOCK -> {
+                String opening = continues ? "" : JavaScanner.TEXT_BLOCK_QUOTES;
+                String closing = region.isClosed() ? JavaScanner.TEXT_BLOCK_QUOTES : "";
+                yield opening + " ".repeat(length - opening.length() - closing.length()) + closing;
+            }
+        };
     }
 
-    private int inCommentOrTextBlock(String line, int at) {
-        if (!line.startsWith(closer, at)) {
-            boolean isEscape = closer.equals(TEXT_BLOCK) && line.charAt(at) == '\\';
-            return blank(at, Math.min(line.length(), at + (isEscape ? 2 : 1)));
+    private void append(String masked) {
+        code.append(masked);
+        for (int at = 0; at < masked.length(); at++) {
+            char next = masked.charAt(at);
+            hasCode |= !Character.isWhitespace(next);
+            last = Character.isWhitespace(next) ? last : next;
+            braces += next == '{' ? 1 : next == '}' ? -1 : 0;
+            parentheses = next == ';' ? 0 : parentheses + (next == '(' ? 1 : next == ')' ? -1 : 0);
         }
-        int end = at + closer.length();
-        code.append(closer.equals(TEXT_BLOCK) ? TEXT_BLOCK : "  ");
-        closer = "";
-        return end;
-    }
-
-    private int literal(String line, int start) {
-        char quote = line.charAt(start);
-        int end = start + 1;
-        while (end < line.length() && line.charAt(end) != quote) {
-            end += line.charAt(end) == '\\' ? 2 : 1;
-        }
-        hasUnclosedLiteral |= end >= line.length();
-        end = Math.min(line.length(), end + 1);
-        code.append(quote).append("~".repeat(end - start - 1));
-        return end;
-    }
-
-    private int blank(int from, int to) {
-        code.append(" ".repeat(to - from));
-        return to;
     }
 
     /** Never after a string without its closing quote, since that hides the braces behind it. */
     boolean isOpen() {
-        return !closer.isEmpty() || (braces > 0 && !hasUnclosedLiteral);
+        return scanner.isOpen() || (braces > 0 && !hasUnclosedLiteral);
     }
 
     boolean endsDeclaration() {
-        return closer.isEmpty() && braces <= 0 && parentheses <= 0 && (last == ';' || last == '}');
+        return !scanner.isOpen() && braces <= 0 && parentheses <= 0 && (last == ';' || last == '}');
     }
 
     boolean hasUnclosedBrace() {
@@ -126,7 +100,7 @@ final class JavaOutline {
     }
 
     boolean hasUnclosedLiteralOrComment() {
-        return hasUnclosedLiteral || !closer.isEmpty();
+        return hasUnclosedLiteral || scanner.isOpen();
     }
 
     boolean hasStrayBrace() {

@@ -43,10 +43,15 @@ public record JavaSources(List<JavaFile> files, boolean isMarked) {
     }
 
     static String write(List<JavaFile> files) {
-        return files.stream()
-                .map(file -> BEGIN + file.name().replaceAll("[^\\p{L}\\p{N}$ ().-]", "_") + "\n"
-                        + file.text().stripTrailing() + "\n")
-                .collect(Collectors.joining("", "", END + "\n"));
+        return files.stream().map(JavaSources::marked).collect(Collectors.joining("", "", END + "\n"));
+    }
+
+    static String marked(JavaFile file) {
+        return BEGIN + safe(file.name()) + "\n" + file.text().stripTrailing() + "\n";
+    }
+
+    static String safe(String fileName) {
+        return fileName.replaceAll("[^\\p{L}\\p{N}$ ().-]", "_");
     }
 
     public static boolean beginsFile(String line) {
@@ -80,5 +85,15 @@ public record JavaSources(List<JavaFile> files, boolean isMarked) {
 
     public List<String> typeNames() {
         return files.stream().flatMap(file -> file.typeNames().stream()).toList();
+    }
+
+    /** The text of these sources, without the files that declare no type. */
+    String withoutEmptyFiles(String text) {
+        List<JavaFile> kept =
+                files.stream().filter(file -> !file.types().isEmpty()).toList();
+        if (kept.isEmpty()) {
+            return "";
+        }
+        return kept.equals(files) ? text : write(kept);
     }
 }

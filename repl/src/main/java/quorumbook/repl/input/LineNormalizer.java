@@ -2,11 +2,13 @@ package quorumbook.repl.input;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import quorumbook.repl.input.Transcript.Prompt;
 
@@ -22,6 +24,9 @@ final class LineNormalizer {
     /** The slash key gives these in a Chinese input method. */
     private static final Pattern COMMAND_WITH_OTHER_SLASH = Pattern.compile(" *[、／][a-z]+(?: .*)?");
 
+    private static final Pattern FENCE = Pattern.compile("\\h*+(?:`{3,}+[^`]*+|~{3,}+\\h*+[\\w-]*+\\h*+)");
+    private static final Pattern INLINE_CODE = Pattern.compile("\\h*+(`++)([^`]++)\\1\\h*+");
+
     /** What a line without a prompt may be the output of. */
     private enum Output {
         NONE,
@@ -36,6 +41,7 @@ final class LineNormalizer {
     private final StringBuilder result = new StringBuilder();
     private final Map<Correction, Integer> firstLines = new EnumMap<>(Correction.class);
     private final JavaNormalizer java = new JavaNormalizer(this::note);
+    private final Map<Integer, Integer> commandEnds = new HashMap<>();
     private Output output;
 
     /** The number of lines taken, which is also the number of the current line. */
@@ -57,14 +63,18 @@ final class LineNormalizer {
 
     NormalizedText normalize() {
         while (taken < lines.size()) {
+            int start = taken;
             int end = endOfValidJava();
             result.append(end > taken ? take(end) : next()).append('\n');
+            if (joinedLines > 0) {
+                commandEnds.put(start, taken);
+            }
             if (taken < lines.size()) {
                 result.append("\n".repeat(joinedLines));
             }
             joinedLines = 0;
         }
-        return new NormalizedText(result.toString(), firstLines);
+        return new NormalizedText(result.toString(), firstLines, commandEnds);
     }
 
     /** A source file that javac accepts is never corrected. Returns {@code taken} if none begins here. */
@@ -89,7 +99,7 @@ final class LineNormalizer {
         if (java.isInCommentOrTextBlock()) {
             return java.normalize(continuation());
         }
-        String line = lines.get(taken++);
+        String line = withoutMarkdown(lines.get(taken++));
         String plain = Typography.withPlainDashes(Typography.withPlainSpaces(line));
         int typedFrom = Math.max(continuationPrompt(plain), prompt(plain));
         if (typedFrom > 0) {
@@ -109,6 +119,15 @@ final class LineNormalizer {
             output = plain.stripLeading().startsWith("//") ? output : Output.NONE;
         }
         return input(line, plain);
+    }
+
+    private String withoutMarkdown(String line) {
+        Matcher inline = INLINE_CODE.matcher(line);
+        String code = inline.matches() ? inline.group(2) : FENCE.matcher(line).matches() ? "" : line;
+        if (!code.equals(line)) {
+            note(Correction.MARKDOWN);
+        }
+        return code;
     }
 
     /** The length of the line's prompt; 0 if it has none. */
@@ -187,7 +206,7 @@ final class LineNormalizer {
         }
         Optional<String> end = ShellCommand.end(command);
         if (end.isPresent()) {
-            return command + hereDocument(end.get());
+            return command + hereDocument(end.get(), command.contains("<<-"));
         }
         return output == Output.TOOL ? withTypedRecords(command) : command;
     }
@@ -210,11 +229,11 @@ final class LineNormalizer {
         return command;
     }
 
-    private String hereDocument(String end) {
+    private String hereDocument(String end, boolean isIndented) {
         StringBuilder document = new StringBuilder();
         String line = "";
         while (taken < lines.size() && !line.equals(end)) {
-            line = continuation();
+            line = isIndented ? continuation().stripLeading() : continuation();
             document.append('\n').append(line);
         }
         return document.toString();

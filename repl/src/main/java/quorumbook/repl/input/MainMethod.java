@@ -19,8 +19,11 @@ import javax.lang.model.element.Modifier;
 /** A file that only declares types does nothing by itself: it counts on whoever runs it to call {@code main}. */
 public final class MainMethod {
     private static final String NO_ARGUMENTS = "[0]";
-    private static final Pattern CALL =
-            Pattern.compile("([\\p{javaJavaIdentifierPart}.]+)\\.main\\(new String(\\[0]|\\[] \\{.*})\\);");
+    private static final Pattern CALL = Pattern.compile(
+            "(?:new )?([\\p{javaJavaIdentifierPart}.]+)(?:\\(\\))?\\.main\\((?:new String(?:\\[0]|(\\[] \\{.*})))?\\);");
+
+    /** Added to the rank, so that a file whose static {@code main(String[])} ran in an earlier release still runs that one. */
+    private static final int NEWER_FORM = 100;
 
     private MainMethod() {}
 
@@ -33,7 +36,7 @@ public final class MainMethod {
         public static Optional<Call> of(String input) {
             return Optional.of(CALL.matcher(input.strip()))
                     .filter(Matcher::matches)
-                    .map(call -> new Call(call.group(1), !call.group(2).equals(NO_ARGUMENTS)));
+                    .map(call -> new Call(call.group(1), call.group(2) != null));
         }
 
         public String topLevelType() {
@@ -54,8 +57,19 @@ public final class MainMethod {
     /** @param rank the lowest is run */
     private record Main(String type, MethodTree method, int rank) {
         boolean readsArguments() {
-            String parameter = method.getParameters().get(0).getName().toString();
-            return new JavaWords(String.valueOf(method.getBody())).contain(parameter);
+            JavaWords body = new JavaWords(String.valueOf(method.getBody()));
+            return method.getParameters().stream()
+                    .anyMatch(each -> body.contain(each.getName().toString()));
+        }
+
+        int order() {
+            return rank + (method.getParameters().isEmpty() ? 2 * NEWER_FORM : isStatic(method) ? 0 : NEWER_FORM);
+        }
+
+        String call(List<String> arguments) {
+            String receiver = isStatic(method) ? type : "new " + type + "()";
+            return receiver + ".main(" + (method.getParameters().isEmpty() ? "" : "new String" + array(arguments))
+                    + ");";
         }
     }
 
@@ -72,7 +86,7 @@ public final class MainMethod {
     /** The inputs with the call after the last Java, if that only declares types and one of them has a {@code main}. */
     public static Optional<List<String>> withCall(List<String> inputs, List<String> arguments) {
         List<JavaFile> files = files(inputs);
-        Optional<Main> main = files.stream().flatMap(MainMethod::mains).min(Comparator.comparingInt(Main::rank));
+        Optional<Main> main = files.stream().flatMap(MainMethod::mains).min(Comparator.comparingInt(Main::order));
         if (main.isEmpty() || !files.stream().allMatch(MainMethod::onlyDeclares)) {
             return Optional.empty();
         }
@@ -81,7 +95,7 @@ public final class MainMethod {
                 .max()
                 .orElseThrow();
         List<String> all = new ArrayList<>(inputs);
-        all.add(last + 1, main.get().type() + ".main(new String" + array(arguments) + ");");
+        all.add(last + 1, main.get().call(arguments));
         return Optional.of(all);
     }
 
@@ -107,9 +121,7 @@ public final class MainMethod {
     private static String array(List<String> arguments) {
         return arguments.isEmpty()
                 ? NO_ARGUMENTS
-                : arguments.stream()
-                        .map(each -> '"' + each.replaceAll("[\"\\\\]", "\\\\$0") + '"')
-                        .collect(Collectors.joining(", ", "[] {", "}"));
+                : arguments.stream().map(MainMethod::literal).collect(Collectors.joining(", ", "[] {", "}"));
     }
 
     private static List<JavaFile> files(List<String> inputs) {
@@ -134,8 +146,18 @@ public final class MainMethod {
     }
 
     private static Stream<Main> mains(ClassTree type, String name, int rank) {
+        List<MethodTree> constructors =
+                methods(type).filter(each -> each.getReturnType() == null).toList();
+        boolean canCreate = !name.contains(".")
+                && type.getKind() == Tree.Kind.CLASS
+                && !type.getModifiers().getFlags().contains(Modifier.ABSTRACT)
+                && (constructors.isEmpty()
+                        || constructors.stream()
+                                .anyMatch(each -> each.getParameters().isEmpty()));
         return Stream.concat(
-                methods(type).filter(MainMethod::isMain).map(method -> new Main(name, method, rank)),
+                methods(type)
+                        .filter(method -> isMain(method) && (isStatic(method) || canCreate))
+                        .map(method -> new Main(name, method, rank)),
                 FileStructure.classesAmong(type.getMembers())
                         .filter(nested -> !nested.getModifiers().getFlags().contains(Modifier.PRIVATE))
                         .flatMap(nested -> mains(nested, name + "." + nested.getSimpleName(), rank + 3)));
@@ -145,11 +167,19 @@ public final class MainMethod {
         return type.getMembers().stream().filter(MethodTree.class::isInstance).map(MethodTree.class::cast);
     }
 
-    private static boolean isMain(MethodTree method) {
+    private static boolean isStatic(MethodTree method) {
+        return method.getModifiers().getFlags().contains(Modifier.STATIC);
+    }
+
+    /** The forms that Java 25 runs. They run on every JDK here, so that a verdict does not depend on the grader's. */
+    static boolean isMain(MethodTree method) {
         return method.getName().contentEquals("main")
-                && method.getModifiers().getFlags().contains(Modifier.STATIC)
                 && String.valueOf(method.getReturnType()).equals("void")
-                && method.getParameters().size() == 1
+                && (method.getParameters().isEmpty() || takesStrings(method));
+    }
+
+    private static boolean takesStrings(MethodTree method) {
+        return method.getParameters().size() == 1
                 && unannotated(method.getParameters().get(0).getType()) instanceof ArrayTypeTree array
                 && List.of("String", "java.lang.String")
                         .contains(FileStructure.dottedName(unannotated(array.getType())));
@@ -157,5 +187,9 @@ public final class MainMethod {
 
     private static Tree unannotated(Tree type) {
         return type instanceof AnnotatedTypeTree annotated ? annotated.getUnderlyingType() : type;
+    }
+
+    static String literal(String text) {
+        return '"' + text.replaceAll("[\"\\\\]", "\\\\$0") + '"';
     }
 }

@@ -10,8 +10,9 @@ import java.util.TreeMap;
  * blocks and here-documents keep their contents.
  *
  * @param firstLines each kind of change that was made, with the first line in which it was, counted from 1
+ * @param commandEnds for the index of the first line of each command whose lines were joined, the index after its last
  */
-public record NormalizedText(String text, Map<Correction, Integer> firstLines) {
+public record NormalizedText(String text, Map<Correction, Integer> firstLines, Map<Integer, Integer> commandEnds) {
     public NormalizedText {
         firstLines = Collections.unmodifiableMap(new TreeMap<>(firstLines));
     }

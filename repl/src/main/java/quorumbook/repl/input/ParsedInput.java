@@ -4,17 +4,19 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
  * An input with what it declares and what it uses.
  *
- * @param keys see {@link DeclaredNames#of}; empty for a statement or a command
+ * @param declarations empty for a statement or a command
  * @param uses see {@link UsedNames#in}
  */
-public record ParsedInput(String text, Set<String> keys, Set<String> uses) {
+public record ParsedInput(String text, List<Declaration> declarations, Set<String> uses) {
     /** Packages whose classes this JVM has too. */
     private static final Pattern KNOWN_PACKAGE = Pattern.compile(
             "(?:java|javax\\.sql|org\\.apache\\.(?:zookeeper|kafka\\.clients|kafka\\.common))[a-z.]*\\*");
@@ -22,24 +24,16 @@ public record ParsedInput(String text, Set<String> keys, Set<String> uses) {
     public static ParsedInput of(String input) {
         // A class with a package comes with the comments above it, which may be the task.
         String text = input.replaceFirst("\\A(?:\\s*+//(?!// file ).*+)++", "").strip();
-        if (Language.of(text) != Language.JAVA) {
-            return new ParsedInput(text, Set.of(), Set.of());
-        }
-        Set<String> keys = DeclaredNames.of(text);
-        // A syntax error in the body does not hide what is being declared.
-        return new ParsedInput(
-                text,
-                keys.isEmpty() && text.contains("{") ? DeclaredNames.of(heading(text) + " {}") : keys,
-                UsedNames.in(text));
-    }
-
-    private static String heading(String java) {
-        return JavaOutline.of(java).code().replaceFirst("(?s)\\{.*", "");
+        return Language.of(text) == Language.JAVA
+                ? new ParsedInput(text, Declaration.in(text), UsedNames.in(text))
+                : new ParsedInput(text, List.of(), Set.of());
     }
 
     /** A method's heading on one line, without its {@code throws} clause. */
     public String signature() {
-        return heading(text)
+        return JavaOutline.of(text)
+                .code()
+                .replaceFirst("(?s)\\{.*", "")
                 .replaceAll("\\s+", " ")
                 .replace("( ", "(")
                 .replaceFirst(" throws .*", "")
@@ -47,33 +41,24 @@ public record ParsedInput(String text, Set<String> keys, Set<String> uses) {
     }
 
     public boolean isDeclaration() {
-        return !keys.isEmpty();
+        return !declarations.isEmpty();
     }
 
     public boolean isVariable() {
-        return isDeclaration() && keys.stream().allMatch(key -> key.startsWith(DeclaredNames.VARIABLE));
+        return isDeclaration() && declarations.stream().allMatch(each -> each.kind() == Declaration.Kind.VARIABLE);
     }
 
     public boolean isImport() {
-        return isDeclaration() && keys.stream().allMatch(key -> key.startsWith("import "));
+        return declarations.stream().anyMatch(each -> each.kind() == Declaration.Kind.IMPORT);
     }
 
     public boolean isMethod() {
-        return keys.stream().anyMatch(key -> key.contains("("));
-    }
-
-    /** Whether a brace, a comment or a text block is left open. */
-    public boolean isUnclosed() {
-        return JavaOutline.of(text).isOpen();
+        return declarations.stream().anyMatch(each -> each.kind() == Declaration.Kind.METHOD);
     }
 
     /** What it declares, by the names that {@code /drop} takes. */
     public Set<String> names() {
-        return keys.stream().map(ParsedInput::name).collect(Collectors.toSet());
-    }
-
-    private static String name(String key) {
-        return key.replaceFirst("\\(.*", "").replaceFirst(key.endsWith("*") ? ".* " : ".*[ .]", "");
+        return declarations.stream().map(Declaration::name).collect(Collectors.toSet());
     }
 
     /** The names of its methods, or of the methods of its classes. A check can call either. */
@@ -89,7 +74,11 @@ public record ParsedInput(String text, Set<String> keys, Set<String> uses) {
     }
 
     public boolean redefines(ParsedInput other) {
-        return !Collections.disjoint(keys, other.keys);
+        return other.declarations.stream().anyMatch(this::replaces);
+    }
+
+    public boolean replaces(Declaration earlier) {
+        return declarations.stream().anyMatch(earlier::replaces);
     }
 
     public boolean overloads(ParsedInput other) {
@@ -110,28 +99,34 @@ public record ParsedInput(String text, Set<String> keys, Set<String> uses) {
 
     /** How calls of its methods appear in {@link #uses}. */
     private List<String> calls() {
-        return keys.stream()
-                .filter(key -> key.contains("("))
-                .map(key -> name(key) + "(" + (key.endsWith("()") ? 0 : key.split(",").length))
+        return declarations.stream()
+                .filter(each -> each.kind() == Declaration.Kind.METHOD)
+                .map(each -> each.name() + "(" + each.parameters().size())
                 .toList();
     }
 
     /** It compares names, so all overloads count.  */
     public boolean needs(ParsedInput other) {
-        return other.keys.stream()
-                .anyMatch(key -> (key.endsWith("*") && mayUse(name(key)))
-                        || uses.contains(key.contains("(") ? name(key) + "(" : name(key))
-                        || (other.isImport() && uses.contains(name(key) + "(")));
+        return other.declarations.stream().anyMatch(each -> switch (each.kind()) {
+            case METHOD -> uses.contains(each.name() + "(");
+            case TYPE, VARIABLE -> uses.contains(each.name());
+            case IMPORT ->
+                each.name().contains(".")
+                        ? mayUse(each.name())
+                        : uses.contains(each.name()) || uses.contains(each.name() + "(");
+        });
     }
 
-    /** Any other import with a star counts as used. */
+    /** Any other import of a package or a module counts as used. */
     private boolean mayUse(String starImport) {
         return !KNOWN_PACKAGE.matcher(starImport).matches()
                 || uses.stream()
                         .filter(name -> Character.isUpperCase(name.charAt(0)))
-                        .anyMatch(name -> ClassLoader.getSystemResource(
-                                        starImport.replace('.', '/').replace("*", name + ".class"))
-                                != null);
+                        .anyMatch(name -> hasClass(starImport, name));
+    }
+
+    static boolean hasClass(String starImport, String name) {
+        return ClassLoader.getSystemResource(starImport.replace('.', '/').replace("*", name + ".class")) != null;
     }
 
     /** The candidates that the users need, directly or through other candidates, in their given order. */
@@ -157,5 +152,72 @@ public record ParsedInput(String text, Set<String> keys, Set<String> uses) {
         return (isVariable() || isImport()) && !JavaOutline.of(text).code().endsWith(";")
                 ? InputReader.withSemicolon(text)
                 : text;
+    }
+
+    /** The text with that code in place of one of its declarations. Comments and the other declarations stay. */
+    public String replacing(Declaration old, String code) {
+        List<Declaration> together = declarations.stream()
+                .filter(each -> each.start() == old.start())
+                .toList();
+        Declaration first = together.get(0);
+        if (first.end() < together.get(together.size() - 1).end()) {
+            ParsedInput separate = of(withOwnStatement(first));
+            return separate.replacing(separate.declarations.get(declarations.indexOf(old)), code);
+        }
+        // After a missing brace, the input ends with the comments of later declarations.
+        String rest = JavaOutline.of(text).isOpen() ? "" : text.substring(old.end());
+        String kept = code.endsWith(rest.strip()) ? "" : rest;
+        boolean endsInComment = JavaOutline.of(code).code().length() < code.length();
+        String result = text.substring(0, old.start()) + code + (endsInComment && !kept.isEmpty() ? "\n" : "") + kept;
+        return JavaSources.of(result)
+                .map(sources -> sources.withoutEmptyFiles(result))
+                .orElse(result)
+                .strip();
+    }
+
+    /** Turns {@code int a = 1, b;} into {@code int a = 1; int b;}. */
+    private String withOwnStatement(Declaration first) {
+        String code = JavaOutline.of(text).code();
+        String type =
+                code.substring(first.start()).split("(?<![\\w$])" + Pattern.quote(first.name()) + "\\s*[\\[=,]", 2)[0];
+        int comma = code.indexOf(',', first.end() - 1);
+        return text.substring(0, comma) + "; " + type
+                + text.substring(comma + 1).stripLeading();
+    }
+
+    /** What remains without those declarations. */
+    public String without(Predicate<Declaration> removed) {
+        Optional<String> rest =
+                declarations.stream().filter(removed).findFirst().map(first -> replacing(first, ""));
+        return rest.map(each -> declarations.stream().filter(removed).count() > 1 && of(each).isDeclaration()
+                        ? of(each).without(removed)
+                        : each)
+                .orElse(text);
+    }
+
+    /**
+     * The inputs without the declarations that a later one has replaced.
+     *
+     * @param alsoVariables false if the value of a variable may be a step of the solution, as in {@code var p = zk.create(…)}
+     */
+    public static List<String> withoutReplaced(List<String> inputs, boolean alsoVariables) {
+        List<String> kept = new ArrayList<>();
+        List<Declaration> later = new ArrayList<>();
+        Predicate<Declaration> isReplaced = each -> later.stream().anyMatch(each::replaces);
+        for (int index = inputs.size() - 1; index >= 0; index--) {
+            ParsedInput input = of(inputs.get(index));
+            // One variable of "int a = 1, b = a;" may need the other.
+            boolean staysWhole = input.isVariable()
+                    ? !input.declarations.stream().allMatch(isReplaced)
+                    : input.declarations.stream().noneMatch(isReplaced);
+            String rest = staysWhole ? inputs.get(index) : input.without(isReplaced);
+            if (staysWhole || JavaOutline.of(rest).hasCode()) {
+                kept.add(0, rest);
+            }
+            input.declarations.stream()
+                    .filter(each -> alsoVariables || each.kind() != Declaration.Kind.VARIABLE)
+                    .forEach(later::add);
+        }
+        return kept;
     }
 }

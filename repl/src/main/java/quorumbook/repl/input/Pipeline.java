@@ -47,6 +47,7 @@ public record Pipeline(
     public static Pipeline parse(String typed, UnaryOperator<String> expand) {
         boolean isZk = Language.of(typed) == Language.ZK;
         ShellCommand whole = isZk ? new ShellCommand(typed, Optional.empty()) : ShellCommand.of(typed);
+        Placeholders.refuse(whole.words());
         List<Part> parts = new ArrayList<>();
         for (Part part : isZk ? ShellOperators.ofZk(whole.words()) : ShellOperators.ofShell(whole.words())) {
             parts.add(new Part(part.operator(), expand.apply(part.text())));
@@ -55,7 +56,7 @@ public record Pipeline(
                 new Pipeline(parts.get(0).text(), whole.input(), Optional.empty(), List.of(), Optional.empty());
         int next = 1;
         if (Language.of(typed) == Language.KAFKA && Language.of(pipeline.command) != Language.KAFKA) {
-            pipeline = fedBy(ShellWords.of(pipeline.command), parts);
+            pipeline = fedBy(ShellWords.of(pipeline.command), parts, whole.input());
             next = 2;
         }
         for (Part part : parts.subList(next, parts.size())) {
@@ -84,7 +85,7 @@ public record Pipeline(
     }
 
     /** For {@code echo TEXT | TOOL} and {@code cat FILE | TOOL}. */
-    private static Pipeline fedBy(List<String> source, List<Part> parts) {
+    private static Pipeline fedBy(List<String> source, List<Part> parts, Optional<List<String>> hereDocument) {
         if (parts.size() < 2
                 || !parts.get(1).operator().equals("|")
                 || Language.of(parts.get(1).text()) != Language.KAFKA) {
@@ -92,6 +93,9 @@ public record Pipeline(
         }
         String tool = parts.get(1).text();
         List<String> arguments = source.subList(1, source.size());
+        if (source.equals(List.of("cat")) && hereDocument.isPresent()) {
+            return new Pipeline(tool, hereDocument, Optional.empty(), List.of(), Optional.empty());
+        }
         if (source.get(0).equals("cat")) {
             return new Pipeline(
                     tool, Optional.empty(), Optional.of(file("cat", arguments)), List.of(), Optional.empty());

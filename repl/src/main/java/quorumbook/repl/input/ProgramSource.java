@@ -1,40 +1,46 @@
 package quorumbook.repl.input;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
-/** A program's text, in which single declarations can be added, replaced and removed. All other lines stay as they are. */
+/** A program's text, with the lines of each input. It is immutable; an edit of one input leaves all other lines as they are. */
 public final class ProgramSource {
     private final String text;
     private final InputReader reader;
     private final List<String> lines;
     private final List<Placed> placed = new ArrayList<>();
+    private final List<ParsedInput> declarations;
 
     /** An input in the lines from {@code start} to before {@code end}, counted from 0. */
-    private record Placed(ParsedInput input, int start, int end) {}
+    public record Placed(ParsedInput input, int start, int end) {}
 
     public ProgramSource(String text, InputReader reader) {
         this.text = text;
         this.reader = reader;
         this.lines = text.lines().toList();
+        Map<Integer, Integer> commandEnds = NormalizedText.of(text).commandEnds();
         for (InputReader.Input each : reader.numbered(text)) {
             ParsedInput input = ParsedInput.of(each.text());
             int end = Math.min(
                     lines.size(),
                     each.line() + (int) each.text().stripTrailing().lines().count());
             placed.add(new Placed(
-                    input, Math.max(0, end - (int) input.text().lines().count()), end));
+                    input,
+                    Math.max(0, end - (int) input.text().lines().count()),
+                    commandEnds.getOrDefault(each.line(), end)));
         }
         placed.sort(Comparator.comparingInt(Placed::start));
+        this.declarations = findDeclarations();
+    }
+
+    public List<Placed> placed() {
+        return List.copyOf(placed);
     }
 
     public String text() {
@@ -47,6 +53,10 @@ public final class ProgramSource {
 
     /** What a check needs. A variable below a statement or a command is one of the {@link #actions}, unless other code uses it. */
     public List<ParsedInput> declarations() {
+        return declarations;
+    }
+
+    private List<ParsedInput> findDeclarations() {
         List<ParsedInput> all =
                 inputs().stream().filter(ParsedInput::isDeclaration).toList();
         List<ParsedInput> leading =
@@ -71,77 +81,56 @@ public final class ProgramSource {
                 .findFirst();
     }
 
-    /**
-     * The program with that declaration in place of its earlier versions, or else added.
-     *
-     * @param comments the lines to put above it, below those of the earlier version
-     * @param alsoReplaced selects further declarations that it replaces
-     */
-    public ProgramSource with(ParsedInput declaration, List<String> comments, Predicate<ParsedInput> alsoReplaced) {
-        List<Placed> old = matching(each ->
-                each.isDeclaration() && (declaration.keys().containsAll(each.keys()) || alsoReplaced.test(each)));
-        int place =
-                Math.max(old.isEmpty() ? usualPlace(declaration) : old.get(0).start, earliestPlace(declaration, old));
-        boolean staysInPlace = !old.isEmpty() && place == old.get(0).start;
-        List<String> above =
-                old.isEmpty() ? List.of() : lines.subList(startOfComments(lines, old.get(0).start), old.get(0).start);
-        List<String> result = linesWithout(old, 0, place);
-        // Comments at the very top are the task.
-        boolean movesComments = !staysInPlace && !old.isEmpty() && above.size() < old.get(0).start;
-        if (movesComments) {
-            int first = old.get(0).start - above.size();
-            result.subList(lines.get(first - 1).isBlank() ? first - 1 : first, old.get(0).start)
-                    .clear();
+    /** With that text in place of the input. The comments above it stay. */
+    public ProgramSource replace(Placed old, String replacement) {
+        List<String> result = new ArrayList<>(lines);
+        result.subList(old.start, endOf(old)).clear();
+        if (!replacement.isEmpty()) {
+            result.add(old.start, replacement);
+        } else if (isBlank(result, old.start - 1) && old.start < result.size() && isBlank(result, old.start)) {
+            result.remove(old.start);
         }
-        if (!staysInPlace && !result.isEmpty() && !result.get(result.size() - 1).isBlank()) {
-            result.add("");
-        }
-        result.addAll(movesComments ? above : List.of());
-        comments.stream().filter(line -> !above.contains(line)).forEach(result::add);
-        result.add(declaration.terminated());
-        List<String> rest = linesWithout(old, place, lines.size());
-        if (!staysInPlace
-                && !rest.isEmpty()
-                && !rest.get(0).isBlank()
-                && !rest.get(0).startsWith("import ")) {
-            result.add("");
-        }
-        result.addAll(rest);
         return of(result);
     }
 
-    /** Imports go to the top, a variable before its first use, and the rest after the last declaration. */
-    private int usualPlace(ParsedInput declaration) {
-        List<Placed> declared = matching(ParsedInput::isDeclaration);
-        return matching(each -> declaration.isImport() || (declaration.isVariable() && each.needs(declaration)))
-                .stream()
-                .map(each -> startOfComments(lines, each.start))
-                .findFirst()
-                .orElse(declared.isEmpty() ? lines.size() : declared.get(declared.size() - 1).end);
+    /** With these lines before the one of that index, and a blank line on each side. Imports stay together. */
+    public ProgramSource insert(int index, List<String> added) {
+        List<String> result = new ArrayList<>(lines.subList(0, index));
+        boolean joinsImports = index > 0
+                && lines.get(index - 1).startsWith("import ")
+                && added.get(0).startsWith("import ");
+        if (!isBlank(lines, index - 1) && !joinsImports) {
+            result.add("");
+        }
+        result.addAll(added);
+        if (!isBlank(lines, index)) {
+            result.add("");
+        }
+        result.addAll(lines.subList(index, lines.size()));
+        return of(result);
     }
 
-    /** JShell accepts few forward references, except to a method without overloads. Of two implementations of a method, a check calls the later one. */
-    private int earliestPlace(ParsedInput declaration, List<Placed> replaced) {
-        Set<String> methods = declaration.methods();
-        List<ParsedInput> needed = declaration.isVariable()
-                ? ParsedInput.neededBy(List.of(declaration), declarations())
-                : declarations().stream()
-                        .filter(each -> declaration.needs(each)
-                                && (!each.isMethod() || inputs().stream().anyMatch(each::overloads)))
-                        .toList();
-        return matching(each -> needed.contains(each)
-                        || declaration.redefines(each)
-                        || (!(declaration.isMethod() && each.isMethod())
-                                && !Collections.disjoint(each.methods(), methods)))
-                .stream()
-                .filter(each -> !replaced.contains(each))
-                .mapToInt(Placed::end)
-                .max()
-                .orElse(0);
+    /** Moves an input, with the comments above it, before an earlier one. */
+    public ProgramSource moveAbove(Placed moved, Placed earlier) {
+        Placed withComments = new Placed(moved.input, startOfComments(moved), moved.end);
+        return replace(withComments, "")
+                .insert(startOfComments(earlier), lines.subList(withComments.start, endOf(withComments)));
+    }
+
+    public int startOfComments(Placed input) {
+        return startOfComments(lines, input.start);
+    }
+
+    private static boolean isBlank(List<String> lines, int index) {
+        return index < 0 || index >= lines.size() || lines.get(index).isBlank();
     }
 
     public ProgramSource without(Predicate<ParsedInput> removed) {
-        return matching(removed).isEmpty() ? this : of(linesWithout(matching(removed), 0, lines.size()));
+        return placed.stream()
+                .filter(each -> removed.test(each.input))
+                .findFirst()
+                .map(first -> replace(first, "").without(removed))
+                .orElse(this);
     }
 
     /** Applies a change to each input. An input that becomes empty leaves blank lines, so that line numbers stay. */
@@ -179,27 +168,25 @@ public final class ProgramSource {
         return start;
     }
 
-    private List<Placed> matching(Predicate<ParsedInput> wanted) {
-        return placed.stream().filter(each -> wanted.test(each.input)).toList();
-    }
-
-    private List<String> linesWithout(List<Placed> removed, int from, int to) {
-        return IntStream.range(from, to)
-                .filter(line -> removed.stream().noneMatch(each -> each.start <= line && line < endOf(each)))
-                .mapToObj(lines::get)
-                .collect(Collectors.toCollection(ArrayList::new));
-    }
-
-    /** A declaration that lacks a brace runs on into the next ones, so its indentation decides where it ends. */
+    /** With a brace too few, a declaration runs on into the next ones. With one too many, it ends early. Its indentation then decides. */
     private int endOf(Placed each) {
-        if (!each.input.isUnclosed()) {
-            return each.end;
+        String margin = lines.get(each.start).replaceFirst("\\S.*", "");
+        boolean isUnclosed =
+                each.input.isDeclaration() && JavaOutline.of(each.input.text()).isOpen();
+        int next = isUnclosed ? each.start + 1 : each.end;
+        int afterBody = next;
+        while (next < lines.size() && lines.get(next).matches("\\s*(?://.*)?|" + margin + "[\\s{].*")) {
+            afterBody = lines.get(next).matches(margin + "(?:\\{|\\s+\\S).*") ? next + 1 : afterBody;
+            next++;
         }
-        return IntStream.range(each.start + 1, lines.size())
-                .filter(line -> lines.get(line).matches("[^\\s{].*"))
-                .map(line -> lines.get(line).startsWith("}") ? line + 1 : line)
-                .findFirst()
-                .orElse(lines.size());
+        boolean closes = next < lines.size() && lines.get(next).startsWith(margin + "}");
+        if (isUnclosed) {
+            return closes ? next + 1 : afterBody;
+        }
+        boolean hasTail = closes
+                && JavaOutline.of(String.join("\n", lines.subList(each.start, next + 1)))
+                        .hasStrayBrace();
+        return hasTail ? next + 1 : each.end;
     }
 
     private ProgramSource of(List<String> changed) {

@@ -16,7 +16,9 @@ import java.util.stream.Collectors;
 public record ShellCommand(String words, Optional<List<String>> input) {
     private static final String HERE = "<<";
     private static final int LONGEST = 64 << 10;
-    private static final Pattern END = Pattern.compile("(['\"]?)(\\w+)\\1");
+
+    /** What follows {@link #HERE}: the end mark, and perhaps a pipe or a redirection. */
+    private static final Pattern END = Pattern.compile("-?\\s*+(['\"]?)(\\w++)\\1\\s*+([>|].*|)", Pattern.DOTALL);
 
     /** As it was typed. Where the last line is missing, all lines are input. */
     public static ShellCommand of(String typed) {
@@ -30,7 +32,15 @@ public record ShellCommand(String words, Optional<List<String>> input) {
                 .skip(1)
                 .takeWhile(line -> !line.equals(end.get()))
                 .toList();
-        return new ShellCommand(command.substring(0, command.lastIndexOf(HERE)), Optional.of(input));
+        int here = command.lastIndexOf(HERE);
+        String afterMark =
+                END.matcher(command.substring(here + HERE.length()).strip()).replaceFirst("$3");
+        return new ShellCommand(command.substring(0, here) + afterMark, Optional.of(input));
+    }
+
+    /** Whether it is {@code cat > FILE} with a here-document. */
+    public boolean writesFile() {
+        return input.isPresent() && words.matches("cat\\s+>[^|]+");
     }
 
     /** Whether a shell would wait for more. Nobody waits for ever: who asks after each line may have been sent a million. */

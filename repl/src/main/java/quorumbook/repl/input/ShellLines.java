@@ -3,6 +3,7 @@ package quorumbook.repl.input;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +81,15 @@ public final class ShellLines {
                             + ")(?:\\s+-[A-Za-z](?:\\s+\\w+)?){0,5}\\s+(?:/(?![/*=]|\\s+[\\d(])|\\$\\{?[a-z]).*",
                     line -> run("zk " + line.group())),
             rule(ZK_COMMANDS_WITHOUT_PATH, line -> run("zk " + line.group())),
+            rule(
+                    "(?:" + ZK_COMMANDS + ")(?:\\s+-[A-Za-z]){0,5}\\s+(" + Placeholders.PATTERN + ")[^;]*",
+                    line -> explain(Placeholders.advice(line.group(1)))),
+            rule(
+                    "export\\s+(?!PATH=|\\w*_(?:OPTS|HOME)=)(" + ShellAssignment.PATTERN + ")",
+                    line -> new Translation("", Optional.of(line.group(1)))),
+            rule(
+                    "(?:export\\s+)?\\w+=[\\w.:]*?(?<!\\w)(" + Placeholders.PATTERN + ")[^;(]*",
+                    line -> explain(Placeholders.advice(line.group(1)))),
             rule(CONTAINER_EXEC, ShellLines::withoutContainer),
             rule("kill\\s+(?:-\\w+\\s+)?%(\\d+)", line -> run("/jobs stop " + line.group(1))),
             rule(
@@ -127,6 +137,9 @@ public final class ShellLines {
             rule(
                     "javac?\\s(?:[^(=]*\\s)?([^\\s(=]+\\.java)(?:\\s[^;]*)?",
                     line -> explain(Message.of("Type /open {0} to compile and run that file.", line.group(1)))),
+            rule(
+                    "[a-z][\\w-]*+(?:\\s[^=(\"<]*+)?<<-?\\s*+['\"]?EO[A-Z]\\b[^;]*",
+                    line -> explain("Only Kafka's tools and cat > FILE read a here-document at this prompt.")),
             rule("help|\\?", line -> run("/help")),
             rule(
                     "[a-z]\\w*+\\s[^=(/\"]*\\|\\s*" + Language.KAFKA_TOOL + "\\s+--.*",
@@ -186,6 +199,15 @@ public final class ShellLines {
             return Optional.of(run("/jobs"));
         }
         return ZK_COMMAND_OR_JAVA.matcher(text).matches() ? Optional.of(run("zk " + text)) : Optional.empty();
+    }
+
+    /** The Java declaration in place of a shell's assignment. */
+    public static Translation of(ShellAssignment assignment, UnaryOperator<String> expand) {
+        String declaration = assignment.asDeclaration(expand);
+        return assignment.hasCapitalName()
+                ? run(declaration)
+                : explain(Message.of(
+                        "There is no variable {0}. To declare it, type {1}", assignment.name(), declaration));
     }
 
     private static Translation withoutContainer(Matcher line) {

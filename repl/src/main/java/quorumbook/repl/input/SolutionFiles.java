@@ -68,6 +68,10 @@ public final class SolutionFiles {
     /** A script is returned as it is. */
     public static String submission(String name, String text, Neighbours neighbours) {
         boolean isJava = name.toLowerCase(Locale.ROOT).endsWith(JavaFile.SUFFIX);
+        if (isJava && CompactSource.isOne(text)) {
+            List<JavaFile> files = new SolutionFiles(CompactSource.withClass(name, text), neighbours).collect();
+            return CompactSource.submission(text, files) + commands(text);
+        }
         JavaFile first = isJava ? new JavaFile(name, text) : JavaFile.unnamed(text);
         if (!(isJava
                         ? first.isCompilationUnit()

@@ -1,9 +1,11 @@
 package quorumbook.repl.page;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Passes everything on to another screen, except while it is muted. Then it is unattended, so no tool waits for a Ctrl-C. */
 public final class MutedScreen implements Screen {
@@ -92,7 +94,7 @@ public final class MutedScreen implements Screen {
     }
 
     @Override
-    public EditResult edit(Path file, int line) {
-        return screen.edit(file, line);
+    public EditResult edit(Path file, int line, List<LineNote> notes) {
+        return screen.edit(file, line, notes);
     }
 }

@@ -1,6 +1,7 @@
 package quorumbook.repl.page;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
@@ -47,11 +48,15 @@ public interface Screen {
      *
      * @param file must exist
      * @param line where the cursor starts; the first line is 1
+     * @param notes what the built-in editor shows below the text
      * @throws java.io.UncheckedIOException if the built-in editor cannot read the file as text
      */
-    default EditResult edit(Path file, int line) {
+    default EditResult edit(Path file, int line, List<LineNote> notes) {
         return EditResult.NO_EDITOR;
     }
+
+    /** An error or a warning about a line of the edited file. */
+    record LineNote(int line, String text) {}
 
     /** What became of {@link #edit}. */
     enum EditResult {

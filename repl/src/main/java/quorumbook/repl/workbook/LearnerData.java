@@ -7,6 +7,8 @@ import quorumbook.repl.classroom.learner.ClassroomLink;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.file.Presence;
 import quorumbook.repl.page.Screen;
+import quorumbook.repl.workbook.program.LessonDefinitions;
+import quorumbook.repl.workbook.program.ProgramStore;
 
 /** Everything that is kept about a learner from lesson to lesson, and the link that shares some of it with a class. */
 record LearnerData(
@@ -30,7 +32,7 @@ record LearnerData(
                 progress,
                 Solutions.in(journal.map(each -> each.beside("solutions"))),
                 definitions,
-                new ProgramStore(folder.orElse(temporary), book, host, definitions),
+                new ProgramStore(folder.orElse(temporary), book, host, definitions, TaskText.FOR_STARTERS),
                 new UnfinishedAttempts(journal.map(each -> each.beside("unfinished")), screen),
                 ClassroomSetup.link(book, journal, progress.standing(), screen),
                 new Presence());

@@ -17,6 +17,7 @@ import quorumbook.repl.input.InputReader;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
+import quorumbook.repl.workbook.program.LearnerProgram;
 
 /**
  * Moves between lessons and their steps. Reading never ends an unfinished attempt: that attempt keeps the cluster, and the
@@ -61,6 +62,11 @@ public final class LessonNavigator {
 
     /** Opens the lesson that was open last, at its step and with its values; the first lesson for a newcomer. */
     public Page resume() {
+        Page page = openLast();
+        return page.then(current.program().map(LearnerProgram::unsavedNote).orElse(Page.empty()));
+    }
+
+    private Page openLast() {
         Standing standing = data.progress().standing();
         Optional<LessonId> last = standing.latest()
                 .flatMap(LessonId::parse)
@@ -71,7 +77,7 @@ public final class LessonNavigator {
         Standing.Lesson was = standing.lesson(last.get().toString()).orElseThrow();
         Page page = open(last.get(), was.seed(), savedStep(last.get())).then(offerEarlierInputs());
         Page solved = solvedNote(last.get());
-        if (current.earlierInputs().isPresent() && host.screen().isAttended()) {
+        if (current.offersRestore() && host.screen().isAttended()) {
             return Page.writing()
                     .line(Span.strong(Message.of(
                             "Welcome back. You left an exercise unfinished: {0}",
@@ -283,10 +289,10 @@ public final class LessonNavigator {
 
     private Page offerEarlierInputs() {
         current.setEarlierInputs(data.unfinished().of(current.id()));
-        current.earlierInputs().ifPresent(any -> current.offerRestore());
-        return current.earlierInputs().isEmpty()
-                ? Page.empty()
-                : note("You left this exercise unfinished. /restore runs your lines again.");
+        current.earlierInputs().ifPresent(current::offerRestore);
+        return current.offersRestore()
+                ? note("You left this exercise unfinished. /restore runs your lines again.")
+                : Page.empty();
     }
 
     /** A script is told but not asked, since its next line is no answer. */

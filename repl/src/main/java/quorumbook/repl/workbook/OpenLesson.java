@@ -22,6 +22,9 @@ import quorumbook.repl.file.AnswerNote;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.ProgramSource;
 import quorumbook.repl.page.Page;
+import quorumbook.repl.workbook.program.LearnerProgram;
+import quorumbook.repl.workbook.program.ProgramEdits;
+import quorumbook.repl.workbook.program.ProgramSubmission;
 
 /** A lesson with its reading position and its session. It stores what happens in the session as the learner's data. */
 public final class OpenLesson {
@@ -59,7 +62,7 @@ public final class OpenLesson {
         this.session = new AttemptSession(host, lab, seed, new Recorder(beforeStart));
         this.reading = new Reading(lesson, session.given().values(), step);
         this.program = lab.flatMap(any -> data.programs().of(lesson.id()));
-        this.edits = program.map(each -> new ProgramEdits(each, session, reading));
+        this.edits = program.map(each -> new ProgramEdits(each, session, reading.examples()));
     }
 
     /** Empty unless the lesson is a programming exercise. */
@@ -111,8 +114,19 @@ public final class OpenLesson {
         earlierInputs = inputs;
     }
 
-    void offerRestore() {
-        offersRestore = true;
+    /** Offers {@code /restore}, unless the program's file has all the work. */
+    void offerRestore(String earlier) {
+        offersRestore = program.filter(each -> new ProgramSubmission(
+                                each,
+                                session,
+                                reading.examples(),
+                                new InputReader(session.interpreters()::isUnfinished).split(earlier))
+                        .isAllInFile())
+                .isEmpty();
+    }
+
+    boolean offersRestore() {
+        return offersRestore;
     }
 
     /** Enter runs this command, until the learner works on the exercise, checks it or turns to another part. */
@@ -136,6 +150,7 @@ public final class OpenLesson {
     }
 
     public void endOffer() {
+        offersRestore = false;
         offeredCommand = Optional.empty();
     }
 
@@ -165,6 +180,11 @@ public final class OpenLesson {
             return Optional.of(program.get().hasOwnCode() ? "/check" : "/edit");
         }
         return next;
+    }
+
+    /** Those of the inputs that {@code /restore} may run. */
+    public List<String> restorable(List<String> inputs) {
+        return edits.map(each -> each.restorable(inputs)).orElse(inputs);
     }
 
     /** Takes note that {@code /restore} has run, and moves the offer past the last example among those inputs. */
@@ -241,7 +261,12 @@ public final class OpenLesson {
 
     /** The same, with that version of the program. */
     public String submission(ProgramSource code) {
-        return new ProgramSubmission(program.orElseThrow(), session, reading).text(code, header());
+        return new ProgramSubmission(
+                        program.orElseThrow(),
+                        session,
+                        reading.examples(),
+                        Waits.between(session.typed().all()))
+                .text(code, header());
     }
 
     private String submission(List<String> inputs) {
@@ -327,9 +352,13 @@ public final class OpenLesson {
         }
 
         @Override
-        public boolean dropped(String name) {
-            data.definitions().update(id(), "", List.of());
+        public boolean beforeDrop(String name) {
             return edits.isPresent() && edits.get().drop(name);
+        }
+
+        @Override
+        public void dropped() {
+            data.definitions().update(id(), "", List.of());
         }
 
         @Override
@@ -373,9 +402,7 @@ public final class OpenLesson {
                     data.unfinished().archive(id());
                 }
                 savedInputs = typed.size();
-                saveUnfinished(Waits.between(typed).stream()
-                        .filter(input -> edits.isEmpty() || !edits.get().hasEntered(input))
-                        .toList());
+                saveUnfinished(restorable(Waits.between(typed)));
                 if (isSolved) {
                     data.unfinished().archive(id());
                 }

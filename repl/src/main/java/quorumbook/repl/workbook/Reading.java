@@ -15,11 +15,10 @@ import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.i18n.Translator;
-import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.Language;
-import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Part;
+import quorumbook.repl.workbook.program.Examples;
 
 /** The lesson that is open, with the values of this attempt in its text, and how far it has been read. */
 public final class Reading {
@@ -111,33 +110,9 @@ public final class Reading {
         return experiments;
     }
 
-    /** Whether the input is an example of this lesson, or some lines of one. Layout and semicolons do not count. */
-    boolean isExample(String input) {
-        String wanted = compact(input);
-        return examples().filter(example -> compact(example).contains(wanted)).anyMatch(example -> {
-            List<String> lines = example.lines().toList();
-            return IntStream.range(0, lines.size())
-                    .filter(line -> !lines.get(line).startsWith(" "))
-                    .anyMatch(line -> IntStream.rangeClosed(line + 1, lines.size())
-                            .anyMatch(end -> compact(String.join("", lines.subList(line, end)))
-                                    .equals(wanted)));
-        });
-    }
-
-    /** Whether the examples have their own version of that declaration. */
-    boolean examplesDeclare(ParsedInput declaration) {
-        return examples()
-                .flatMap(example -> InputReader.FOR_VALID_JAVA.split(example).stream())
-                .map(ParsedInput::of)
-                .anyMatch(declaration::redefines);
-    }
-
-    private Stream<String> examples() {
-        return steps.stream().flatMap(each -> each.offers().stream());
-    }
-
-    private static String compact(String input) {
-        return input.replaceAll("// Ctrl-C //.*|[\\s;]", "");
+    Examples examples() {
+        return new Examples(
+                steps.stream().flatMap(each -> each.offers().stream()).toList());
     }
 
     /** Whether the current step has the exercise's task. */

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.file.LessonFiles;
 
 /** The submission with which each exercise passed last: a file for each, so that it can be handed in at any time. */
 public final class Solutions {

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.input.Language;
+import quorumbook.repl.workbook.program.LessonDefinitions;
 
 /** Chooses the inputs with which a grader can repeat an attempt. */
 final class SubmissionInputs {

@@ -15,6 +15,7 @@ import quorumbook.lessons.Lesson;
 import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.input.SolutionFiles;
+import quorumbook.repl.workbook.program.Starter;
 
 /**
  * A lesson's task as Markdown for a reader who has only a source file. It leaves out how to try a program at the prompt, and adds
@@ -24,6 +25,9 @@ import quorumbook.repl.input.SolutionFiles;
  * @param methods those that the learner is to write
  */
 public record TaskText(Lesson lesson, String solutionClass, String testClass, List<String> methods) {
+    public static final Starter.Tasks FOR_STARTERS =
+            new Starter.Tasks(each -> Reading.task(each).plainText(), TaskText::rules);
+
     /** Its translation is the word that lessons use. A paragraph without a translation has the English. */
     private static final String PROMPT = "the prompt";
 

@@ -23,6 +23,8 @@ import quorumbook.repl.page.MutedScreen;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.runtime.Clusters;
 import quorumbook.repl.runtime.Program;
+import quorumbook.repl.workbook.program.LearnerProgram;
+import quorumbook.repl.workbook.program.ProgramStore;
 
 /** What a learner has at the prompt: the lessons, their stored data, and perhaps a playground. */
 public final class Workbook implements AutoCloseable {

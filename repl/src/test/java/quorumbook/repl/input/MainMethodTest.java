@@ -56,7 +56,7 @@ class MainMethodTest {
     @ValueSource(
             strings = {
                 "class A { /* MAIN */ String s = \"MAIN\"; }",
-                "class A { public void main(String[] a) {} }",
+                "class A { A(int n) {} public void main(String[] a) {} }",
                 "class A { static void main(String a) {} }",
                 "class A { MAIN } A.main(null);",
                 "class A { MAIN }\nint b() { return 1; }"
@@ -103,5 +103,29 @@ class MainMethodTest {
     void aLineOfATextBlockIsNoCommand() {
         assertThat(SolutionFiles.commands("class A {\n String s = \"\"\"\n //> /no\n\"\"\";\n //> /yes\n}"))
                 .isEqualTo("/yes\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            new A().main();              | class A { void main() {} }
+            A.main();                    | class A { static void main() {} }
+            new A().main(new String[0]); | class A { void main() {} void main(String[] a) {} }
+            """)
+    void theFormsOfJava25AreCalled(String expected, String text) {
+        assertThat(call(text)).contains(expected);
+        assertThat(MainMethod.Call.of(expected)).contains(new MainMethod.Call("A", false));
+    }
+
+    @Test
+    void aCompactSourceFileStaysAScriptForACheckThatCallsItsMethods() {
+        String text = SolutionFiles.submission(
+                "A.java", "// mine\nAtomicLong n;\nList<Stat> f() {}\nvoid main() {}", path -> Optional.empty());
+
+        assertThat(InputReader.FOR_VALID_JAVA.inputsOfProgram(text))
+                .containsExactly(
+                        "import java.util.concurrent.atomic.AtomicLong; // mine",
+                        "AtomicLong n;",
+                        "List<Stat> f() {}",
+                        "void main() {}");
     }
 }

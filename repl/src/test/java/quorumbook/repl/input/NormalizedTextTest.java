@@ -80,7 +80,8 @@ class NormalizedTextTest {
 
         assertThat(lines(normalized.text())).isEqualTo(lines(text(expected)));
         assertThat(normalized.firstLines()).isNotEmpty();
-        assertThat(NormalizedText.of(normalized.text())).isEqualTo(new NormalizedText(normalized.text(), Map.of()));
+        assertThat(NormalizedText.of(normalized.text()))
+                .isEqualTo(new NormalizedText(normalized.text(), Map.of(), Map.of()));
     }
 
     @ParameterizedTest
@@ -120,7 +121,7 @@ class NormalizedTextTest {
     void validInputStaysAsItIs(String row) {
         String text = text(row) + "\n";
 
-        assertThat(NormalizedText.of(text)).isEqualTo(new NormalizedText(text, Map.of()));
+        assertThat(NormalizedText.of(text)).isEqualTo(new NormalizedText(text, Map.of(), Map.of()));
     }
 
     @Test

@@ -1,7 +1,9 @@
 package quorumbook.repl.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -111,5 +113,33 @@ class ShellLinesTest {
 
         assertThat(ShellLines.of("docker exec -i b " + tool).equivalent()).contains(tool);
         assertThat(ShellLines.of("docker exec b \\\n  kafka-x").equivalent()).contains("kafka-x");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "kafka-x --topic <name>",
+                "kafka-x --topic=<name> --a",
+                "kafka-x --topic \"<name>\"",
+                "kafka-x --bootstrap-server host:<name>",
+                "zk create -e <name> <data>"
+            })
+    void aPlaceholderIsNamed(String line) {
+        assertThatThrownBy(() -> Pipeline.parse(line, text -> text)).hasMessageStartingWith("Replace <name> with");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"zk create /a <none>", "kafka-x --property key.separator=<x>", "kafka-x --a 'b <c>'"})
+    void angleBracketsInDataStay(String line) {
+        assertThat(Pipeline.parse(line, text -> text).command()).isEqualTo(line);
+    }
+
+    @Test
+    void fencesAreSkippedAndAHereDocumentIsOneInput() {
+        List<String> inputs = InputReader.FOR_VALID_JAVA.split(
+                "```sh\ncat <<-EOF | kafka-x\n\t```\n\tEOF\n```\n`zk ls /`\ntee a <<EOF\n{\nEOF\n");
+
+        assertThat(inputs).extracting(Language::of).containsExactly(Language.KAFKA, Language.ZK, Language.SHELL);
+        assertThat(Pipeline.parse(inputs.get(0), text -> text).input()).contains(List.of("```"));
     }
 }

@@ -21,11 +21,14 @@ import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Question;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.file.LessonFiles;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.site.SiteFolder;
 import quorumbook.repl.site.data.FailureExample;
 import quorumbook.repl.site.data.LessonData;
+import quorumbook.repl.workbook.program.ProgramOrigin;
+import quorumbook.repl.workbook.program.Starter;
 import quorumbook.repl.workbook.quiz.QuestionProof;
 import quorumbook.repl.workbook.quiz.QuizAnswer;
 import quorumbook.repl.workbook.quiz.RecordedAnswers;
@@ -87,7 +90,7 @@ class FourthReleaseDataTest {
                 new Places(HOME, temporary.resolve("data"), temporary.resolve("state")),
                 Optional.of(RELEASED.resolve("course")));
         ProgramOrigin origin = new ProgramOrigin(
-                new Starter(book, WRITE),
+                new Starter(book, WRITE, TaskText.FOR_STARTERS),
                 Optional.empty(),
                 new LessonFiles(copy("data").resolve("definitions")),
                 InputReader.FOR_VALID_JAVA);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Trouble;
 import quorumbook.labs.cluster.driver.DriverCluster;
@@ -21,12 +22,15 @@ import quorumbook.repl.attempt.StartDeclinedException;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.attempt.Typed;
 import quorumbook.repl.course.Glossary;
+import quorumbook.repl.engine.Predefined;
 import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.engine.tools.zookeeper.ZkTool;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.input.Pipeline;
+import quorumbook.repl.input.ShellAssignment;
+import quorumbook.repl.input.ShellCommand;
 import quorumbook.repl.input.ShellLines;
 import quorumbook.repl.input.ZkFileLine;
 import quorumbook.repl.page.Conversation.Turn;
@@ -64,6 +68,10 @@ public final class InputDispatcher implements InputRunner {
 
     /** Runs each input of the text until one is interrupted. Returns {@code FAILED} if any failed. */
     public Turn submitAll(String text) {
+        return submitEach(text, this::submit);
+    }
+
+    private Turn submitEach(String text, Function<String, Turn> submit) {
         List<String> inputs = inputs(text);
         int before = interrupts.get();
         Turn turn = Turn.DONE;
@@ -71,7 +79,7 @@ public final class InputDispatcher implements InputRunner {
             if (interrupts.get() != before) {
                 return failed(Span.warning("The lines after that were not run."));
             }
-            Turn each = submit(input);
+            Turn each = submit.apply(input);
             if (each == Turn.LEAVE) {
                 return each;
             }
@@ -129,7 +137,8 @@ public final class InputDispatcher implements InputRunner {
     private Turn dispatch(AttemptSession session, String input) throws Exception {
         return switch (Language.of(input)) {
             case COMMAND -> command(session, input);
-            case SHELL -> shell(session, ShellLines.of(input));
+            case SHELL ->
+                ShellCommand.of(input).writesFile() ? writeFile(session, input) : shell(session, ShellLines.of(input));
             case ZK_SERVER -> ZkFileLine.isOne(input) ? zkFiles(session, input) : zkServer(session, input);
             case ZK -> offeringExplanations(session, zk(session, input) ? Turn.DONE : Turn.FAILED);
             case KAFKA -> offeringExplanations(session, afterMetadataHasSpread(session, kafka(session, input)));
@@ -212,7 +221,7 @@ public final class InputDispatcher implements InputRunner {
         Turn turn = Turn.DONE;
         Optional<String> next = scripts.next();
         while (next.isPresent()) {
-            turn = submitAll(next.get());
+            turn = submitEach(next.get(), input -> scripts.around(input, () -> submit(input)));
             scripts.ended(turn);
             // The script's last input has cleared it, but the wait for the next script must be interruptible.
             busy = Optional.of(Thread.currentThread());
@@ -222,8 +231,19 @@ public final class InputDispatcher implements InputRunner {
     }
 
     private Turn javaOrShell(AttemptSession session, String input) throws Exception {
+        Optional<ShellAssignment> assignment =
+                ShellAssignment.of(input).filter(each -> !Predefined.NAMES.contains(each.name()));
+        if (assignment.isPresent()) {
+            // The variable may be one of a program that is not loaded yet.
+            if (!session.prepareFor(input)) {
+                return Turn.FAILED;
+            }
+            if (!assignment.get().isJava(Variables.types(session))) {
+                return shell(session, ShellLines.of(assignment.get(), text -> Variables.expand(session, text)));
+            }
+        }
         Optional<ShellLines.Translation> translation = ShellLines.unlessVariable(input);
-        return translation.isPresent() && !Variables.isDeclared(session, new Words(input).first())
+        return translation.isPresent() && !Variables.types(session).containsKey(new Words(input).first())
                 ? shell(session, translation.get())
                 : afterMetadataHasSpread(session, java(session, input));
     }
@@ -236,6 +256,24 @@ public final class InputDispatcher implements InputRunner {
             session.screen().show(Page.of(Span.faint(translation.message())));
         }
         return dispatch(session, translation.equivalent().get());
+    }
+
+    /** It is not recorded, because a tool's line is recorded with the file that it reads. */
+    private static Turn writeFile(AttemptSession session, String input) throws InterruptedException {
+        Pipeline line = Pipeline.parse(input, text -> Variables.expand(session, text));
+        String text = String.join("\n", line.input().orElseThrow());
+        boolean hasQuotedMark = input.matches("(?s)[^<]*<<-?\\s*['\"].*");
+        session.interpreters()
+                .tools()
+                .print(
+                        line,
+                        () -> (hasQuotedMark ? text : Variables.expand(session, text))
+                                .lines()
+                                .toList());
+        session.screen()
+                .show(Page.of(Span.faint(
+                        Message.of("Wrote {0}.", line.outputFile().orElseThrow().name()))));
+        return Turn.DONE;
     }
 
     /** A line that only reads is left out of a submission. */

@@ -3,6 +3,8 @@ package quorumbook.repl.attempt.command;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -19,7 +21,17 @@ public record Reply(Page page, Turn turn, Optional<Scripts> scripts) {
         Optional<String> next() throws Exception;
 
         /** Tells how the latest script ended. */
-        default void ended(Turn turn) {}
+        default void ended(Turn turn) throws Exception {}
+
+        /** Surrounds each input of a script. After Ctrl-C, the remaining inputs do not get here. */
+        default Turn around(String input, Supplier<Turn> run) {
+            return run.get();
+        }
+    }
+
+    @FunctionalInterface
+    public interface Ending {
+        void run() throws Exception;
     }
 
     public static Reply done(Page page) {
@@ -41,8 +53,28 @@ public record Reply(Page page, Turn turn, Optional<Scripts> scripts) {
 
     /** What the script comes to is what the command comes to. */
     public static Reply run(String script) {
+        return run(script, (input, run) -> run.get(), () -> {});
+    }
+
+    /** @param around see {@link Scripts#around} */
+    public static Reply run(String script, BiFunction<String, Supplier<Turn>, Turn> around, Ending atEnd) {
         Iterator<String> once = List.of(script).iterator();
-        return runAll(() -> once.hasNext() ? Optional.of(once.next()) : Optional.empty());
+        return runAll(new Scripts() {
+            @Override
+            public Optional<String> next() {
+                return once.hasNext() ? Optional.of(once.next()) : Optional.empty();
+            }
+
+            @Override
+            public Turn around(String input, Supplier<Turn> run) {
+                return around.apply(input, run);
+            }
+
+            @Override
+            public void ended(Turn turn) throws Exception {
+                atEnd.run();
+            }
+        });
     }
 
     /** What the last script comes to is what the command comes to. */

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.text.Texts;
@@ -17,8 +18,11 @@ import quorumbook.repl.page.Span;
 final class Variables {
     private static final Pattern NAME = Pattern.compile("\\$\\{?[A-Za-z]");
 
-    /** Neither a nested class nor a variable such as $KAFKA_HOME. */
-    private static final Pattern USE = Pattern.compile("\\$\\{?([a-z]\\w*)");
+    /** Neither a nested class nor a folder such as $KAFKA_HOME/bin. */
+    private static final Pattern USE =
+            Pattern.compile("\\$\\{?([a-z]\\w*|(?<!\\w\\$)[A-Z][A-Z_\\d]*+\\b(?!}?[/\\\\]))");
+
+    private static final Pattern WITH_UNDERSCORE = Pattern.compile("\\$(?:\\{\\p{Alnum}++_\\w*+}|\\p{Alnum}++_\\w*+)");
 
     private Variables() {}
 
@@ -40,7 +44,12 @@ final class Variables {
                     .filter(name -> !known.contains(name))
                     .forEach(name -> session.screen().show(Page.of(Span.warning(unknown(name, known)))));
         }
-        return new Given(0, values).fill(given);
+        // A given value's name ends at an underscore, and that of a shell's variable does not.
+        String withLongNames = WITH_UNDERSCORE
+                .matcher(given)
+                .replaceAll(use -> Matcher.quoteReplacement(
+                        values.getOrDefault(use.group().replaceAll("[${}]", ""), use.group())));
+        return new Given(0, values).fill(withLongNames);
     }
 
     private static String unknown(String name, Set<String> known) {
@@ -54,10 +63,12 @@ final class Variables {
                         "$" + name));
     }
 
-    static boolean isDeclared(AttemptSession session, String name) throws InterruptedException {
+    /** Those of the learner's variables, by name. */
+    static Map<String, String> types(AttemptSession session) throws InterruptedException {
         session.awaitReady();
-        return session.interpreters().variables().stream()
-                .anyMatch(each -> each.name().equals(name));
+        Map<String, String> types = new HashMap<>();
+        session.interpreters().variables().forEach(each -> types.put(each.name(), each.type()));
+        return types;
     }
 
     private static String unquoted(String value) {

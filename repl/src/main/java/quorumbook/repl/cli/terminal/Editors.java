@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jline.terminal.Attributes;
@@ -14,6 +15,7 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.cli.terminal.editor.BuiltInEditor;
 import quorumbook.repl.cli.terminal.editor.ExternalEditor;
+import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Screen.EditResult;
 import quorumbook.repl.page.look.Look;
 
@@ -26,7 +28,7 @@ record Editors(Terminal terminal, Attributes original, Look look, Optional<Exter
     /** JLine polls for 100 ms at a time. */
     private static final Duration LAST_POLL = Duration.ofMillis(250);
 
-    EditResult edit(Path file, int line, Consumer<String> say) {
+    EditResult edit(Path file, int line, List<Screen.LineNote> notes, Consumer<String> say) {
         try {
             Optional<EditResult> result =
                     external.isPresent() ? run(external.get(), file, line, say) : Optional.empty();
@@ -36,7 +38,7 @@ record Editors(Terminal terminal, Attributes original, Look look, Optional<Exter
             // A serial line, or a container that has just started, may report a window without rows.
             boolean canShow =
                     look.motion() == Look.Motion.REPAINTS && terminal.getRows() > 3 && terminal.getColumns() > 20;
-            return canShow ? BuiltInEditor.edit(terminal, look, file, line) : EditResult.NO_EDITOR;
+            return canShow ? BuiltInEditor.edit(terminal, look, file, line, notes) : EditResult.NO_EDITOR;
         } catch (IOException e) {
             throw new UncheckedIOException(Texts.of("Cannot edit {0}: {1}", file, e.getMessage()), e);
         }

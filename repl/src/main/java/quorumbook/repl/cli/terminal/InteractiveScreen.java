@@ -247,12 +247,12 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
     }
 
     @Override
-    public EditResult edit(Path file, int line) {
+    public EditResult edit(Path file, int line, List<LineNote> notes) {
         if (ticking.isTyping()) {
             return EditResult.NO_EDITOR;
         }
         return attention.elsewhere(() -> ticking.suspended(
-                () -> editors.edit(file, line, message -> showWithoutPager(Page.of(Span.plain(message))))));
+                () -> editors.edit(file, line, notes, message -> showWithoutPager(Page.of(Span.plain(message))))));
     }
 
     int columns() {

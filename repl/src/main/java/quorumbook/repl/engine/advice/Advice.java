@@ -11,12 +11,12 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import quorumbook.labs.text.Texts;
-import quorumbook.repl.engine.declaration.Declaration;
-import quorumbook.repl.engine.declaration.ParsedMembers;
+import quorumbook.repl.engine.declaration.CallTarget;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.input.JavaSources;
 import quorumbook.repl.input.MainMethod;
+import quorumbook.repl.input.ParsedMembers;
 
 /** Adds advice to the results of one shell. */
 public final class Advice {
@@ -46,8 +46,9 @@ public final class Advice {
         CompileProblem coded = problem.withCode(diagnosticCode.replace("compiler.err.", ""));
         // The location is mostly JShell's wrapper class, which means nothing to the learner.
         // Nor can the learner pass options to javac.
-        return coded.withMessage(problem.message().replaceAll("\\R\\s*(?:location:|\\(use -source).*", ""))
+        return coded.withMessage(problem.message().replaceAll("\\R\\s*(?:location:|\\(use -).*", ""))
                 .withAdvice(RemovedApis.advice(coded)
+                        .or(() -> NewerJava.advice(coded.message(), coded.lineText()))
                         .or(() -> new CommonMistakes(coded, source).advice())
                         .orElse(""));
     }
@@ -87,7 +88,10 @@ public final class Advice {
     /** @param missing what a declaration waits for, in JShell's words: {@code class NoNodeException} */
     public static Optional<String> aboutMissing(List<String> missing) {
         return missing.stream()
-                .flatMap(each -> LibraryNames.advice(each.substring(each.indexOf(' ') + 1)).stream())
+                .flatMap(each ->
+                        LibraryNames.advice(each.substring(each.indexOf(' ') + 1))
+                                .or(() -> NewerJava.advice(each, ""))
+                                .stream())
                 .findFirst();
     }
 
@@ -132,6 +136,11 @@ public final class Advice {
     }
 
     private static Optional<String> wrongMain(Result result) {
+        if (result instanceof Result.Declared declared && declared.name().matches("main\\((?:String\\W+)?\\)")) {
+            return Optional.of(Texts.of(
+                    "Outside a class, main does not run by itself here. To run it, type {0}",
+                    declared.name().equals("main()") ? "main()" : "main(new String[0])"));
+        }
         return Optional.of(result)
                 .filter(each -> each instanceof Result.Declared && each.source().contains("main"))
                 .flatMap(each -> MainMethod.typeWithWrongSignature(each.source()))
@@ -165,7 +174,7 @@ public final class Advice {
                                 && !parameterTypes(other).equals(parameterTypes(method)))
                         // JShell compiles an overload that mentions the name together with the new one.
                         .filter(other -> argumentCountsOfOwnName(other).isEmpty())
-                        .map(Declaration.Method::of)
+                        .map(CallTarget.Method::of)
                         .anyMatch(other -> other.isVarargs() || calls.contains(other.parameters()));
     }
 

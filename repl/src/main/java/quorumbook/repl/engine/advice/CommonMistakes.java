@@ -12,9 +12,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.lang.model.element.Modifier;
 import quorumbook.labs.text.Texts;
-import quorumbook.repl.engine.declaration.ParsedMembers;
 import quorumbook.repl.engine.result.CompileProblem;
+import quorumbook.repl.input.JavaWords;
 import quorumbook.repl.input.Language;
+import quorumbook.repl.input.ParsedMembers;
+import quorumbook.repl.input.Placeholders;
 
 /**
  * The explanation and the repair for an error that beginners often get. javac's diagnostic code selects them. Its API does not give a
@@ -59,7 +61,8 @@ record CommonMistakes(CompileProblem problem, String source) {
                         "The method can reach its end without a result. Return a value on every path, also after a catch or a loop.");
             case "unreachable.stmt" ->
                 source.contains("is not written yet")
-                        ? say("Remove the starter's line that throws UnsupportedOperationException.")
+                        ? say(
+                                "Remove the starter's whole statement, from \"throw new UnsupportedOperationException\" to its semicolon.")
                         : say(
                                 "This line can never run, because it follows a return, a throw or an endless loop. Move it or remove it.");
             case "except.already.caught" ->
@@ -90,6 +93,10 @@ record CommonMistakes(CompileProblem problem, String source) {
     /** The parser's codes only say which token it expected, so the line decides. */
     private Optional<String> syntax() {
         String line = problem.lineText().strip();
+        Optional<String> placeholder = found(new JavaWords(line).code(), "[(,=]\\s*(" + Placeholders.PATTERN + ")");
+        if (placeholder.isPresent()) {
+            return placeholder.map(Placeholders::advice);
+        }
         if (problem.code().equals("unclosed.char.lit")) {
             return say("A string needs double quotes. Single quotes are for one character.");
         }
@@ -114,6 +121,11 @@ record CommonMistakes(CompileProblem problem, String source) {
         }
         if (found("location:\\s(variable)").isPresent()) {
             return Optional.empty();
+        }
+        if (name.matches("\\$[a-z]\\w*")) {
+            return say(
+                    "{0} works only in commands. In Java, write {1} for a value of the task.",
+                    name, "given(\"" + name.substring(1) + "\")");
         }
         if (found("symbol:\\s+method\\s([A-Z])").isPresent()) {
             return say("To create an object, write new before {0}.", name);

@@ -16,6 +16,7 @@ import quorumbook.repl.engine.Predefined;
 import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.input.JavaSources;
 import quorumbook.repl.input.JavaWords;
+import quorumbook.repl.input.ParsedMembers;
 
 /**
  * Finds the method that a check's call such as {@code join("/g", "a")} means: the latest one of that name, outside of classes
@@ -23,7 +24,7 @@ import quorumbook.repl.input.JavaWords;
  *
  * @param declarations the latest first
  */
-public record CallTargets(List<Declaration> declarations) {
+public record CallTargets(List<CallTarget> declarations) {
 
     private record Invocation(String name, int arguments, int offset) {}
 
@@ -35,7 +36,7 @@ public record CallTargets(List<Declaration> declarations) {
     public String qualify(String call) throws NotRunnableException {
         StringBuilder qualified = new StringBuilder(call);
         for (Invocation invocation : invocationsLastFirst(call)) {
-            Optional<Declaration> target = target(invocation);
+            Optional<CallTarget> target = target(invocation);
             if (target.isPresent()) {
 
                 qualified.insert(invocation.offset(), receiver(target.get(), invocation));
@@ -49,23 +50,23 @@ public record CallTargets(List<Declaration> declarations) {
         return invocationsLastFirst(call).stream()
                 .filter(each -> each.name().equals(method))
                 .flatMap(each -> target(each).stream())
-                .anyMatch(each -> each.kind() != Declaration.Kind.METHOD);
+                .anyMatch(each -> each.kind() != CallTarget.Kind.METHOD);
     }
 
-    private Optional<Declaration> target(Invocation invocation) {
+    private Optional<CallTarget> target(Invocation invocation) {
         return declarations.stream().filter(each -> offers(each, invocation)).min(Comparator.comparing(this::isHelper));
     }
 
     /** A syntax error can hide a class's methods from the parser. */
-    private static boolean offers(Declaration declaration, Invocation invocation) {
+    private static boolean offers(CallTarget declaration, Invocation invocation) {
         return declaration.method(invocation.name(), invocation.arguments()).isPresent()
                 || (!declaration.errors().isEmpty()
                         && JavaSources.of(declaration.input()).isPresent()
                         && new JavaWords(declaration.input()).contain(invocation.name()));
     }
 
-    private boolean isHelper(Declaration type) {
-        return type.kind() != Declaration.Kind.METHOD
+    private boolean isHelper(CallTarget type) {
+        return type.kind() != CallTarget.Kind.METHOD
                 && declarations.stream()
                         .filter(other ->
                                 other.errors().isEmpty() && !other.input().equals(type.input()))
@@ -85,7 +86,7 @@ public record CallTargets(List<Declaration> declarations) {
     }
 
     /** A failed newer version of something that the target uses. Source files cannot use snippets. */
-    private Optional<Declaration> brokenDependency(Declaration target) {
+    private Optional<CallTarget> brokenDependency(CallTarget target) {
         List<Definition> usable = declarations.stream()
                 .filter(each -> each.errors().isEmpty()
                         && (JavaSources.of(target.input()).isEmpty()
@@ -96,15 +97,15 @@ public record CallTargets(List<Declaration> declarations) {
         return declarations.stream()
                 .filter(each -> !each.errors().isEmpty())
                 .filter(each -> used.stream().anyMatch(old -> old.names().contains(each.name())))
-                .filter(each -> each.kind() != Declaration.Kind.METHOD
+                .filter(each -> each.kind() != CallTarget.Kind.METHOD
                         || declarations.stream()
                                 .anyMatch(old ->
                                         old.errors().isEmpty() && old.methods().equals(each.methods())))
                 .findFirst();
     }
 
-    private static String receiver(Declaration target, Invocation invocation) throws NotRunnableException {
-        if (target.kind() == Declaration.Kind.METHOD) {
+    private static String receiver(CallTarget target, Invocation invocation) throws NotRunnableException {
+        if (target.kind() == CallTarget.Kind.METHOD) {
             return "";
         }
         if (target.method(invocation.name(), invocation.arguments())
@@ -112,7 +113,7 @@ public record CallTargets(List<Declaration> declarations) {
                 .isStatic()) {
             return target.name() + ".";
         }
-        if (target.kind() != Declaration.Kind.INSTANTIABLE_TYPE) {
+        if (target.kind() != CallTarget.Kind.INSTANTIABLE_TYPE) {
             throw new NotRunnableException(Message.of(
                     "{0} is not static, so {1} must be a class with a constructor without parameters",
                     invocation.name(), target.name()));
@@ -137,7 +138,7 @@ public record CallTargets(List<Declaration> declarations) {
                 }
                 return super.visitMethodInvocation(tree, null);
             }
-        }.scan(parsed.unit(), null);
+        }.scan(parsed.members(), null);
         found.sort(Comparator.comparingInt(Invocation::offset).reversed());
         return found;
     }

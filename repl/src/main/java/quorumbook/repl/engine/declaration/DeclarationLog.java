@@ -19,7 +19,7 @@ public final class DeclarationLog {
     private final Map<String, List<CompileProblem>> errors = new LinkedHashMap<>();
 
     /** Filled on demand, so that a snippet costs no extra parsing. */
-    private final Map<String, List<Declaration>> parsed = new HashMap<>();
+    private final Map<String, List<CallTarget>> parsed = new HashMap<>();
 
     private boolean errorWasJustShown;
 
@@ -37,7 +37,7 @@ public final class DeclarationLog {
         return errors.keySet()
                 .removeAll(current(List.of()).stream()
                         .filter(each -> each.name().equals(name))
-                        .map(Declaration::input)
+                        .map(CallTarget::input)
                         .toList());
     }
 
@@ -56,15 +56,15 @@ public final class DeclarationLog {
     }
 
     /** The declarations that still hold, and the failed ones that no later one has corrected. The latest comes first. */
-    private List<Declaration> current(List<String> active) {
-        List<Declaration> current = new ArrayList<>();
+    private List<CallTarget> current(List<String> active) {
+        List<CallTarget> current = new ArrayList<>();
         errors.forEach((input, problems) -> {
             if (input.contains("{") && (active.contains(input) || !problems.isEmpty())) {
-                List<Declaration> next = parsed.computeIfAbsent(input, key -> Declaration.in(input, problems));
+                List<CallTarget> next = parsed.computeIfAbsent(input, key -> CallTarget.in(input, problems));
                 Set<String> corrected = current.stream()
                         .filter(old -> !old.errors().isEmpty()
                                 && next.stream().anyMatch(each -> each.name().equals(old.name())))
-                        .map(Declaration::input)
+                        .map(CallTarget::input)
                         .collect(Collectors.toSet());
                 current.removeIf(old -> corrected.contains(old.input()));
                 current.addAll(0, next);

@@ -10,6 +10,8 @@ import quorumbook.agent.instrument.ProgramResources;
 
 /** Makes the learner's classes tell {@link ProgramResources} of each client, executor and shutdown hook that they create. */
 final class ResourceTracking extends ClassVisitor {
+    private static final boolean HAS_VIRTUAL_THREADS = Runtime.version().feature() >= 21;
+
     private static final Set<String> CONSTRUCTED = Set.of(
             "org/apache/kafka/clients/consumer/KafkaConsumer",
             "org/apache/kafka/clients/consumer/KafkaShareConsumer",
@@ -34,6 +36,15 @@ final class ResourceTracking extends ClassVisitor {
         return new MethodVisitor(api, super.visitMethod(access, name, descriptor, signature, thrown)) {
             /** A constructor call without a {@code new} before it is {@code super(…)}. */
             private int uninitialized;
+
+            @Override
+            public void visitCode() {
+                super.visitCode();
+                if (HAS_VIRTUAL_THREADS) {
+                    super.visitMethodInsn(
+                            Opcodes.INVOKESTATIC, Type.getInternalName(ProgramResources.class), "enter", "()V", false);
+                }
+            }
 
             @Override
             public void visitTypeInsn(int opcode, String type) {

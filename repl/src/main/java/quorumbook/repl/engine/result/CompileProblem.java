@@ -103,6 +103,13 @@ public record CompileProblem(
                 .replaceAll("\\s+", " ");
     }
 
+    /** For a reader who has the source at hand. */
+    public String withLineAndAdvice() {
+        return advice.isEmpty()
+                ? Texts.of("Line {0}: {1}", line, summary())
+                : Texts.of("Line {0}: {1}. {2}", line, summary(), advice);
+    }
+
     /** What {@code jshell} prints above the line. */
     public List<String> heading() {
         return ResultFormat.heading(this);

@@ -7,7 +7,7 @@ import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import java.util.Optional;
 import java.util.stream.Stream;
-import quorumbook.repl.engine.declaration.ParsedMembers;
+import quorumbook.repl.input.ParsedMembers;
 
 /**
  * A variable whose value holds code that runs later, such as {@code Watcher w = event -> refresh();}. That code may use methods

@@ -8,7 +8,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import quorumbook.repl.engine.declaration.ParsedMembers;
+import quorumbook.repl.input.ParsedMembers;
 
 /** An empty version of a declaration, against which declarations that need each other can be compiled one at a time. */
 final class Placeholder {
@@ -36,7 +36,7 @@ final class Placeholder {
                 }
                 return null;
             }
-        }.scan(parsed.unit(), null);
+        }.scan(parsed.members(), null);
         StringBuilder source = new StringBuilder(declaration);
         for (Tree body : lastFirst) {
             source.replace(parsed.start(body), parsed.end(body), "{ throw new UnsupportedOperationException(); }");

@@ -16,10 +16,10 @@ import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.advice.Advice;
-import quorumbook.repl.engine.declaration.ParsedMembers;
 import quorumbook.repl.engine.javadoc.JavadocEntry;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.input.InputReader.Input;
+import quorumbook.repl.input.ParsedMembers;
 
 /**
  * Compiles the text of a whole program as the prompt would, in a shell of its own that runs nothing. Thread-safe: callers take turns.

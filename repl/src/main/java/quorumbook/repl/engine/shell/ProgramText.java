@@ -1,9 +1,5 @@
 package quorumbook.repl.engine.shell;
 
-import com.sun.source.tree.ClassTree;
-import com.sun.source.tree.MethodTree;
-import com.sun.source.tree.Tree;
-import com.sun.source.tree.VariableTree;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -11,16 +7,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.repl.engine.declaration.Definition;
-import quorumbook.repl.engine.declaration.ParsedMembers;
 import quorumbook.repl.engine.result.CompileProblem;
+import quorumbook.repl.input.Declaration;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.InputReader.Input;
-import quorumbook.repl.input.JavaSources;
 import quorumbook.repl.input.SolutionFiles;
 
 /**
@@ -30,7 +24,6 @@ import quorumbook.repl.input.SolutionFiles;
  */
 record ProgramText(String text, List<Input> inputs) {
     private static final Pattern LINE_END = Pattern.compile("\r\n?|\n");
-    private static final Pattern IMPORT = Pattern.compile("import\\s[^;]*\\.\\s*([^.;\\s]+)");
 
     static ProgramText of(String text, InputReader reader) {
         String opened = SolutionFiles.submission("", text, path -> Optional.empty());
@@ -91,8 +84,8 @@ record ProgramText(String text, List<Input> inputs) {
     /** The names that it declares outside of classes. */
     List<String> names() {
         return sources().stream()
-                .flatMap(source -> declared(source).stream())
-                .map(ProgramText::name)
+                .flatMap(source -> Declaration.in(source).stream())
+                .map(Declaration::name)
                 .toList();
     }
 
@@ -105,14 +98,15 @@ record ProgramText(String text, List<Input> inputs) {
         if (helpers.isEmpty()) {
             return sources();
         }
-        List<String> own =
-                sources().stream().flatMap(source -> declared(source).stream()).toList();
+        List<Declaration> own = sources().stream()
+                .flatMap(source -> Declaration.in(source).stream())
+                .toList();
         List<Definition> others = new ArrayList<>();
         for (String helper : helpers) {
-            List<String> declared = declared(helper);
-            if (declared.contains("*") || Collections.disjoint(declared, own)) {
+            List<Declaration> declared = Declaration.in(helper);
+            if (declared.stream().noneMatch(each -> own.stream().anyMatch(each::replaces))) {
                 others.add(new Definition(
-                        helper, declared.stream().map(ProgramText::name).toList()));
+                        helper, declared.stream().map(Declaration::name).toList()));
             }
         }
         String used = Stream.concat(
@@ -120,34 +114,5 @@ record ProgramText(String text, List<Input> inputs) {
                 .collect(Collectors.joining("\n"));
         return Stream.concat(Definition.usedBy(used, others).stream().map(Definition::source), sources().stream())
                 .toList();
-    }
-
-    /** The names, of which a method's has its parameter types after it. */
-    private static List<String> declared(String source) {
-        Matcher imported = IMPORT.matcher(source);
-        if (imported.lookingAt()) {
-            return List.of(imported.group(1));
-        }
-        return JavaSources.of(source)
-                .map(JavaSources::typeNames)
-                .orElseGet(() -> ParsedMembers.of(source + "\n;").members().stream()
-                        .flatMap(ProgramText::declared)
-                        .toList());
-    }
-
-    private static Stream<String> declared(Tree member) {
-        if (member instanceof MethodTree method) {
-            return Stream.of(method.getName().toString() + Signatures.parameterTypes(method));
-        }
-        if (member instanceof ClassTree type) {
-            return Stream.of(type.getSimpleName().toString());
-        }
-        return member instanceof VariableTree variable
-                ? Stream.of(variable.getName().toString())
-                : Stream.empty();
-    }
-
-    private static String name(String declared) {
-        return declared.replaceFirst("\\[.*", "");
     }
 }

@@ -11,10 +11,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 import quorumbook.labs.kit.Message;
-import quorumbook.repl.engine.declaration.ParsedMembers;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.input.JavaWords;
+import quorumbook.repl.input.ParsedMembers;
 
 /**
  * Lets a sealed type have its subclasses in other snippets, as it may in one file. JShell cannot infer a {@code permits} clause, and

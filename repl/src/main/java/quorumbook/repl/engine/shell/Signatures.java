@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.text.Texts;
 import quorumbook.lessons.Nearest;
-import quorumbook.repl.engine.declaration.ParsedMembers;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.input.InputReader.Input;
+import quorumbook.repl.input.ParsedMembers;
 
 /** Finds the methods of a starter that a check could not call in a program. */
 final class Signatures {
@@ -49,12 +49,6 @@ final class Signatures {
                 .filter(each -> required.contains(each.name()) && Collections.frequency(givenNames, each.name()) == 1)
                 .filter(each -> !isCallable(shell, each))
                 .map(each -> error(each, program, givenNames))
-                .toList();
-    }
-
-    static List<String> parameterTypes(MethodTree method) {
-        return method.getParameters().stream()
-                .map(each -> String.valueOf(each.getType()))
                 .toList();
     }
 

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import quorumbook.repl.engine.declaration.ParsedMembers;
 import quorumbook.repl.input.JavaWords;
+import quorumbook.repl.input.ParsedMembers;
 
 /**
  * Changes a snippet that javac accepts and JShell does not. Comments mark each change, so that the learner's text can be had back.

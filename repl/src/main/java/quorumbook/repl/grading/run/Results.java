@@ -2,6 +2,7 @@ package quorumbook.repl.grading.run;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import quorumbook.labs.legacy.StoredHistories;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.engine.advice.ProgramWarnings;
 import quorumbook.repl.grading.intake.Handed;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
@@ -81,7 +83,11 @@ public final class Results {
         } else {
             trouble = Optional.of("another exercise was judged (" + report.lab() + "); please report this");
         }
-        return result(paper, trouble, examined.limits(), checks, examined.transcript(), examined.took(), again);
+        List<String> notes = new ArrayList<>(examined.limits());
+        if (report.outcome() != Verdict.Outcome.PASS) {
+            notes.addAll(ProgramWarnings.notes(paper.text(), lab(paper)));
+        }
+        return result(paper, trouble, notes, checks, examined.transcript(), examined.took(), again);
     }
 
     /** Nothing could be judged through a fault of ours. */

@@ -1,7 +1,9 @@
 package quorumbook.repl.page.look;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import quorumbook.repl.input.JavaScanner;
 
 /** Breaks long lines of Java and of Kafka's tools between words, so that they mean the same when they are copied from the screen. */
 public final class CodeWrapping {
@@ -49,20 +51,23 @@ public final class CodeWrapping {
     private static Break bestBreak(String line, int width, boolean isTool, boolean inBlock) {
         Break best = new Break(0, false, 0);
         int depth = 0;
-        char quote = 0;
-        boolean inComment = false;
         int first = line.stripLeading().startsWith(QUOTES) ? line.indexOf(QUOTES) + QUOTES.length() : 0;
+        // A tool's quotes are like Java's, but the slashes of an address begin no comment.
+        String scanned = " ".repeat(first) + (isTool ? line.replace('/', ' ') : line).substring(first);
+        Iterator<JavaScanner.Region> regions = JavaScanner.regions(scanned).iterator();
+        JavaScanner.Region region = regions.next();
         for (int at = first + 1; at < line.length() && Columns.of(line.substring(0, at)) <= width; at++) {
             char before = line.charAt(at - 1);
-            inComment |= !isTool && quote == 0 && line.startsWith("//", at - 1);
-            if (!inComment && (before == '"' || before == '\'') && !isEscaped(line, at - 1)) {
-                quote = quote == 0 ? before : quote == before ? 0 : quote;
-            }
-            if (quote == 0 && (before == '(' || before == ')')) {
+            region = at > region.end() ? regions.next() : region;
+            boolean inComment = scanned.startsWith("//", region.start());
+            boolean mayBreak = region.kind() == JavaScanner.Kind.CODE
+                    || region.kind() == JavaScanner.Kind.COMMENT
+                    || at == region.end();
+            if (mayBreak && (before == '(' || before == ')')) {
                 depth += before == '(' ? 1 : -1;
             }
             boolean isGap = line.charAt(at) == ' ' || (inComment && Columns.of(before) == 2);
-            if (quote == 0 && (inComment || isTool ? isGap : (inBlock && isGap) || continuesJava(line, at))) {
+            if (mayBreak && (inComment || isTool ? isGap : (inBlock && isGap) || continuesJava(line, at))) {
                 int cost = isTool ? costInTool(line, at) : costInJava(line, at, depth);
                 if (inComment || best.index() < width / 2 || cost <= best.cost()) {
                     best = new Break(at, inComment, cost);
@@ -84,10 +89,6 @@ public final class CodeWrapping {
         }
         boolean separates = continuesJava(line, at) || line.charAt(at - 1) == ';' || line.startsWith(" throws ", at);
         return separates ? depth : depth + 2;
-    }
-
-    private static boolean isEscaped(String line, int at) {
-        return at > 0 && line.charAt(at - 1) == '\\' && !isEscaped(line, at - 1);
     }
 
     /** Outside a block, the first part must not be a complete statement, or Enter would run it. */

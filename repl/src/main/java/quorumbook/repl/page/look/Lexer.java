@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import quorumbook.repl.input.JavaScanner;
 
 /** Colours code by what its words look like; good enough for reading, and never changes a character. */
 public enum Lexer {
-    JAVA("(?<comment>//[^\\n]*|/\\*(?s:.*?)(?:\\*/|$))"
-            + "|(?<string>\"\"\"(?s:.*?)(?:\"\"\"|$)|\"(?:\\\\.|[^\"\\\\\\n])*\"?|'(?:\\\\.|[^'\\\\\\n])*'?)"
-            + "|(?<number>\\b\\d[\\w.]*)"
+    JAVA("(?<number>\\b\\d[\\w.]*)"
             + "|(?<keyword>\\b(?:abstract|assert|boolean|break|byte|case|catch|char|class|continue|default|do|double"
             + "|else|enum|extends|final|finally|float|for|if|implements|import|instanceof|int|interface|long|new"
             + "|null|package|private|protected|public|record|return|sealed|short|static|super|switch|synchronized"
@@ -40,6 +40,19 @@ public enum Lexer {
 
     /** The text cut into runs; joined they are the text again. */
     public List<Run> runs(String text) {
+        if (this == COMMAND) {
+            return words(text);
+        }
+        return JavaScanner.regions(text).stream()
+                .flatMap(region -> switch (region.kind()) {
+                    case CODE -> words(region.in(text)).stream();
+                    case COMMENT -> Stream.of(new Run(Ink.COMMENT, region.in(text)));
+                    case STRING, CHARACTER, TEXT_BLOCK -> Stream.of(new Run(Ink.STRING, region.in(text)));
+                })
+                .toList();
+    }
+
+    private List<Run> words(String text) {
         List<Run> runs = new ArrayList<>();
         Matcher matcher = pattern.matcher(text);
         int end = 0;
@@ -57,17 +70,17 @@ public enum Lexer {
     }
 
     private Ink ink(Matcher matcher) {
-        if (matcher.group("comment") != null) {
-            return Ink.COMMENT;
-        }
-        if (matcher.group("string") != null) {
-            return Ink.STRING;
-        }
         if (matcher.group("number") != null) {
             return Ink.NUMBER;
         }
         if (this == JAVA) {
             return Ink.KEYWORD;
+        }
+        if (matcher.group("comment") != null) {
+            return Ink.COMMENT;
+        }
+        if (matcher.group("string") != null) {
+            return Ink.STRING;
         }
         if (matcher.group("option") != null) {
             return Ink.OPTION;

@@ -11,8 +11,8 @@ import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
-import quorumbook.repl.workbook.LearnerProgram;
 import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.program.LearnerProgram;
 
 /** Shows our answer to the exercise. In a project, it also chooses the code that a stage continues. */
 final class AnswerCommand implements CommandHandler<Workbook> {

@@ -15,6 +15,7 @@ import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.attempt.command.Words;
+import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.GraderLevel;
@@ -47,24 +48,25 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
         if (workbook.openProgram().isEmpty() || CheckCommand.repeatsLastReport(workbook.session(), words)) {
             return withOffer(workbook, checkAndSave(workbook, words, workbook.lesson()::work));
         }
-        SavedProgram program = new SavedProgram(workbook);
+        SavedProgram program = SavedProgram.withUsedVariables(workbook);
+        Page unsaved = workbook.openProgram().orElseThrow().unsavedNote();
         Page errors = program.errors();
         if (!errors.isEmpty()) {
-            return Reply.failed(errors);
+            return Reply.failed(errors.then(unsaved));
         }
         workbook.session().start();
-        String actions = program.actions(false);
+        List<ParsedInput> actions = program.actions(false);
         if (!actions.isEmpty()) {
-            return Reply.run(actions + "/check " + words.text());
+            return program.run(actions, "/check " + words.text(), () -> {});
         }
         if (!program.beginCheck()) {
             return Reply.failed(Page.empty());
         }
         // The file may be saved again during the check, and only the checked text has passed.
-        return withOffer(
-                workbook,
-                checkAndSave(
-                        workbook, words, () -> Optional.of(workbook.lesson().submission(program.source()))));
+        Reply reply = checkAndSave(
+                workbook, words, () -> Optional.of(workbook.lesson().submission(program.source())));
+        Page page = reply.page().then(program.warnings()).then(unsaved);
+        return withOffer(workbook, new Reply(page, reply.turn(), reply.scripts()));
     }
 
     private static Reply withOffer(Workbook workbook, Reply reply) {

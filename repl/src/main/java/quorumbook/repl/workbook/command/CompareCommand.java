@@ -15,14 +15,14 @@ import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.prove.ProofException;
 import quorumbook.repl.i18n.Translator;
-import quorumbook.repl.input.DeclaredNames;
 import quorumbook.repl.input.InputReader;
+import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.SubmittedProgram;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
-import quorumbook.repl.workbook.Starter;
 import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.program.Starter;
 import quorumbook.repl.workbook.quiz.OtherSolution;
 import quorumbook.repl.workbook.quiz.ProgramComparison;
 import quorumbook.repl.workbook.quiz.RecordedAnswers;
@@ -104,7 +104,7 @@ final class CompareCommand implements CommandHandler<Workbook> {
     private static String passedVersion(Workbook workbook, Lab lab, String solution) {
         String code = SubmittedProgram.of(solution).code();
         List<String> inputs = new InputReader(workbook.session().interpreters()::isUnfinished).split(code);
-        List<String> current = DeclaredNames.withoutReplaced(inputs, lab.programs() > 0);
+        List<String> current = ParsedInput.withoutReplaced(inputs, lab.programs() > 0);
         return current.equals(inputs)
                 ? (lab.programs() > 0 ? withoutHeader(lab, code) : OtherSolution.code(code))
                 : InputReader.write(current).stripTrailing();

@@ -1,5 +1,7 @@
 package quorumbook.repl.workbook.command;
 
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.command.CommandHandler;
@@ -10,13 +12,19 @@ import quorumbook.repl.page.Span;
 
 /** Removes Java definitions by name. */
 final class DropCommand implements CommandHandler<AttemptSession> {
+    private static final Pattern NAME_OR_SIGNATURE = Pattern.compile("[^\\s(,]+(?:\\s*\\([^)]*\\)?)?");
+
     @Override
     public Reply run(AttemptSession session, Words words) throws InterruptedException {
         if (words.isEmpty()) {
             return Reply.refused("Type /drop and the name of a variable, method or class. /list shows them.");
         }
         Page.Writing page = Page.writing();
-        for (String name : words.all()) {
+        for (String name : NAME_OR_SIGNATURE
+                .matcher(words.text())
+                .results()
+                .map(MatchResult::group)
+                .toList()) {
             if (!session.drop(name)) {
                 return Reply.failed(page.line(Span.bad(
                                 Message.of("You have defined nothing named {0}. /list shows your definitions.", name)))

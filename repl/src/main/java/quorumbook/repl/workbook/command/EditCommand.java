@@ -19,11 +19,12 @@ import quorumbook.repl.file.SavedText;
 import quorumbook.repl.input.ProgramSource;
 import quorumbook.repl.input.SolutionFiles;
 import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Screen.EditResult;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.workbook.LearnerProgram;
-import quorumbook.repl.workbook.Starter;
 import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.program.LearnerProgram;
+import quorumbook.repl.workbook.program.Starter;
 
 /** Opens the exercise's program, or another file, in an editor. */
 final class EditCommand implements CommandHandler<Workbook> {
@@ -47,7 +48,7 @@ final class EditCommand implements CommandHandler<Workbook> {
         Path file = words.isEmpty()
                 ? program.map(each -> each.file().path())
                         .orElse(workbook.programs().scratchFile(workbook.location()))
-                : words.path();
+                : OpenCommand.resolve(workbook, words);
         try {
             if (program.isPresent() && (words.isEmpty() || OpenCommand.isProgram(workbook, file))) {
                 return editProgram(workbook, program.get());
@@ -81,8 +82,9 @@ final class EditCommand implements CommandHandler<Workbook> {
         ProgramSource before = program.saved();
         List<CompileProblem> errors = program.hasOwnCode() ? program.errors(before) : List.of();
         Path file = program.file().path();
-        return switch (workbook.screen().edit(file, firstLine(errors, before.text()))) {
-            case SAVED -> new SavedProgram(workbook).afterEdit();
+        return switch (edit(
+                workbook, file, before.text(), errors.isEmpty() ? program.warnings(before.text()) : errors)) {
+            case SAVED -> SavedProgram.withUsedVariables(workbook).afterEdit();
             case NOT_SAVED ->
                 Reply.done(Page.of(Span.plain(Texts.of(
                         "The editor did not change {0}.", program.file().name()))));
@@ -96,15 +98,25 @@ final class EditCommand implements CommandHandler<Workbook> {
         };
     }
 
-    private static int firstLine(List<CompileProblem> errors, String text) {
-        return errors.isEmpty() ? Starter.lineToEdit(text) : errors.get(0).line();
+    /** Opens the editor at the first problem. */
+    private static EditResult edit(Workbook workbook, Path file, String text, List<CompileProblem> problems) {
+        List<Screen.LineNote> notes = problems.stream()
+                .map(each -> new Screen.LineNote(each.line(), each.withLineAndAdvice()))
+                .toList();
+        return workbook.screen()
+                .edit(
+                        file,
+                        notes.isEmpty()
+                                ? Starter.lineToEdit(text)
+                                : notes.get(0).line(),
+                        notes);
     }
 
     private static Reply editFile(Workbook workbook, Path file) throws IOException, InterruptedException {
         boolean isNew = createIfMissing(workbook, file);
         String before = SavedText.read(file);
-        EditResult result = workbook.screen()
-                .edit(file, firstLine(isNew ? List.of() : OpenCommand.errors(workbook, file, before), before));
+        EditResult result =
+                edit(workbook, file, before, isNew ? List.of() : OpenCommand.errors(workbook, file, before));
         if (result != EditResult.SAVED) {
             if (isNew
                     && result != EditResult.STILL_OPEN
@@ -135,7 +147,7 @@ final class EditCommand implements CommandHandler<Workbook> {
 
     private Reply editScratch(Workbook workbook, Path file) throws IOException, InterruptedException {
         scratch.addDefinitions(workbook, file);
-        EditResult result = workbook.screen().edit(file, 1);
+        EditResult result = workbook.screen().edit(file, 1, List.of());
         return result == EditResult.SAVED ? scratch.run(workbook, file) : notRun(result, file);
     }
 

@@ -14,8 +14,8 @@ import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.workbook.LearnerProgram;
 import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.program.LearnerProgram;
 
 /** Climbs the ladder of hints of the check that failed, a rung at a time. */
 final class HintCommand implements CommandHandler<Workbook> {

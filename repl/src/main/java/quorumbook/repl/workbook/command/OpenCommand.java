@@ -15,6 +15,7 @@ import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.file.SavedText;
+import quorumbook.repl.input.CompactSource;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.MainMethod;
 import quorumbook.repl.input.ShellWords;
@@ -32,9 +33,14 @@ final class OpenCommand implements CommandHandler<Workbook> {
         }
         Matcher split = WITH_ARGUMENTS.matcher(words.text());
         boolean hasArguments = split.matches() && !new File(words.text()).exists();
-        Path file = (hasArguments ? new Words(split.group(1)) : words).path();
+        Path file = resolve(workbook, hasArguments ? new Words(split.group(1)) : words);
         try {
             if (isProgram(workbook, file) && !hasArguments) {
+                return SavedProgram.withUsedVariables(workbook).afterEdit();
+            }
+            if (workbook.openProgram().isPresent()
+                    && workbook.openProgram().get().file().isCopy(file)) {
+                workbook.lesson().edits().orElseThrow().restore(SavedText.read(file));
                 return new SavedProgram(workbook).afterEdit();
             }
             String text = SolutionFiles.read(file);
@@ -42,7 +48,8 @@ final class OpenCommand implements CommandHandler<Workbook> {
             if (!hasArguments) {
                 return Reply.run(text);
             }
-            List<String> inputs = new InputReader(workbook.session().interpreters()::isUnfinished).split(text);
+            List<String> inputs = new InputReader(workbook.session().interpreters()::isUnfinished)
+                    .split(CompactSource.runnable(text));
             return MainMethod.withCall(inputs, ShellWords.of(split.group(2)))
                     .map(all -> Reply.run(InputReader.write(all)))
                     .orElseGet(() -> Reply.refused(Message.of(
@@ -55,11 +62,19 @@ final class OpenCommand implements CommandHandler<Workbook> {
         }
     }
 
+    /** The file that the words name. The program and its copies need no folder. */
+    static Path resolve(Workbook workbook, Words words) {
+        return workbook.openProgram()
+                .map(program -> program.file().resolve(words.path()))
+                .orElseGet(words::path);
+    }
+
     /** Whether the path names the open exercise's own file. */
     static boolean isProgram(Workbook workbook, Path file) throws IOException {
         Optional<Path> own =
                 workbook.openProgram().map(program -> program.file().path());
-        return own.isPresent() && Files.exists(own.get()) && Files.exists(file) && Files.isSameFile(own.get(), file);
+        boolean bothExist = own.filter(Files::exists).isPresent() && Files.exists(file);
+        return bothExist ? Files.isSameFile(own.get(), file) : own.equals(Optional.of(file));
     }
 
     /** Lets the program take over the file's code, and failures name its lines. */

@@ -22,6 +22,7 @@ import quorumbook.repl.page.Status;
 import quorumbook.repl.page.Suggestion;
 import quorumbook.repl.workbook.OpenLesson;
 import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.program.ProgramEdits;
 
 /** Connects a terminal or a piped script to the workbook. Closing it ends the live page. */
 public final class PromptConversation implements Conversation, AutoCloseable {
@@ -140,13 +141,14 @@ public final class PromptConversation implements Conversation, AutoCloseable {
 
     private Turn runAndAdvanceOffer(String text, Function<String, Turn> run) {
         OpenLesson lesson = workbook.lesson();
-        lesson.edits().ifPresent(edits -> edits.setPastedText(text));
+        lesson.edits().ifPresent(edits -> edits.beginText(text));
         AttemptSession session = workbook.session();
         Turn turn = commands.web()
                 .around(
                         text,
                         () -> run.apply(
                                 Translator.current().isEnglish() ? text : PredictCommand.inEnglish(session, text)));
+        workbook.lesson().edits().ifPresent(ProgramEdits::endText);
         // An example that never reached its servers is offered again.
         boolean wasReady = session.hasLab() ? session.attemptNow().isPresent() : session.isStarted();
         if (session.equals(lesson.session()) && (turn == Turn.DONE || wasReady)) {

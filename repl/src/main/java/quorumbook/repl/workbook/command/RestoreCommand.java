@@ -8,7 +8,6 @@ import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.input.InputReader;
-import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -33,13 +32,8 @@ final class RestoreCommand implements CommandHandler<Workbook> {
         }
         AttemptSession session = workbook.session();
         session.awaitReady();
-        List<String> inputs = new InputReader(session.interpreters()::isUnfinished)
-                .split(earlier.get()).stream()
-                        .filter(input -> workbook.lesson()
-                                .edits()
-                                .filter(edits -> edits.belongsToFile(ParsedInput.of(input)))
-                                .isEmpty())
-                        .toList();
+        List<String> inputs = workbook.lesson()
+                .restorable(new InputReader(session.interpreters()::isUnfinished).split(earlier.get()));
         workbook.lesson().restored(inputs);
         return Reply.runAll(
                 session.screen().isAttended() && !words.first().equals(VERBOSE)

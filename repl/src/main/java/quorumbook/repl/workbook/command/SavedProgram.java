@@ -1,5 +1,6 @@
 package quorumbook.repl.workbook.command;
 
+import java.util.Iterator;
 import java.util.List;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.CompileErrors;
@@ -12,20 +13,33 @@ import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ProgramSource;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.workbook.LearnerProgram;
 import quorumbook.repl.workbook.OpenLesson;
 import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.program.LearnerProgram;
+import quorumbook.repl.workbook.program.ProgramEdits;
 
 /** The steps that commands take with the open exercise's program, as it is saved at one moment. */
 final class SavedProgram {
     private final OpenLesson lesson;
     private final LearnerProgram program;
+    private final ProgramEdits edits;
     private final ProgramSource source;
 
     SavedProgram(Workbook workbook) {
         this.lesson = workbook.lesson();
         this.program = workbook.openProgram().orElseThrow();
+        this.edits = lesson.edits().orElseThrow();
         this.source = program.saved();
+    }
+
+    /** An editor may have added the first use of a typed variable. */
+    static SavedProgram withUsedVariables(Workbook workbook) {
+        workbook.lesson().edits().orElseThrow().addUsedVariables();
+        return new SavedProgram(workbook);
+    }
+
+    Page warnings() {
+        return edits.notices().warnings(source);
     }
 
     /** Returns false if there is a program, and its errors were shown. */
@@ -68,7 +82,7 @@ final class SavedProgram {
                 .show(Page.of(Span.good(Texts.of(
                         "{0} is saved and compiles. /check tests it.",
                         program.file().name()))));
-        return Reply.run(actions(true));
+        return run(actions(true), "", () -> lesson.session().screen().show(warnings()));
     }
 
     /**
@@ -76,14 +90,27 @@ final class SavedProgram {
      *
      * @param allStatements whether Java runs again, to try the changed code
      */
-    String actions(boolean allStatements) {
-        List<String> all = ParsedInput.texts(source.actions());
-        List<String> added = lesson.edits().orElseThrow().noteRun(all);
-        return InputReader.write(all.stream()
-                .filter(text -> Language.of(text) != Language.COMMAND
-                        || Command.in(text).filter(Command::isSaved).isPresent())
-                .filter(text -> added.contains(text) || (allStatements && Language.of(text) == Language.JAVA))
-                .toList());
+    List<ParsedInput> actions(boolean allStatements) {
+        List<ParsedInput> due = edits.dueActions(source);
+        return source.actions().stream()
+                .filter(each -> Language.of(each.text()) != Language.COMMAND
+                        || Command.in(each.text()).filter(Command::isSaved).isPresent())
+                .filter(each -> due.contains(each) || (allStatements && Language.of(each.text()) == Language.JAVA))
+                .toList();
+    }
+
+    /** Runs the actions and then the command. An action counts as run once it begins, so those after a Ctrl-C stay due. */
+    Reply run(List<ParsedInput> actions, String command, Reply.Ending atEnd) {
+        Iterator<ParsedInput> remaining = actions.iterator();
+        return Reply.run(
+                InputReader.write(ParsedInput.texts(actions)) + command,
+                (input, run) -> {
+                    if (remaining.hasNext()) {
+                        edits.noteRun(remaining.next());
+                    }
+                    return run.get();
+                },
+                atEnd);
     }
 
     /** Loads the program and names it. Returns false if it has shown why it cannot. */
@@ -96,7 +123,8 @@ final class SavedProgram {
         String name = program.file().name();
         lesson.session()
                 .screen()
-                .show(Page.of(Span.faint(program.copiedFrom(source)
+                .show(Page.of(Span.faint(program.otherFiles()
+                        .originOf(source)
                         .map(other -> Texts.of("Checking {0}, copied from {1} when you opened it.", name, other))
                         .orElseGet(() -> Texts.of("Checking {0} as it is saved.", name)))));
         return true;

@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.Iterator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import quorumbook.labs.io.AtomicFiles;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.Typed;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.file.SavedText;
@@ -16,8 +18,12 @@ import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ProgramSource;
-import quorumbook.repl.workbook.LessonDefinitions;
+import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.program.LessonDefinitions;
+import quorumbook.repl.workbook.program.SourceEdits;
 
 /** The text of {@code /edit} where no program is asked for. It has the definitions, and the Java that did not compile. */
 final class ScratchFiles {
@@ -33,13 +39,20 @@ final class ScratchFiles {
 
     /** Adds what was defined at the prompt. After a restart the file's own version may be the newer one, so it stays. */
     void addDefinitions(Workbook workbook, Path file) throws IOException, InterruptedException {
-        ProgramSource text = parse(workbook, Files.exists(file) ? SavedText.read(file) : starter(workbook));
+        ProgramSource before = parse(workbook, Files.exists(file) ? SavedText.read(file) : starter(workbook));
+        ProgramSource text = before;
         for (String definition : workbook.definitions()) {
             ParsedInput each = ParsedInput.of(definition);
             boolean isNewer = known.containsKey(file)
                     ? !known.get(file).contains(definition)
                     : text.declarations().stream().noneMatch(each::redefines);
-            text = isNewer ? text.with(each, List.of(), any -> false) : text;
+            text = isNewer ? SourceEdits.with(text, each, List.of(), any -> false) : text;
+        }
+        if (!text.inputs().containsAll(before.inputs())) {
+            keepCopy(
+                    workbook,
+                    before,
+                    "Your typed definitions have replaced those of the file. To get its earlier text: {0}");
         }
         // The editor restores unsaved text only if the file was not written since.
         if (!Files.exists(file) || !SavedText.read(file).equals(text.text())) {
@@ -52,27 +65,44 @@ final class ScratchFiles {
     Reply run(Workbook workbook, Path file) throws IOException {
         String text = SavedText.read(file);
         workbook.session().interpreters().files().add(file, text);
-        Iterator<String> once = List.of(text).iterator();
-        return Reply.runAll(() -> {
-            if (once.hasNext()) {
-                return Optional.of(once.next());
-            }
-            List<String> definitions = workbook.definitions();
-            List<String> accepted =
-                    workbook.session().typed().all().stream().map(Typed::text).toList();
-            known.put(file, definitions);
-            AtomicFiles.write(
-                    file,
-                    parse(workbook, SavedText.read(file))
-                            .without(each -> text.contains(each.text())
-                                    && (Language.of(each.text()) != Language.JAVA
-                                            || (accepted.contains(each.text())
-                                                    && definitions.stream()
-                                                            .noneMatch(one ->
-                                                                    LessonDefinitions.isWrittenIn(each.text(), one)))))
-                            .text());
-            return Optional.empty();
-        });
+        Set<String> succeeded = new HashSet<>();
+        return Reply.run(
+                text,
+                (input, run) -> {
+                    Turn turn = run.get();
+                    if (turn == Turn.DONE) {
+                        succeeded.add(input.strip());
+                    }
+                    return turn;
+                },
+                () -> removeWhatRan(workbook, file, succeeded));
+    }
+
+    /** Java that threw has run too. A command that failed stays, so that it can be corrected. */
+    private void removeWhatRan(Workbook workbook, Path file, Set<String> succeeded)
+            throws IOException, InterruptedException {
+        List<String> definitions = workbook.definitions();
+        List<String> accepted =
+                workbook.session().typed().all().stream().map(Typed::text).toList();
+        known.put(file, definitions);
+        Predicate<String> isDefinition =
+                java -> definitions.stream().anyMatch(each -> LessonDefinitions.isWrittenIn(java, each));
+        ProgramSource before = parse(workbook, SavedText.read(file));
+        ProgramSource after = before.without(each -> Language.of(each.text()) == Language.JAVA
+                ? accepted.contains(each.text()) && !isDefinition.test(each.text())
+                : succeeded.contains(each.text()));
+        if (!after.text().equals(before.text())) {
+            keepCopy(
+                    workbook,
+                    before,
+                    "The lines that have run were removed from the file. To get its earlier text: {0}");
+            AtomicFiles.write(file, after.text());
+        }
+    }
+
+    private static void keepCopy(Workbook workbook, ProgramSource text, String announcement) throws IOException {
+        Path copy = workbook.programs().keepScratchCopy(workbook.location(), text.text());
+        workbook.screen().show(Page.of(Span.faint(Texts.of(announcement, "/edit " + copy))));
     }
 
     private static ProgramSource parse(Workbook workbook, String text) {

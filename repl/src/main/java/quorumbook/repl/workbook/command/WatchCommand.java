@@ -23,8 +23,8 @@ import quorumbook.repl.input.SolutionFiles;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
-import quorumbook.repl.workbook.LearnerProgram;
 import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.program.LearnerProgram;
 
 /** Checks a file each time it is saved. A file other than the exercise's program is first run from the exercise's beginning. */
 final class WatchCommand implements CommandHandler<Workbook> {
@@ -40,7 +40,7 @@ final class WatchCommand implements CommandHandler<Workbook> {
             return Reply.refused("Which file? /watch my-answer.jsh");
         }
         workbook.session().exercise(); // says what to do where there is none
-        Path file = words.isEmpty() ? program.orElseThrow().file().path() : words.path();
+        Path file = words.isEmpty() ? program.orElseThrow().file().path() : OpenCommand.resolve(workbook, words);
         if (Files.isDirectory(file)) {
             return Reply.refused(Message.of("{0} is a folder. /watch takes one file.", file));
         }

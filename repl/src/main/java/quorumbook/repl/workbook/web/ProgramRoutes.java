@@ -7,17 +7,19 @@ import io.javalin.http.HttpStatus;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.net.http.PageGuard;
-import quorumbook.repl.workbook.LearnerProgram;
-import quorumbook.repl.workbook.ProgramFile;
-import quorumbook.repl.workbook.ProgramFile.Saved;
-import quorumbook.repl.workbook.Starter;
 import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.program.LearnerProgram;
+import quorumbook.repl.workbook.program.ProgramFile;
+import quorumbook.repl.workbook.program.ProgramFile.Saved;
+import quorumbook.repl.workbook.program.Starter;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -27,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
 record ProgramRoutes(Workbook workbook) {
     record Loaded(String name, String path, String text, String version, int line) {}
 
-    record Problem(int from, int to, String message, String advice) {}
+    record Problem(int from, int to, String message, String advice, String severity) {}
 
     @FunctionalInterface
     private interface Route {
@@ -130,13 +132,17 @@ record ProgramRoutes(Workbook workbook) {
 
     private static Object errors(Context request, LearnerProgram program) throws IOException, Refusal {
         Translator translator = Translator.current();
-        return program.errors(text(request)).stream()
-                .map(problem -> new Problem(
-                        problem.from(),
-                        problem.to(),
-                        translator.value(problem.summary()),
-                        translator.value(problem.advice())))
-                .toList();
+        String text = text(request);
+        List<CompileProblem> errors = program.errors(text);
+        return (errors.isEmpty() ? program.warnings(text) : errors)
+                .stream()
+                        .map(problem -> new Problem(
+                                problem.from(),
+                                problem.to(),
+                                translator.value(problem.summary()),
+                                translator.value(problem.advice()),
+                                problem.isError() ? "error" : "warning"))
+                        .toList();
     }
 
     private static String text(Context request) throws IOException, Refusal {

@@ -8,7 +8,7 @@ import { StateEffect, StateField } from '@codemirror/state';
 import { EditorView, keymap, showTooltip } from '@codemirror/view';
 import { byId, element, request } from './page.js';
 
-/** @typedef {{from: number, to: number, message: string, advice: string}} Problem */
+/** @typedef {{from: number, to: number, message: string, advice: string, severity: 'error' | 'warning'}} Problem */
 /** @typedef {import('@codemirror/view').Tooltip | null} Signatures */
 
 const ERRORS_MILLIS = 200;
@@ -33,9 +33,10 @@ const signatures = StateField.define({
  * @param {Problem[]} problems
  */
 function list(view, problems) {
-  byId('problems').replaceChildren(...problems.map(({ from, message, advice }) => {
+  byId('problems').replaceChildren(...problems.map(({ from, message, advice, severity }) => {
     const line = (byId('problems').dataset.textLine ?? '').replace('{0}', `${view.state.doc.lineAt(from).number}`);
     const button = element('button', element('b', line), element('span', message), element('small', advice));
+    button.dataset.severity = severity;
     button.addEventListener('click', () => {
       view.dispatch({ selection: { anchor: Math.min(from, view.state.doc.length) }, scrollIntoView: true });
       view.focus();
@@ -79,7 +80,7 @@ export function javaSupport(lesson) {
     /** @type {Problem[]} */
     const problems = await ask('errors', view);
     if (doc === view.state.doc) list(view, problems);
-    return problems.map(({ from, to, message, advice }) => ({ from, to, severity: 'error', message: `${message}\n${advice}`.trim() }));
+    return problems.map(({ from, to, message, advice, severity }) => ({ from, to, severity, message: `${message}\n${advice}`.trim() }));
   }
 
   /** @type {import('@codemirror/autocomplete').CompletionSource} */

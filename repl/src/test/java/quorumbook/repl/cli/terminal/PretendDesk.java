@@ -104,8 +104,8 @@ final class PretendDesk implements Conversation {
             case "/edit" -> {
                 // Like the real command, it takes long enough for the screen to start listening for Ctrl-C.
                 pause(100);
-                screen.show(
-                        Page.of(Span.plain("edited " + screen.edit(Path.of(words[1]), Integer.getInteger("line", 1)))));
+                screen.show(Page.of(Span.plain(
+                        "edited " + screen.edit(Path.of(words[1]), Integer.getInteger("line", 1), List.of()))));
             }
             case "/happen" ->
                 new Thread(() -> {

@@ -57,6 +57,7 @@ class ProgramFileIT {
 
             // The editor opens at the error. Then the workbook crashes.
             see(tmux.enter("/edit"), "my   note");
+            see(tmux, ": illegal start of expression");
             see(tmux.press("End").type(" // crash").press("C-s"), "Saved.");
             end(tmux, () -> tmux.process().destroyForcibly());
         }

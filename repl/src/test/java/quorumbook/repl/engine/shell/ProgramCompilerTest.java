@@ -59,6 +59,8 @@ final class ProgramCompilerTest {
             new Watcher() { public void process(WatchedEvent e) { zk.close(); } }; | Catch this one inside the method
             class A { void a() { zk.close(); } }                           | Add "throws Exception"
             for (int i = 0; ; i++) { Runnable r = () -> report(p + i); }   | var iCopy = i;
+            report($bank);                                                 | given("bank")
+            report(<your-name>);                                           | Replace <your-name>
             int n = 0; Runnable r = () -> n++;                             | AtomicInteger
             synchronized (this) {}                                         | synchronized (lock)
             Watcher w = e -> zk.register(w);                               | inside its own declaration
@@ -224,5 +226,24 @@ final class ProgramCompilerTest {
         assertThat(COMPILER.explain(WATCHER, WATCHER.indexOf("path);"), List.of()))
                 .flatMap(JavadocEntry::signatures)
                 .containsExactly("void show(String text)");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            25 | void f() { IO.println(1); }
+            25 | import module java.base;
+            22 | Consumer<String> c = _ -> {};
+            21 | List.of(1).getFirst();
+            21 | Thread.startVirtualThread(() -> {});
+            21 | int f(Object o) { return switch (o) { case String s -> 1; default -> 2; }; }
+            21 | record P(int x) { boolean f(Object o) { return o instanceof P(int y); } }
+            19 | Thread.sleep(Duration.ZERO);
+            19 | try (var pool = Executors.newCachedThreadPool()) {}
+            """)
+    void newerJavaCompilesOrNamesTheVersionThatItNeeds(int version, String java) {
+        assertThat(COMPILER.errors("a.jsh", java, List.of()))
+                .hasSize(Runtime.version().feature() < version ? 1 : 0)
+                .allMatch(each -> each.advice().contains("needs Java " + version)
+                        && !each.message().contains("--enable"));
     }
 }

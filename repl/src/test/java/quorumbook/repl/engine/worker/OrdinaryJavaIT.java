@@ -259,7 +259,7 @@ final class OrdinaryJavaIT {
         assertThat(open("A.java", program.formatted("if (args.length == 0) System.exit(2);")))
                 .contains("main was called without arguments");
         assertThat(open("A.java", program.formatted("throw new Error();"))).doesNotContain("without arguments");
-        assertThat(open("A.java", "class A { public void main(String[] args) {} }"))
+        assertThat(open("A.java", "class A { public void main(String args) {} }"))
                 .contains("is not run");
     }
 

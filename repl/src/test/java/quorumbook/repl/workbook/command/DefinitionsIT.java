@@ -75,4 +75,18 @@ class DefinitionsIT extends AtThePrompt {
 
         assertThat(screen.text()).contains("==> 42");
     }
+
+    @Test
+    void aCommandThatFailedStaysInTheScratchFile() {
+        restart();
+        workbook.navigator().open(KINDS);
+        addedInEditor = "zk create /a\nzk craete /b\n";
+
+        dialogue.submit("/edit");
+
+        Path file = workbook.programs().scratchFile(workbook.location());
+        assertThat(file).hasContent("zk craete /b");
+        assertThat(file.resolveSibling("node-kinds.1.jsh")).hasContent(addedInEditor);
+        assertThat(screen.text()).contains("node-kinds.1.jsh");
+    }
 }

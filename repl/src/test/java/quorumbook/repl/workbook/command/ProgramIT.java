@@ -3,11 +3,17 @@ package quorumbook.repl.workbook.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,11 +21,13 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.engine.advice.ProgramWarnings;
+import quorumbook.repl.file.SavedText;
 import quorumbook.repl.input.SubmittedProgram;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.workbook.Journal;
-import quorumbook.repl.workbook.Starter;
 import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.program.Starter;
 
 /** The file of a programming exercise is the program, however its text got there. */
 @Tag("ci")
@@ -113,9 +121,10 @@ class ProgramIT extends AtThePrompt {
 
         restart();
         assertThat(type("/check")).contains("Solved");
-        type("/drop read");
+        String dropped = type("/drop read");
         assertThat(file).content().doesNotContain(READ);
-        assertThat(file.resolveSibling("java-client.1.jsh")).content().contains(READ);
+        undo(dropped);
+        assertThat(file).content().contains(READ);
     }
 
     @Test
@@ -133,7 +142,9 @@ class ProgramIT extends AtThePrompt {
                 .doesNotContain("BadVersion");
         Files.writeString(mine, PUT + READ);
         assertThat(type("/open " + mine + "\n/check")).contains("Solved");
-        assertThat(file.resolveSibling("java-client.2.jsh")).doesNotExist();
+        Files.writeString(file, READ + PUT);
+        undo(type("/open " + mine));
+        assertThat(file).hasContent(READ + PUT);
         Files.writeString(mine, PUT);
         assertThat(type("/open " + mine + "\n/check")).contains("cannot be checked yet");
     }
@@ -211,6 +222,95 @@ class ProgramIT extends AtThePrompt {
                     return watching.isDone();
                 }))
                 .isTrue();
+    }
+
+    /** Types the command that the last announcement names. */
+    private void undo(String shown) {
+        assertThat(shown).contains("To undo: ");
+        type(shown.replaceFirst("(?s).*To undo: ([^\n]*).*", "$1"));
+    }
+
+    @Test
+    void inAnyOrderOfMistakesTheFileChangesOnlyAsAnnounced() throws IOException {
+        String right =
+                "// mine\nint any = -1, other = 0;\nList<String> none = List.of();\n" + PUT.replace("-1", "any") + READ;
+        Files.writeString(file, right);
+        List<String> rejected = List.of(
+                "int twice(int x) { return x * 2 }",
+                "String read(String path);",
+                "void put(String, String text) {}",
+                "class Mine { String read(String path) { return 1; } }",
+                "int any = \"text\"");
+        List<String> breaking = List.of(
+                "import java.awt.*;",
+                "String any = \"hello\"",
+                "String read(String path) { return later(); }",
+                "/drop any");
+        List<String> harmless = List.of("/drop other", "String read(int other) { return null; }", "/edit --starter");
+        List<String> all = new ArrayList<>(
+                Stream.of(rejected, breaking, harmless).flatMap(List::stream).toList());
+        Collections.shuffle(all, new Random(1));
+
+        for (String input : all) {
+            String shown = type(input);
+            assertThat(shown.contains("does not compile now")).as(shown).isEqualTo(breaking.contains(input));
+            if (rejected.contains(input)) {
+                assertThat(shown).contains("was not written to");
+            } else {
+                undo(shown);
+            }
+            assertThat(Files.readString(file)).as(shown).isEqualToIgnoringNewLines(right);
+            assertThat(type("read(\"/none\") + any")).as(shown).contains("null-1");
+        }
+        rejected.forEach(this::type);
+        assertThat(type("/check")).contains("Solved");
+    }
+
+    @Test
+    void aStatementThatTheCheckDoesNotRunIsNamedWhereverItIsSeen() throws Exception {
+        String warning = "the check does not run this statement";
+        Files.writeString(file, "int any;\nany = -1;\n" + PUT.replace("-1", "any") + READ);
+        Files.writeString(SavedText.recoveryFile(file), "// unsaved");
+
+        assertThat(type("/open java-client.jsh")).contains("java-client.jsh:2: " + warning);
+        assertThat(type("any=7")).contains(warning, "any=7");
+        assertThat(type("/check")).containsSubsequence("BadVersion", "java-client.jsh:2: " + warning, "was not saved");
+        assertThat(ProgramWarnings.notes(
+                        workbook.lesson().submission(), workbook.session().lab()))
+                .singleElement()
+                .asString()
+                .contains("Line 2: " + warning);
+
+        restart();
+        assertThat(workbook.navigator().resume().plainText())
+                .contains("was not saved")
+                .doesNotContain("/restore");
+    }
+
+    @Test
+    void aTypedVariableJoinsTheFileInItsEncodingAndOneOverloadCanBeDropped() throws IOException {
+        type("int any = -1");
+        Files.writeString(
+                file, ("// café\n" + PUT.replace("-1", "any") + READ).replace("\n", "\r\n"), StandardCharsets.UTF_16);
+
+        assertThat(type("/open java-client.jsh")).contains("Added any");
+        assertThat(type("int read(int n) { return n; }")).contains("still has read(String)");
+        assertThat(type("/drop read")).contains("read(String), read(int)").doesNotContain("Removed");
+        assertThat(type("/drop read(int n)\nread(\"/none\")")).contains("Removed read(int)", "==> null");
+        assertThat(file).content(StandardCharsets.UTF_16).contains("int any = -1;\r\n", "// café\r\n");
+    }
+
+    @Test
+    void theCommandsAfterACtrlCStillRunBeforeTheCheck() throws Exception {
+        Files.writeString(
+                file,
+                PUT + READ + "{ System.out.println(\"blocks\"); new CountDownLatch(1).await(); }\nzk create /later\n");
+        CompletableFuture<String> first = CompletableFuture.supplyAsync(() -> type("/check"));
+        await("blocks");
+        dialogue.interrupt();
+
+        assertThat(first.get()).doesNotContain("/later");
+        assertThat(type("/check")).containsSubsequence("Created /later", "Solved");
     }
 
     private void await(String text) throws InterruptedException {

@@ -19,8 +19,8 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.workbook.Journal;
-import quorumbook.repl.workbook.Starter;
 import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.program.Starter;
 
 /** A learner works through the project that docs/courses.md shows. Its Java is read from that page. */
 @Tag("ci")

@@ -73,7 +73,7 @@ class PromptConversationTest extends AtThePrompt {
         assertThat(dialogue.inputs(program.replace("Builds it.", "main() builds it.")))
                 .endsWith(call);
         assertThat(dialogue.inputs(program + "int a = 1;")).doesNotContain(call);
-        assertThat(dialogue.inputs("class Tree { void main() {} }")).hasSize(1);
+        assertThat(dialogue.inputs("class Tree { void main(int n) {} }")).hasSize(1);
     }
 
     @Test

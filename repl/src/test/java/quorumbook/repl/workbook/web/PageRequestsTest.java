@@ -16,7 +16,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.workbook.ProgramFile;
+import quorumbook.repl.workbook.program.ProgramFile;
 
 /** What the page's requests can and cannot do. The open lesson has no servers. */
 class PageRequestsTest extends WorkbookWithPage {

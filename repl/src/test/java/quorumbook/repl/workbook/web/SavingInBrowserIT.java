@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import quorumbook.labs.await.Eventually;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.net.http.WebServer;
-import quorumbook.repl.workbook.ProgramFile;
+import quorumbook.repl.workbook.program.ProgramFile;
 
 /** The ways in which the editor's text could be lost. */
 class SavingInBrowserIT extends PageInBrowser {

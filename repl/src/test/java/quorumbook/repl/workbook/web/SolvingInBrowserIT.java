@@ -56,6 +56,11 @@ class SolvingInBrowserIT extends PageInBrowser {
         awaitText(".cm-lintRange-error", "valeu");
         assertThat(text("#problems")).contains("Line 5", "cannot find symbol");
 
+        write("void follow(String path) {}\n" + READS_THEN_WATCHES);
+        awaitText(".cm-lintRange-warning", "void");
+        assertThat(text("#problems")).contains("Line 1", "declared again in line 2");
+        picture("editor-warning", "light", 1366, 768);
+
         write(READS_THEN_WATCHES);
         press("Enter", CTRL);
         assertThat(dialogue.submit(takeClick())).isEqualTo(Turn.FAILED);

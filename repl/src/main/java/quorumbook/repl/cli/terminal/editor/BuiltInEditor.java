@@ -6,6 +6,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import org.slf4j.LoggerFactory;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.cli.terminal.editor.KeyReader.Keystroke;
 import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Screen.EditResult;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.look.Columns;
@@ -35,6 +37,7 @@ public final class BuiltInEditor extends CodeNano {
 
     private final EditedFile file;
     private final int firstLine;
+    private final List<Screen.LineNote> notes;
     private final Look look;
     private final KeyReader reader = new KeyReader(bindingReader);
     private final EditingKeys editing = new EditingKeys(code, reader);
@@ -51,10 +54,13 @@ public final class BuiltInEditor extends CodeNano {
         CONFIRM_REPLACE
     }
 
-    private BuiltInEditor(Terminal terminal, Look look, String name, EditedFile file, int line) throws IOException {
+    private BuiltInEditor(
+            Terminal terminal, Look look, String name, EditedFile file, int line, List<Screen.LineNote> notes)
+            throws IOException {
         super(terminal, name);
         this.file = file;
         this.look = look;
+        this.notes = notes;
         firstLine = line;
         highlight = look.colours() == Look.Colours.ON;
         // The key map is the only place where nano's loop lets a subclass handle a key.
@@ -68,9 +74,10 @@ public final class BuiltInEditor extends CodeNano {
     }
 
     /** Runs until the user leaves it. The first line is 1. */
-    public static EditResult edit(Terminal terminal, Look look, Path path, int line) throws IOException {
-        BuiltInEditor editor =
-                new BuiltInEditor(terminal, look, String.valueOf(path.getFileName()), new EditedFile(path), line);
+    public static EditResult edit(Terminal terminal, Look look, Path path, int line, List<Screen.LineNote> notes)
+            throws IOException {
+        BuiltInEditor editor = new BuiltInEditor(
+                terminal, look, String.valueOf(path.getFileName()), new EditedFile(path), line, notes);
         terminal.writer().write(LineReaderImpl.BRACKETED_PASTE_ON);
         try {
             editor.run();
@@ -97,7 +104,8 @@ public final class BuiltInEditor extends CodeNano {
         List<String> lines = List.of(recovered.orElse(file.savedText()).split("\n", -1));
         int line = Math.max(0, Math.min(firstLine, lines.size()) - 1);
         String text = code.expanded(lines.get(line));
-        int top = Math.max(0, line - (size.getRows() - RESERVED_ROWS));
+        int top =
+                Math.max(0, line - (size.getRows() - RESERVED_ROWS - noteRows().size()));
         code.restore(
                 new Snapshot(lines, line, text.length() - text.stripLeading().length(), top));
     }
@@ -238,8 +246,20 @@ public final class BuiltInEditor extends CodeNano {
                 .rows(Page.of(Span.plain(status())), width).stream()
                         .limit(size.getRows() / 4)
                         .forEach(row -> footer.add(new AttributedString(row.text() + "\n", AttributedStyle.BOLD)));
+        footer.addAll(noteRows());
         footer.add(new AttributedString(
                 Columns.cut(" " + look.words(shortcuts) + " ".repeat(width), width, ""), AttributedStyle.INVERSE));
         return footer;
+    }
+
+    /** The note that is nearest to the cursor comes first, in case they do not all fit. */
+    private List<AttributedString> noteRows() {
+        return notes.stream()
+                .sorted(Comparator.comparingInt(note -> Math.abs(note.line() - 1 - code.getLine())))
+                .flatMap(note ->
+                        new PageWriter(look).rows(Page.of(Span.plain(note.text())), size.getColumns() - 1).stream())
+                .limit(size.getRows() / 5)
+                .map(row -> new AttributedString(row.text() + "\n", AttributedStyle.BOLD))
+                .toList();
     }
 }

@@ -1,12 +1,8 @@
 package quorumbook.repl.cli.terminal.editor;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,12 +17,10 @@ import org.slf4j.LoggerFactory;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.lessons.text.DecodedText;
 import quorumbook.lessons.text.LimitedInput;
-import quorumbook.lessons.text.NotTextException;
 import quorumbook.repl.file.SavedText;
 
 /** Reads and saves the built-in editor's file. The editor sees line feeds only; the file keeps its encoding and line ends. */
 final class EditedFile {
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     private final Path file;
     private final Path recovery;
@@ -38,7 +32,7 @@ final class EditedFile {
     EditedFile(Path path) throws IOException {
         // A save must replace the target of a symbolic link, not the link.
         file = path.toRealPath();
-        recovery = sibling(".unsaved");
+        recovery = SavedText.recoveryFile(file);
         savedTime = Files.getLastModifiedTime(file);
         savedBytes = LimitedInput.read(file, DecodedText.MAX_FILE_BYTES);
         String text = SavedText.of(savedBytes);
@@ -62,7 +56,7 @@ final class EditedFile {
             throw new AccessDeniedException(file.toString());
         }
         String content = (text.isEmpty() || text.endsWith("\n") ? text : text + "\n").replace("\n", lineEnd);
-        Optional<byte[]> encoded = inSameEncoding(content);
+        Optional<byte[]> encoded = SavedText.encodeLike(savedBytes, content);
         Optional<Path> backup = wasChangedElsewhere() || (exists && encoded.isEmpty())
                 ? Optional.of(Files.copy(file, nextBackup()))
                 : Optional.empty();
@@ -82,21 +76,6 @@ final class EditedFile {
         savedTime = Files.getLastModifiedTime(file);
         discardUnsaved();
         return backup;
-    }
-
-    /** Empty if the workbook would read another text from those bytes. */
-    private Optional<byte[]> inSameEncoding(String content) {
-        try {
-            Charset encoding = DecodedText.of(savedBytes).encoding();
-            if (encoding.equals(UTF_16)) {
-                encoding = savedBytes[0] == (byte) 0xff ? UTF_16LE : UTF_16BE;
-            }
-            String mark = new String(savedBytes, encoding).startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK : "";
-            byte[] bytes = (mark + content).getBytes(encoding);
-            return SavedText.of(bytes).equals(content) ? Optional.of(bytes) : Optional.empty();
-        } catch (NotTextException e) {
-            return Optional.empty();
-        }
     }
 
     /** Writes the recovery file. A failure must not interrupt typing, and the next save reports its cause. */

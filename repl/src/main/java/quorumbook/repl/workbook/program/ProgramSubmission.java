@@ -1,4 +1,4 @@
-package quorumbook.repl.workbook;
+package quorumbook.repl.workbook.program;
 
 import java.util.Collections;
 import java.util.List;
@@ -13,8 +13,13 @@ import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ProgramSource;
 import quorumbook.repl.input.SubmittedProgram;
 
-/** Writes the submission of a programming exercise: the program with its line numbers, what it uses, and the attempt's set-up. */
-record ProgramSubmission(LearnerProgram program, AttemptSession session, Reading reading) {
+/**
+ * Writes the submission of a programming exercise: the program with its line numbers, what it uses, and the attempt's set-up.
+ *
+ * @param inputs those of the attempt, in their order
+ */
+public record ProgramSubmission(
+        LearnerProgram program, AttemptSession session, Examples examples, List<String> inputs) {
     /** Java reaches the cluster only through these. */
     private static final Set<String> CLUSTER_ACCESS =
             Set.of("zk", "admin", "producer(", "consumer(", "connectString(", "bootstrapServers(");
@@ -23,13 +28,20 @@ record ProgramSubmission(LearnerProgram program, AttemptSession session, Reading
             Pattern.compile("zk\\s+(?:ls|get|stat|getAcl)\\b|kafka-.*--(?:describe|list)\\b");
 
     /** @param header two lines; they replace the file's first two if those are free, and otherwise go to the end */
-    String text(ProgramSource code, String header) {
+    public String text(ProgramSource code, String header) {
         List<ParsedInput> typed = typed(code);
         List<ParsedInput> helpers = program.helpersOf(
                 Stream.concat(code.inputs().stream(), typed.stream()).toList());
+        // A statement that only sets a variable stays in its line, where the grader's warning finds it.
+        List<ParsedInput> warned = program.withWarnings(code).stream()
+                .filter(each ->
+                        inputs.contains(each.text()) && !typed.contains(each) && !usesCluster(List.of(each), code))
+                .toList();
         // A hand-in that was opened again has an outdated header.
         String body = Submission.withoutHeader(
-                reading.id().toString(), code.map(each -> written(each, code)).text());
+                program.starter().lesson().toString(),
+                code.map(each -> written(each, code.actions().contains(each) && !warned.contains(each)))
+                        .text());
         String all = new SubmittedProgram(body, InputReader.write(general(helpers)), InputReader.write(general(typed)))
                 .text();
         String free = "//\n//\n";
@@ -37,11 +49,11 @@ record ProgramSubmission(LearnerProgram program, AttemptSession session, Reading
     }
 
     /** An action that has run becomes a comment. It is among the typed inputs, in the order in which it ran. */
-    private String written(ParsedInput input, ProgramSource code) {
+    private String written(ParsedInput input, boolean isAction) {
         boolean hasRun = session.typed().all().stream()
                 .anyMatch(typed ->
                         typed.text().equals(input.text()) || typed.text().startsWith(input.text() + " //"));
-        return hasRun && code.actions().contains(input)
+        return hasRun && isAction
                 ? input.text().replaceAll("(?m)^", "// ")
                 : general(List.of(input)).get(0);
     }
@@ -58,28 +70,42 @@ record ProgramSubmission(LearnerProgram program, AttemptSession session, Reading
         boolean keepsExamples = program.starter()
                 .book()
                 .course()
-                .flatMap(course -> course.lab(reading.id()))
+                .flatMap(course -> course.lab(program.starter().lesson()))
                 .isPresent();
         List<ParsedInput> helpers = program.helpersOf(code.inputs());
         List<ParsedInput> implementations = code.declarations().stream()
                 .filter(each -> !keepsExamples && program.hasRequiredName(each))
                 .toList();
-        List<ParsedInput> own = Waits.between(session.typed().all()).stream()
+        List<ParsedInput> own = inputs.stream()
                 .filter(each -> keepsExamples
                         || Language.of(each) == Language.COMMAND
-                        || !(reading.isExample(each) || ONLY_READS.matcher(each).lookingAt()))
+                        || !(examples.contain(each) || ONLY_READS.matcher(each).lookingAt()))
                 .map(ParsedInput::of)
                 .filter(each -> !each.isDeclaration() || each.isVariable())
                 .filter(each -> implementations.stream().noneMatch(each::needs))
                 .filter(each -> Stream.concat(code.declarations().stream(), helpers.stream())
                         .noneMatch(each::redefines))
                 .toList();
+        boolean commandsUseVariables = own.stream()
+                .flatMap(each -> each.names().stream())
+                .anyMatch(name -> own.stream()
+                        .anyMatch(each -> each.text().replace("${", "$").contains("$" + name)));
+        boolean keepsJava = commandsUseVariables || usesCluster(own, code);
+        return own.stream()
+                .filter(each -> keepsJava || Language.of(each.text()) != Language.JAVA)
+                .toList();
+    }
+
+    private boolean usesCluster(List<ParsedInput> java, ProgramSource code) {
         List<ParsedInput> definitions = Stream.concat(code.declarations().stream(), program.availableHelpers().stream())
                 .toList();
-        boolean javaUsesCluster = Stream.concat(own.stream(), ParsedInput.neededBy(own, definitions).stream())
+        return Stream.concat(java.stream(), ParsedInput.neededBy(java, definitions).stream())
                 .anyMatch(each -> !Collections.disjoint(each.uses(), CLUSTER_ACCESS));
-        return own.stream()
-                .filter(each -> javaUsesCluster || Language.of(each.text()) != Language.JAVA)
-                .toList();
+    }
+
+    /** Whether the file has all of the learner's work, so that a check needs none of the inputs. */
+    public boolean isAllInFile() {
+        return program.hasOwnCode()
+                && program.readable().filter(code -> typed(code).isEmpty()).isPresent();
     }
 }

@@ -1,11 +1,9 @@
-package quorumbook.repl.workbook;
+package quorumbook.repl.workbook.program;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -13,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.text.Texts;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.file.LessonFiles;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.file.Sha256;
 
@@ -86,6 +85,10 @@ public final class ProgramFile {
         return read().equals(Saved.of(isOnDisk ? SavedText.read(startCopy()) : origin.start()));
     }
 
+    boolean isStart(String text) throws IOException {
+        return text.equals(origin.start());
+    }
+
     /** Returns the text that a new file would have now, which from now on counts as untouched. */
     synchronized String renewStart() throws IOException {
         create();
@@ -140,7 +143,11 @@ public final class ProgramFile {
             files.keepCopy(lesson, unwritten.version().equals(expected.version()) ? expected.text() : unwritten.text());
         }
         // The learner may have made it a link into a repository.
-        AtomicFiles.writeDurably(exists ? path().toRealPath() : path(), text);
+        Path target = exists ? path().toRealPath() : path();
+        Optional<byte[]> encoded = exists ? SavedText.encodeLike(Files.readAllBytes(target), text) : Optional.empty();
+        AtomicFiles.writeDurably(
+                target,
+                encoded.filter(bytes -> bytes.length <= MAX_BYTES).orElse(text.getBytes(StandardCharsets.UTF_8)));
         unwritten = null;
         return true;
     }
@@ -160,8 +167,23 @@ public final class ProgramFile {
 
     /** Returns the numbered file beside this one that has the text. */
     public Path keepCopy(String text) throws IOException {
-        List<Path> copy = new ArrayList<>();
-        files.locked(() -> copy.add(files.keepCopy(lesson, text)));
-        return copy.get(0);
+        return files.lockAndKeepCopy(lesson, text);
+    }
+
+    /** The screen names this file and its copies without their folder. A file of that name in the current folder comes first. */
+    public Path resolve(Path typed) {
+        boolean isOurs = typed.toString().equals(name()) || isNameOfCopy(typed.toString());
+        return isOurs && !Files.exists(typed) ? path().resolveSibling(typed) : typed;
+    }
+
+    public boolean isCopy(Path other) throws IOException {
+        Path beside = path().resolveSibling(String.valueOf(other.getFileName()));
+        return isNameOfCopy(String.valueOf(other.getFileName()))
+                && Files.exists(beside)
+                && Files.isSameFile(beside, other);
+    }
+
+    private boolean isNameOfCopy(String name) {
+        return name.matches(lesson.name() + "\\.\\d+\\.jsh");
     }
 }

@@ -1,4 +1,4 @@
-package quorumbook.repl.input;
+package quorumbook.repl.workbook.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,11 +6,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import quorumbook.repl.input.InputReader;
+import quorumbook.repl.input.ParsedInput;
+import quorumbook.repl.input.ProgramSource;
+import quorumbook.repl.input.SolutionFiles;
+import quorumbook.repl.input.SubmittedProgram;
 
-class ProgramSourceTest {
+class SourceEditsTest {
     private static String with(String program, String declaration) {
-        return new ProgramSource(program, InputReader.FOR_VALID_JAVA)
-                .with(ParsedInput.of(declaration), List.of(), any -> false)
+        return SourceEdits.with(
+                        new ProgramSource(program, InputReader.FOR_VALID_JAVA),
+                        ParsedInput.of(declaration),
+                        List.of(),
+                        any -> false)
                 .text();
     }
 
@@ -108,5 +116,69 @@ class ProgramSourceTest {
         assertThat(text).startsWith("int n = one();\n");
         assertThat(InputReader.FOR_VALID_JAVA.inputsOfProgram(text.replace("\n", "\r\n")))
                 .containsExactly("int one() { return 1; }", "int n = one();", "/predict a b");
+    }
+
+    private static String without(String program, String name) {
+        return SourceEdits.without(new ProgramSource(program, InputReader.FOR_VALID_JAVA), each -> each.isCalled(name))
+                .text();
+    }
+
+    @Test
+    void aRetypedRecordStaysAboveItsUse() {
+        String program = with("record Job(String id) {}\nList<Job> jobs = null;\n", "enum State { NEW }");
+
+        assertThat(with(program, "record Job(State s) {}"))
+                .isEqualTo("enum State { NEW }\n\nrecord Job(State s) {}\nList<Job> jobs = null;\n");
+    }
+
+    @Test
+    void aLaterHelperGoesAboveTheInitializerThatRunsIt() {
+        assertThat(with("int f() { return g(); }\nint n = f();\n", "int g() { return 1; }"))
+                .containsSubsequence("int f()", "int g()", "int n");
+    }
+
+    @Test
+    void aCorrectedImportReplacesTheWrongOne() {
+        assertThat(with("import java.awt.List;\nimport java.sql.*;\n", "import java.util.List"))
+                .isEqualTo("import java.util.List;\nimport java.sql.*;\n");
+    }
+
+    @Test
+    void theOtherDeclarationsOfAnInputAndItsCommentsStay() {
+        assertThat(without("package a;\nclass Helper {}\n// mine\nclass Mine {}\n", "Helper"))
+                .isEqualTo("package a;\n\n// mine\nclass Mine {}\n");
+        assertThat(without("int sent = 0, failed = 0; // counts\n", "sent")).isEqualTo("int failed = 0; // counts\n");
+        assertThat(with("final Map<A, B> a, b = f(1, 2), c; // maps\n", "int b = 1"))
+                .isEqualTo("final Map<A, B> a; int b = 1; final Map<A, B> c; // maps\n");
+    }
+
+    @Test
+    void aSignatureDropsOneOverload() {
+        String program = "void show(List<String> all, int n) {}\nvoid show(String one) {}\n";
+
+        assertThat(without(program, "show(List<String> all, int n)")).isEqualTo("void show(String one) {}\n");
+        assertThat(without(program, "show(String)")).isEqualTo("void show(List<String> all, int n) {}\n");
+    }
+
+    @Test
+    void repairingAMissingBraceInAnIndentedFileKeepsTheMethodsBelow() {
+        assertThat(with("  void f() {\n    if (true) {\n  }\n\n  void g() {}\n  // end\n", "void f() {}"))
+                .isEqualTo("void f() {}\n\n  void g() {}\n  // end\n");
+    }
+
+    @Test
+    void repairingAnExtraBraceRemovesTheRestOfTheOldBody() {
+        assertThat(with("void f() {\n  a();\n  }\n  int b = 1;\n}\n\nvoid g() {}\n", "void f() {}"))
+                .isEqualTo("void f() {}\n\nvoid g() {}\n");
+    }
+
+    @Test
+    void aWrappedCommandBecomesACommentInAllItsLines() {
+        ProgramSource program =
+                new ProgramSource("kafka-topics --create\n  --partitions 3\nint n;\n", InputReader.FOR_VALID_JAVA);
+
+        assertThat(program.map(each -> each.isDeclaration() ? each.text() : "// " + each.text())
+                        .text())
+                .isEqualTo("// kafka-topics --create --partitions 3\n\nint n;\n");
     }
 }

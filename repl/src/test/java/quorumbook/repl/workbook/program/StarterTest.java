@@ -1,4 +1,4 @@
-package quorumbook.repl.workbook;
+package quorumbook.repl.workbook.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +11,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.input.JavaWords;
 import quorumbook.repl.page.look.Columns;
+import quorumbook.repl.workbook.TaskText;
 
 @Tag("slow")
 class StarterTest {
@@ -23,7 +24,7 @@ class StarterTest {
     @ParameterizedTest
     @MethodSource("exercises")
     void aNewFileHasTheTaskAndTheStartersCodeWithin80Columns(LessonId exercise) {
-        Starter starter = new Starter(BOOK, exercise);
+        Starter starter = new Starter(BOOK, exercise, TaskText.FOR_STARTERS);
         String text = starter.withTask(starter.code());
 
         assertThat(text.lines()).allMatch(line -> Columns.of(line) <= 80);

@@ -1,4 +1,4 @@
-package quorumbook.repl.workbook;
+package quorumbook.repl.file;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,25 +18,23 @@ import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.file.FolderLock;
-import quorumbook.repl.file.StoredFile;
 
 /**
  * A folder with a file {@code TRACK/NAME.jsh} for each lesson, which several workbooks may share. Code that would otherwise be
  * lost is kept beside it, as {@code NAME.1.jsh} and so on.
  */
-final class LessonFiles {
+public final class LessonFiles {
     private final Path folder;
 
     /** What this workbook has put into each file, or has adopted. */
     private final Map<Path, String> own = new HashMap<>();
 
-    LessonFiles(Path folder) {
+    public LessonFiles(Path folder) {
         this.folder = folder;
     }
 
     /** Treats the present files as this workbook's own, so they are replaced without a copy. No other workbook may be open. */
-    void adopt() {
+    public void adopt() {
         if (!Files.isDirectory(folder)) {
             return;
         }
@@ -51,16 +49,16 @@ final class LessonFiles {
         }
     }
 
-    Path track(LessonId lesson) {
+    public Path track(LessonId lesson) {
         return folder.resolve(lesson.track());
     }
 
-    Path file(LessonId lesson) {
+    public Path file(LessonId lesson) {
         return track(lesson).resolve(lesson.name() + ".jsh");
     }
 
     /** Another workbook may rename the file at any moment. */
-    Optional<String> read(LessonId lesson) throws IOException {
+    public Optional<String> read(LessonId lesson) throws IOException {
         try {
             return Files.exists(file(lesson)) ? Optional.of(StoredFile.text(file(lesson))) : Optional.empty();
         } catch (NoSuchFileException e) {
@@ -68,13 +66,20 @@ final class LessonFiles {
         }
     }
 
+    /** See {@link #keepCopy}. */
+    public Path lockAndKeepCopy(LessonId lesson, String text) throws IOException {
+        List<Path> copy = new ArrayList<>();
+        locked(() -> copy.add(keepCopy(lesson, text)));
+        return copy.get(0);
+    }
+
     /** The methods below must be called with this lock. */
-    void locked(FolderLock.Action action) throws IOException {
+    public void locked(FolderLock.Action action) throws IOException {
         FolderLock.holding(folder, action);
     }
 
     /** Replaces the lesson's file. It keeps a copy of what another workbook wrote there. */
-    void replace(LessonId lesson, String text) throws IOException {
+    public void replace(LessonId lesson, String text) throws IOException {
         Path file = file(lesson);
         boolean wasOwn = keepUnlessOwn(lesson, file, text);
         AtomicFiles.writeDurably(file, text);
@@ -88,7 +93,7 @@ final class LessonFiles {
     }
 
     /** Renames the lesson's file, if it exists, and treats the target as {@link #replace} does. */
-    void rename(LessonId lesson, String name) throws IOException {
+    public void rename(LessonId lesson, String name) throws IOException {
         Path file = file(lesson);
         Path target = file.resolveSibling(name);
         if (Files.isRegularFile(file)) {
@@ -99,7 +104,7 @@ final class LessonFiles {
     }
 
     /** Returns the numbered file that has this text. */
-    Path keepCopy(LessonId lesson, String text) throws IOException {
+    public Path keepCopy(LessonId lesson, String text) throws IOException {
         List<Path> same = copiesOf(lesson, text);
         if (!same.isEmpty()) {
             return same.get(0);

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class DeclaredNamesTest {
+class ParsedInputTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             int f(int a) { return 1; }        | static long f(final int b) throws Exception { return 2; }
@@ -21,7 +21,7 @@ class DeclaredNamesTest {
             package a; class Box {}           | package a; class Box { int size; }
             """)
     void theLaterReplacesTheEarlier(String earlier, String later) {
-        assertThat(DeclaredNames.withoutReplaced(List.of(earlier, "f()", later), true))
+        assertThat(ParsedInput.withoutReplaced(List.of(earlier, "f()", later), true))
                 .containsExactly("f()", later);
     }
 
@@ -36,14 +36,14 @@ class DeclaredNamesTest {
             /restart zk1         | /restart zk1
             """)
     void bothStay(String earlier, String later) {
-        assertThat(DeclaredNames.withoutReplaced(List.of(earlier, later), true)).containsExactly(earlier, later);
+        assertThat(ParsedInput.withoutReplaced(List.of(earlier, later), true)).containsExactly(earlier, later);
     }
 
     @Test
     void aVariableCanBeAStep() {
         List<String> steps = List.of("var made = create(1);", "var made = create(2);");
 
-        assertThat(DeclaredNames.withoutReplaced(steps, false)).isEqualTo(steps);
+        assertThat(ParsedInput.withoutReplaced(steps, false)).isEqualTo(steps);
     }
 
     @Test
@@ -51,10 +51,10 @@ class DeclaredNamesTest {
         String files = "//// file A.java\nclass A {}\n\n//// file B.java\nclass B {}\n//// end of files";
         List<String> later = List.of("void f() { g(); }", "//// file A.java\nclass A { int size; }\n//// end of files");
 
-        assertThat(DeclaredNames.withoutReplaced(
+        assertThat(ParsedInput.withoutReplaced(
                         List.of("void f() {} void g() {}", files, later.get(0), later.get(1)), true))
                 .containsExactly(
                         "void g() {}", "//// file B.java\nclass B {}\n//// end of files", later.get(0), later.get(1));
-        assertThat(DeclaredNames.withoutReplaced(List.of(files, files), true)).containsExactly(files);
+        assertThat(ParsedInput.withoutReplaced(List.of(files, files), true)).containsExactly(files);
     }
 }

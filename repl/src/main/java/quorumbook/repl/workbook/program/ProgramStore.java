@@ -1,4 +1,4 @@
-package quorumbook.repl.workbook;
+package quorumbook.repl.workbook.program;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,17 +10,20 @@ import quorumbook.labs.LabId;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.file.LessonFiles;
 import quorumbook.repl.input.InputReader;
 
 /** The programs of all programming exercises, each in {@code programs/TRACK/NAME.jsh}. Thread-safe. */
 public final class ProgramStore {
     private final Path data;
     private final Book book;
+    private final Starter.Tasks tasks;
     private final SessionHost host;
     private final ProgramLoader loader;
     private final Map<LessonId, LearnerProgram> programs = new HashMap<>();
 
-    ProgramStore(Path data, Book book, SessionHost host, LessonDefinitions definitions) {
+    public ProgramStore(Path data, Book book, SessionHost host, LessonDefinitions definitions, Starter.Tasks tasks) {
+        this.tasks = tasks;
         this.data = data;
         this.book = book;
         this.host = host;
@@ -34,7 +37,7 @@ public final class ProgramStore {
 
     public synchronized Optional<LearnerProgram> of(LessonId lesson) {
         if (!programs.containsKey(lesson) && book.asksForProgram(lesson)) {
-            Starter starter = new Starter(book, lesson);
+            Starter starter = new Starter(book, lesson, tasks);
             ProgramOrigin origin = new ProgramOrigin(
                     starter,
                     book.stageBefore(lesson).flatMap(this::file),
@@ -47,7 +50,7 @@ public final class ProgramStore {
     }
 
     /** Tries once more to write the programs that the disk has refused. */
-    synchronized void flush() {
+    public synchronized void flush() {
         for (LearnerProgram each : programs.values()) {
             try {
                 each.file().flush();
@@ -60,6 +63,11 @@ public final class ProgramStore {
     /** What {@code /edit} opens in the playground, and in a lesson that asks for no program. */
     public Path scratchFile(LabId location) {
         return data.resolve("programs").resolve(location + ".jsh");
+    }
+
+    /** Returns the numbered file beside the scratch file that has the text. */
+    public Path keepScratchCopy(LabId location, String text) throws IOException {
+        return new LessonFiles(data.resolve("programs")).lockAndKeepCopy(LessonId.of(location.toString()), text);
     }
 
     /** The lesson itself if the learner has written code for it, or else the nearest such stage before it. */

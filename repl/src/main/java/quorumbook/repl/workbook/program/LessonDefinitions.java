@@ -1,24 +1,22 @@
-package quorumbook.repl.workbook;
+package quorumbook.repl.workbook.program;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.text.Texts;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.Interpreters;
 import quorumbook.repl.course.Book;
-import quorumbook.repl.input.DeclaredNames;
+import quorumbook.repl.file.LessonFiles;
 import quorumbook.repl.input.InputReader;
+import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
@@ -51,7 +49,7 @@ public final class LessonDefinitions {
     private record Known(Optional<String> text, List<String> definitions) {}
 
     /** @param data the data folder; empty if nothing is to be stored */
-    LessonDefinitions(Optional<Path> data, Book book, Interpreters interpreters, Screen screen) {
+    public LessonDefinitions(Optional<Path> data, Book book, Interpreters interpreters, Screen screen) {
         this.data = data;
         this.book = book;
         this.interpreters = interpreters;
@@ -59,7 +57,7 @@ public final class LessonDefinitions {
     }
 
     /** Whether the lesson has definitions that {@link #restore} has yet to look at. */
-    boolean areWaiting(LessonId lesson) {
+    public boolean areWaiting(LessonId lesson) {
         return !restored.equals(Optional.of(lesson)) && origin(lesson).isPresent();
     }
 
@@ -72,7 +70,7 @@ public final class LessonDefinitions {
     }
 
     /** Defines those that the session lacks, or that another lesson has replaced. */
-    void restore(LessonId lesson) {
+    public void restore(LessonId lesson) {
         if (restored.equals(Optional.of(lesson))) {
             return;
         }
@@ -87,7 +85,7 @@ public final class LessonDefinitions {
         restored = Optional.of(lesson);
     }
 
-    List<String> of(LessonId lesson) {
+    public List<String> of(LessonId lesson) {
         return restored.equals(Optional.of(lesson)) ? inSession : stored(lesson);
     }
 
@@ -116,7 +114,7 @@ public final class LessonDefinitions {
      *
      * @param inProgram the definitions that the program's file stores
      */
-    void update(LessonId lesson, String java, List<String> inProgram) {
+    public void update(LessonId lesson, String java, List<String> inProgram) {
         List<String> before = of(lesson);
         List<String> now = interpreters.definitions().stream()
                 .filter(each -> before.contains(each) || isWrittenIn(java, each))
@@ -168,17 +166,18 @@ public final class LessonDefinitions {
             throws IOException {
         List<String> next = new ArrayList<>(stored);
         next.removeIf(each -> typed.contains(each) || (before.contains(each) && !inSession.contains(each)));
-        Set<String> names =
-                typed.stream().flatMap(each -> DeclaredNames.of(each).stream()).collect(Collectors.toSet());
-        if (next.stream().anyMatch(each -> !Collections.disjoint(DeclaredNames.of(each), names))) {
+        List<ParsedInput> declared = typed.stream().map(ParsedInput::of).toList();
+        if (next.stream()
+                .map(ParsedInput::of)
+                .anyMatch(each -> declared.stream().anyMatch(each::redefines))) {
             screen.happened(Page.of(Span.warning(Texts.of(
                     "This replaces a definition that you made in another workbook. The earlier code is saved as {0}.",
                     files(lesson).orElseThrow().keepCopy(lesson, InputReader.write(stored))))));
         }
         next.addAll(typed);
         // Variables last, as in the session: an initializer needs the methods and types that it uses.
-        return DeclaredNames.withoutReplaced(next, true).stream()
-                .sorted(Comparator.comparing(DeclaredNames::hasVariable))
+        return ParsedInput.withoutReplaced(next, true).stream()
+                .sorted(Comparator.comparing(each -> ParsedInput.of(each).isVariable()))
                 .toList();
     }
 

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.input.JavaSources;
+import quorumbook.repl.input.ParsedMembers;
 
 /**
  * A method or type that the learner declared outside of any class, or tried to.
@@ -18,7 +19,7 @@ import quorumbook.repl.input.JavaSources;
  * @param methods itself, or the type's methods that are not private
  * @param errors empty if it compiled
  */
-public record Declaration(String input, String name, Kind kind, List<Method> methods, List<CompileProblem> errors) {
+public record CallTarget(String input, String name, Kind kind, List<Method> methods, List<CompileProblem> errors) {
 
     enum Kind {
         METHOD,
@@ -36,19 +37,19 @@ public record Declaration(String input, String name, Kind kind, List<Method> met
         }
     }
 
-    static List<Declaration> in(String input, List<CompileProblem> errors) {
+    static List<CallTarget> in(String input, List<CompileProblem> errors) {
         List<Tree> trees = new ArrayList<>();
         JavaSources.of(input)
                 .ifPresentOrElse(
                         sources -> sources.files().forEach(file -> trees.addAll(file.types())),
                         () -> ParsedMembers.of(input).first(Tree.class).ifPresent(trees::add));
-        List<Declaration> found = new ArrayList<>();
+        List<CallTarget> found = new ArrayList<>();
         for (Tree tree : trees) {
             if (tree instanceof ClassTree type) {
-                found.add(new Declaration(
+                found.add(new CallTarget(
                         input, type.getSimpleName().toString(), kindOf(type), methodsOf(type, trees), errors));
             } else if (tree instanceof MethodTree method && method.getReturnType() != null) {
-                found.add(new Declaration(
+                found.add(new CallTarget(
                         input, method.getName().toString(), Kind.METHOD, List.of(Method.of(method)), errors));
             }
         }

@@ -1,13 +1,10 @@
-package quorumbook.repl.workbook;
+package quorumbook.repl.workbook.program;
 
 import java.io.IOException;
-import java.nio.file.Path;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -20,6 +17,7 @@ import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.Predefined;
+import quorumbook.repl.engine.advice.ProgramWarnings;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.engine.result.Result;
@@ -51,11 +49,7 @@ public final class LearnerProgram {
     private @Nullable ProgramSource latest;
     private @Nullable Set<String> requiredNames;
 
-    /** The last text of each other file that was opened. */
-    private final Map<Path, String> opened = new HashMap<>();
-
-    /** The text that was last copied from another file, with that file's name. */
-    private Map<String, String> copied = Map.of();
+    private final OtherFiles otherFiles = new OtherFiles(this);
 
     LearnerProgram(Starter starter, ProgramFile file, SessionHost host, ProgramLoader loader) {
         this.starter = starter;
@@ -84,6 +78,15 @@ public final class LearnerProgram {
             return parse(file.read().text());
         } catch (IOException e) {
             throw new IllegalArgumentException(SavedText.unreadable(file.path(), e), e);
+        }
+    }
+
+    /** Empty if the file cannot be read. The next command that needs it says why. */
+    Optional<ProgramSource> readable() {
+        try {
+            return Optional.of(parse(file.read().text()));
+        } catch (IOException e) {
+            return Optional.empty();
         }
     }
 
@@ -126,7 +129,7 @@ public final class LearnerProgram {
                 .done();
     }
 
-    void prepareCompiler() {
+    public void prepareCompiler() {
         compiler().warmUp();
         availableHelpers();
     }
@@ -179,18 +182,30 @@ public final class LearnerProgram {
         session.setCheckedSource(SourceFile.of(file.name(), new SubmittedProgram(program.text(), used, "").code()));
     }
 
-    /** Returns the text with which that file was last opened, or an empty one. */
-    String noteOpened(Path other, String text) {
-        return Objects.requireNonNullElse(opened.put(other, text), "");
+    /** The files that were opened in this exercise. */
+    public OtherFiles otherFiles() {
+        return otherFiles;
     }
 
-    void noteCopied(String from, ProgramSource program) {
-        copied = Map.of(program.text(), from);
+    /** Empty unless the built-in editor was ended with unsaved changes. */
+    public Page unsavedNote() {
+        return Files.exists(SavedText.recoveryFile(file.path()))
+                ? Page.of(Span.warning(
+                        Texts.of("Your last edit of {0} was not saved. /edit restores that text.", file.name())))
+                : Page.empty();
     }
 
-    /** The name of the opened file of which this program is a copy. */
-    public Optional<String> copiedFrom(ProgramSource program) {
-        return Optional.ofNullable(copied.get(program.text()));
+    /** See {@link ProgramWarnings}. Any thread may call it. */
+    public List<CompileProblem> warnings(String text) {
+        return ProgramWarnings.of(text, starter.book().lab(lesson).orElseThrow()).stream()
+                .map(each -> each.in(file.name()))
+                .toList();
+    }
+
+    List<ParsedInput> withWarnings(ProgramSource program) {
+        return warnings(program.text()).stream()
+                .flatMap(each -> program.inputAt(each.line()).stream())
+                .toList();
     }
 
     public ProgramCompiler compiler() {
@@ -261,12 +276,13 @@ public final class LearnerProgram {
                 .allMatch(each -> each.succeeded() || each instanceof Result.Thrown);
     }
 
-    public boolean isLoaded(AttemptSession session, ProgramSource program) {
+    private boolean isLoaded(AttemptSession session, ProgramSource program) {
         return loader.hasLoaded(lesson, session, program.declarations());
     }
 
     /** Clears the session for a program whose declarations are about to be run one by one. */
-    void unloadFor(ProgramSource next) {
+    void beginOpening(AttemptSession session, ProgramSource next) {
         loader.unload(lesson, next.declarations(), helpersOf(next.inputs()), this::hasRequiredName);
+        loader.beginOpening(session, next.declarations());
     }
 }

@@ -1,4 +1,4 @@
-package quorumbook.repl.workbook;
+package quorumbook.repl.workbook.program;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,6 +34,9 @@ final class ProgramLoader {
 
     private Optional<Loaded> loaded = Optional.empty();
 
+    /** The declarations of the loaded file that the prompt has yet to run, because it runs an opened file input by input. */
+    private final List<ParsedInput> pending = new ArrayList<>();
+
     /** A new attempt has a new JVM, in which variables must be initialized again. */
     private record Loaded(AttemptSession attempt, List<ParsedInput> declarations) {}
 
@@ -43,10 +46,14 @@ final class ProgramLoader {
         this.definitions = definitions;
     }
 
+    ParsedInput parse(String input) {
+        return parsed.computeIfAbsent(input, ParsedInput::of);
+    }
+
     private List<ParsedInput> declarationsAmong(List<String> snippets) {
         return snippets.stream()
                 .distinct()
-                .map(each -> parsed.computeIfAbsent(each, ParsedInput::of))
+                .map(this::parse)
                 .filter(ParsedInput::isDeclaration)
                 .toList();
     }
@@ -99,7 +106,7 @@ final class ProgramLoader {
         noteDefined(lesson, declarations);
         storeHelpers(lesson, "", helpers);
         if (failed.isEmpty()) {
-            noteLoaded(attempt, declarations);
+            loaded = Optional.of(new Loaded(attempt, declarations));
         }
         return failed;
     }
@@ -107,6 +114,7 @@ final class ProgramLoader {
     /** Removes what came from the file, and what the next declarations replace. Imports that stay are kept, because each one recompiles all snippets. */
     void unload(LessonId lesson, List<ParsedInput> next, List<ParsedInput> helpers, Predicate<ParsedInput> obsolete) {
         loaded = Optional.empty();
+        pending.clear();
         List<String> predefined = Predefined.allImports();
         List<ParsedInput> removed = Stream.concat(
                         fromFile(lesson).stream(),
@@ -132,7 +140,7 @@ final class ProgramLoader {
     }
 
     /** These declarations of the file have been evaluated. */
-    void noteDefined(LessonId lesson, List<ParsedInput> declarations) {
+    private void noteDefined(LessonId lesson, List<ParsedInput> declarations) {
         Predicate<ParsedInput> isAmong = each -> declarations.stream().anyMatch(each::redefines);
         fromFile(lesson).removeIf(isAmong);
         inSession().stream().filter(isAmong).forEach(fromFile(lesson)::add);
@@ -143,15 +151,64 @@ final class ProgramLoader {
                 .forEach(fromFile(lesson)::add);
     }
 
-    /** What this input has declared in the session no longer comes from the file. */
+    /** What this input has declared in the session does not come from the file. */
     void noteReplaced(LessonId lesson, ParsedInput input) {
         if (fromFile(lesson).removeIf(input::redefines)) {
             loaded = Optional.empty();
         }
     }
 
-    void noteLoaded(AttemptSession attempt, List<ParsedInput> declarations) {
+    void noteDropped() {
+        loaded = Optional.empty();
+    }
+
+    /** The session refuses to check a name whose last declaration it has rejected, until that is defined again or the next load drops it. */
+    void noteRejected(LessonId lesson, ParsedInput input) {
+        helpers(lesson).stream()
+                .filter(each -> !each.isVariable() && input.redefines(each))
+                .findFirst()
+                .ifPresentOrElse(
+                        helper -> java.define(helper.text()),
+                        () -> fromFile(lesson).add(input));
+    }
+
+    /**
+     * The prompt has evaluated a declaration, which the file now has. If that was the only difference, the file counts as loaded:
+     * loading it again would reset the variables that the learner is working with.
+     */
+    void noteTyped(LessonId lesson, ParsedInput typed, List<ParsedInput> declarations) {
+        noteDefined(lesson, List.of(typed));
+        Predicate<ParsedInput> isOther = each -> !each.declarations().stream().allMatch(typed::replaces);
+        List<ParsedInput> others = declarations.stream().filter(isOther).toList();
+        loaded = loaded.filter(last ->
+                        last.declarations().stream().filter(isOther).toList().equals(others))
+                .map(last -> new Loaded(last.attempt(), declarations));
+    }
+
+    /** For an unloaded session, in which the prompt is about to run these declarations. */
+    void beginOpening(AttemptSession attempt, List<ParsedInput> declarations) {
+        pending.addAll(declarations);
         loaded = Optional.of(new Loaded(attempt, declarations));
+    }
+
+    boolean isOpening() {
+        return !pending.isEmpty();
+    }
+
+    /** Returns false if the input is none of the pending ones. */
+    boolean noteOpened(LessonId lesson, ParsedInput input, Evaluation evaluation) {
+        boolean wasPending = pending.remove(input);
+        if (wasPending) {
+            noteDefined(lesson, List.of(input));
+            loaded = loaded.filter(any -> evaluation.succeeded());
+        }
+        return wasPending;
+    }
+
+    /** Ctrl-C may have kept the prompt from running all declarations. */
+    void endOpening() {
+        loaded = loaded.filter(any -> pending.isEmpty());
+        pending.clear();
     }
 
     /**

@@ -1,4 +1,4 @@
-package quorumbook.repl.workbook;
+package quorumbook.repl.workbook.program;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import quorumbook.repl.file.LessonFiles;
 import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.ParsedInput;
@@ -19,7 +20,8 @@ import quorumbook.repl.input.ProgramSource;
  * @param stageBefore the file of the project's previous stage
  * @param definitions where releases up to 1.3.0 kept programs; it is only read
  */
-record ProgramOrigin(Starter starter, Optional<ProgramFile> stageBefore, LessonFiles definitions, InputReader reader)
+public record ProgramOrigin(
+        Starter starter, Optional<ProgramFile> stageBefore, LessonFiles definitions, InputReader reader)
         implements ProgramFile.Origin {
     @Override
     public String start() throws IOException {

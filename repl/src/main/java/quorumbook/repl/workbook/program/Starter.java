@@ -1,11 +1,13 @@
-package quorumbook.repl.workbook;
+package quorumbook.repl.workbook.program;
 
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import quorumbook.labs.kit.RequiredMethods;
+import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.i18n.Translator;
@@ -19,12 +21,15 @@ import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.PageWriter;
 
 /** The text that an exercise's file begins with: the task as a comment, and the starter's code, in the current language. */
-public record Starter(Book book, LessonId lesson) {
+public record Starter(Book book, LessonId lesson, Tasks tasks) {
     /** The built-in editor shows this many columns of a window of 80, beside its line numbers. */
     private static final int WIDTH = 71;
 
     private static final String END_OF_TASK = "// " + "-".repeat(WIDTH - 3);
     private static final Pattern TASK_COMMENT = Pattern.compile("\\A(?://.*\n)+?" + END_OF_TASK + "\n+");
+
+    /** Cuts the task out of a lesson: all of it as plain text, and its rules as Markdown. */
+    public record Tasks(Function<Lesson, String> whole, Function<Lesson, String> rules) {}
 
     String code() {
         return book.starter(book.firstStage(lesson))
@@ -38,7 +43,7 @@ public record Starter(Book book, LessonId lesson) {
 
     /** The names of the methods that the check calls: those that the exercise states, and the starter's whose signature the task gives. */
     Set<String> requiredNames() {
-        String task = Reading.task(book.lesson(lesson)).plainText().replaceAll("\\s+", " ");
+        String task = tasks.whole().apply(book.lesson(lesson)).replaceAll("\\s+", " ");
         Set<String> names = new HashSet<>(RequiredMethods.of(book.lab(lesson).orElseThrow()));
         declarations().stream()
                 .filter(each -> each.isMethod() && task.contains(each.signature()))
@@ -55,7 +60,7 @@ public record Starter(Book book, LessonId lesson) {
 
     /** The code below this lesson's task, in place of another stage's. A submission has its header in the first two lines. */
     String withTask(String code) {
-        String rules = TaskText.rules(Translator.current().lesson(book.lesson(lesson)));
+        String rules = tasks.rules().apply(Translator.current().lesson(book.lesson(lesson)));
         Page task = Page.writing()
                 .markdown(withoutValues(rules))
                 .gap()

@@ -1,36 +1,38 @@
-package quorumbook.repl.engine.declaration;
+package quorumbook.repl.input;
 
 import com.sun.source.tree.ClassTree;
-import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.Tree;
-import com.sun.source.util.JavacTask;
-import com.sun.source.util.SourcePositions;
 import com.sun.source.util.TreeScanner;
-import com.sun.source.util.Trees;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import javax.tools.DiagnosticCollector;
-import javax.tools.JavaFileObject;
 import org.jspecify.annotations.Nullable;
-import quorumbook.repl.input.JavaParsing;
 
 /** Snippets parsed as the members of a class. With a syntax error, it has what javac's parser could recover. */
-public record ParsedMembers(CompilationUnitTree unit, SourcePositions positions, boolean hasErrors) {
+public final class ParsedMembers {
     private static final String WRAPPER = "class W {";
     private static final Pattern HEADER = Pattern.compile("\\b(?:package|import)\\s[\\w\\s.*$]+;");
 
+    private final FileStructure file;
+
+    private ParsedMembers(FileStructure file) {
+        this.file = file;
+    }
+
     public static ParsedMembers of(String source) {
-        DiagnosticCollector<JavaFileObject> errors = new DiagnosticCollector<>();
-        JavacTask task = JavaParsing.task(WRAPPER + source + "\n}", errors);
-        CompilationUnitTree unit = JavaParsing.parse(task);
-        return new ParsedMembers(
-                unit,
-                Trees.instance(task).getSourcePositions(),
-                !errors.getDiagnostics().isEmpty());
+        return new ParsedMembers(FileStructure.parse(WRAPPER + source + "\n}"));
+    }
+
+    /** As the prompt takes a variable: without its semicolon, and with {@code var}, which a field cannot have. */
+    public static ParsedMembers ofSnippets(String source) {
+        return of(source.replaceAll("\\bvar(?=\\s+\\p{javaJavaIdentifierStart})", "Var") + "\n;");
+    }
+
+    public boolean hasErrors() {
+        return !file.isValid();
     }
 
     /** For a source that may be a whole file. Offsets stay. */
@@ -74,7 +76,7 @@ public record ParsedMembers(CompilationUnitTree unit, SourcePositions positions,
     }
 
     public List<? extends Tree> members() {
-        return ((ClassTree) unit.getTypeDecls().get(0)).getMembers();
+        return file.types().isEmpty() ? List.of() : file.types().get(0).getMembers();
     }
 
     /** The first member, if it is of that kind. */
@@ -83,10 +85,10 @@ public record ParsedMembers(CompilationUnitTree unit, SourcePositions positions,
     }
 
     public int start(Tree tree) {
-        return (int) positions.getStartPosition(unit, tree) - WRAPPER.length();
+        return file.start(tree) - WRAPPER.length();
     }
 
     public int end(Tree tree) {
-        return (int) positions.getEndPosition(unit, tree) - WRAPPER.length();
+        return file.end(tree) - WRAPPER.length();
     }
 }

@@ -1,0 +1,115 @@
+package quorumbook.repl.engine.advice;
+
+import com.sun.source.tree.ArrayAccessTree;
+import com.sun.source.tree.AssignmentTree;
+import com.sun.source.tree.CompoundAssignmentTree;
+import com.sun.source.tree.IdentifierTree;
+import com.sun.source.tree.MemberReferenceTree;
+import com.sun.source.tree.MemberSelectTree;
+import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.tree.UnaryTree;
+import com.sun.source.tree.VariableTree;
+import com.sun.source.util.TreeScanner;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** What a piece of Java declares, mentions and changes. It goes by names, because it has no types. */
+final class Effects extends TreeScanner<@Nullable Void, @Nullable Void> {
+    /** The methods of the JDK's collections, builders and atomic variables that change their object. */
+    private static final Pattern MUTATOR = Pattern.compile(
+            "(?:put|set|add|remove|compute|getAnd)\\w*|\\w+AndGet|clear|load|merge|offer|push|append|subscribe");
+
+    private final Set<String> locals = new HashSet<>();
+    private final Set<String> mentioned = new HashSet<>();
+    private final Map<String, Tree> changed = new LinkedHashMap<>();
+    private final Set<String> assigned = new HashSet<>();
+    private final Set<String> changedLocals = new HashSet<>();
+    private final Map<String, MethodInvocationTree> calls = new LinkedHashMap<>();
+
+    Effects(Tree code) {
+        scan(code, null);
+    }
+
+    boolean mentions(String name) {
+        return mentioned.contains(name);
+    }
+
+    /** The variables from outside that it changes, each with the first expression that does. */
+    Map<String, Tree> changed() {
+        return changed;
+    }
+
+    boolean assigns(String variable) {
+        return assigned.contains(variable);
+    }
+
+    boolean changes(VariableTree parameter) {
+        return changedLocals.contains(parameter.getName().toString());
+    }
+
+    /** The first call of each method. */
+    Map<String, MethodInvocationTree> calls() {
+        return calls;
+    }
+
+    @Override
+    public @Nullable Void scan(@Nullable Tree tree, @Nullable Void unused) {
+        if (tree instanceof VariableTree variable) {
+            locals.add(variable.getName().toString());
+        } else if (tree instanceof AssignmentTree assignment) {
+            noteChange(assignment.getVariable(), tree);
+        } else if (tree instanceof CompoundAssignmentTree assignment) {
+            noteChange(assignment.getVariable(), tree);
+        } else if (tree instanceof UnaryTree unary && unary.getKind().name().endsWith("CREMENT")) {
+            noteChange(unary.getExpression(), tree);
+        } else if (tree instanceof MethodInvocationTree call) {
+            noteCall(call);
+        } else if (tree != null && !isLocal(tree)) {
+            mentioned.add(lastName(tree));
+        }
+        return super.scan(tree, null);
+    }
+
+    private void noteCall(MethodInvocationTree call) {
+        calls.putIfAbsent(lastName(call.getMethodSelect()), call);
+        if (call.getMethodSelect() instanceof MemberSelectTree method
+                && MUTATOR.matcher(method.getIdentifier()).matches()) {
+            boolean changesArgument = lastName(method.getExpression()).equals("Collections")
+                    && !call.getArguments().isEmpty();
+            noteChange(changesArgument ? call.getArguments().get(0) : method.getExpression(), call);
+        }
+    }
+
+    private void noteChange(Tree target, Tree change) {
+        if (target instanceof ArrayAccessTree element) {
+            noteChange(element.getExpression(), change);
+        } else if (isLocal(target)) {
+            changedLocals.add(lastName(target));
+        } else {
+            changed.putIfAbsent(lastName(target), change);
+            if (!(change instanceof MethodInvocationTree)) {
+                assigned.add(lastName(target));
+            }
+        }
+    }
+
+    private boolean isLocal(Tree tree) {
+        return tree instanceof IdentifierTree && locals.contains(lastName(tree));
+    }
+
+    /** Empty for a tree that is no name. */
+    private static String lastName(Tree tree) {
+        if (tree instanceof MemberSelectTree member) {
+            return member.getIdentifier().toString();
+        }
+        if (tree instanceof MemberReferenceTree reference) {
+            return reference.getName().toString();
+        }
+        return tree instanceof IdentifierTree name ? name.getName().toString() : "";
+    }
+}

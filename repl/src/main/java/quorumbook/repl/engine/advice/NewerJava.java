@@ -1,0 +1,74 @@
+package quorumbook.repl.engine.advice;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import quorumbook.labs.text.Texts;
+
+/** Says which version of Java a feature needs, if this JDK is older. Its javac cannot know, so the common ones are listed. */
+final class NewerJava {
+    /**
+     * @param error is searched for in javac's message
+     * @param line is searched for in the source line
+     * @param older what to write instead; empty if that is not one phrase
+     */
+    private record Feature(int version, String error, String line, String older) {}
+
+    private static final String SYNTAX = "expected|illegal|preview|not\\sa\\sstatement";
+
+    private static final List<Feature> ALL = List.of(
+            new Feature(25, "variable\\sIO\\b", "IO\\.readln", "new Scanner(System.in).nextLine()"),
+            new Feature(25, "(?:variable|class)\\sIO\\b", "", "System.out.println(…)"),
+            new Feature(25, "\\bScopedValue\\b", "", "ThreadLocal"),
+            new Feature(25, SYNTAX, "^\\s*import\\s+module\\s", "import java.util.concurrent.atomic.*;"),
+            new Feature(25, "must\\sbe\\sfirst\\sstatement", "", ""),
+            new Feature(24, "\\bGatherers?\\b", "", ""),
+            new Feature(22, "'_'|unnamed\\svariables", "", "unused"),
+            new Feature(21, "method\\s(?:get|remove|add)First\\(", "", "get(0), remove(0), add(0, …)"),
+            new Feature(
+                    21,
+                    "method\\s(?:get|remove|add)Last\\(",
+                    "",
+                    "get(list.size() - 1), remove(list.size() - 1), add(…)"),
+            new Feature(21, "method\\sreversed\\(", "", "Collections.reverse(list)"),
+            new Feature(21, "\\bSequenced(?:Map|Set|Collection)\\b|method\\sisVirtual\\(", "", ""),
+            new Feature(21, "method\\sclamp\\(", "Math", "Math.max(min, Math.min(max, value))"),
+            new Feature(21, "method\\s(?:startVirtualThread|ofVirtual|ofPlatform)\\(", "", "new Thread(…).start()"),
+            new Feature(21, "method\\snew\\w*ThreadPerTaskExecutor\\(", "", "Executors.newCachedThreadPool()"),
+            new Feature(21, "patterns\\sin\\sswitch", "", "if (value instanceof String text)"),
+            new Feature(21, "null\\sin\\sswitch", "", "if (value == null)"),
+            new Feature(
+                    21,
+                    SYNTAX,
+                    "\\b(?:instanceof|case)\\s+[A-Z][\\w.]*\\(|\\bcase\\s.*\\swhen\\s",
+                    "if (value instanceof Point point)"),
+            new Feature(19, "ExecutorService\\scannot.*AutoCloseable", "", "finally { executor.shutdown(); }"),
+            new Feature(
+                    19,
+                    "Duration\\scannot.*\\slong|(?:sleep|join)\\(\\S*Duration",
+                    "(?:sleep|join)\\(",
+                    "duration.toMillis()"),
+            new Feature(19, "method\\sthreadId\\(", "", "getId()"),
+            new Feature(19, "method\\sresultNow\\(", "", "get()"));
+
+    private NewerJava() {}
+
+    static Optional<String> advice(String error, String line) {
+        return advice(error, line, Runtime.version().feature());
+    }
+
+    static Optional<String> advice(String error, String line, int running) {
+        return ALL.stream()
+                .filter(each -> each.version > running && finds(each.error, error) && finds(each.line, line))
+                .findFirst()
+                .map(each -> each.older.isEmpty()
+                        ? Texts.of("This needs Java {0}, and this is Java {1}.", each.version, running)
+                        : Texts.of(
+                                "This needs Java {0}, and this is Java {1}. Write something like this instead: {2}",
+                                each.version, running, each.older));
+    }
+
+    private static boolean finds(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).find();
+    }
+}

@@ -1,0 +1,249 @@
+package quorumbook.repl.engine.advice;
+
+import com.sun.source.tree.BlockTree;
+import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import quorumbook.labs.Lab;
+import quorumbook.labs.kit.RequiredMethods;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.engine.Predefined;
+import quorumbook.repl.engine.result.CompileProblem;
+import quorumbook.repl.input.Declaration;
+import quorumbook.repl.input.InputReader;
+import quorumbook.repl.input.JavaSources;
+import quorumbook.repl.input.Language;
+import quorumbook.repl.input.ParsedMembers;
+import quorumbook.repl.input.ProgramSource;
+
+/** Finds code that compiles, but that a check does not run although its author probably expects that. It only parses. */
+public final class ProgramWarnings {
+    /** A grader reads a stranger's text here, and the time grows faster than the text. */
+    private static final int MAX_LINES = 1500;
+
+    private static final int MAX_PARTS = 500;
+    private static final int MAX_NOTES = 3;
+
+    private final String text;
+    private final List<String> required;
+    private final List<Code> members = new ArrayList<>();
+    private final List<Code> statements = new ArrayList<>();
+
+    /**
+     * A statement, or a member of the program or of one of its top-level classes.
+     *
+     * @param owner that class; empty outside of classes
+     * @param lineOf for a part of the tree, its line's index in the text
+     */
+    private record Code(Tree tree, String owner, Effects effects, ToIntFunction<Tree> lineOf) {
+        Optional<Declaration> declaration() {
+            return Declaration.of(tree, 0, 0);
+        }
+
+        String name() {
+            return declaration().map(Declaration::name).orElse("");
+        }
+
+        /** Constructors and initializers are none: they run without a call by name. */
+        boolean isMethod() {
+            return tree instanceof MethodTree method && method.getReturnType() != null;
+        }
+    }
+
+    private ProgramWarnings(String text, List<String> required) {
+        this.text = text;
+        this.required = required;
+        new ProgramSource(text, InputReader.WITHOUT_JSHELL)
+                .placed().stream()
+                        .filter(each -> Language.of(each.input().text()) == Language.JAVA)
+                        .forEach(this::add);
+    }
+
+    /** In the order of the text. None unless the exercise's check calls a program. */
+    public static List<CompileProblem> of(String text, Lab lab) {
+        return lab.programs() > 0 ? of(text, RequiredMethods.of(lab)) : List.of();
+    }
+
+    /** The first few as sentences, for a grader's feedback. The lines of a source file are its own. */
+    public static List<String> notes(String submission, Lab lab) {
+        String first = JavaSources.of(submission)
+                .map(sources -> sources.files().get(0).text())
+                .orElse(submission);
+        return of(first, lab).stream()
+                .limit(MAX_NOTES)
+                .map(each -> Texts.of("Warning. {0}", each.withLineAndAdvice()))
+                .toList();
+    }
+
+    /** @param required the names of the methods that the check calls */
+    static List<CompileProblem> of(String text, List<String> required) {
+        try {
+            return text.lines().count() > MAX_LINES ? List.of() : new ProgramWarnings(text, required).find();
+        } catch (StackOverflowError nestedTooDeep) {
+            // The compiler reports that.
+            return List.of();
+        }
+    }
+
+    private void add(ProgramSource.Placed placed) {
+        boolean isDeclaration = placed.input().isDeclaration();
+        String java = ParsedMembers.blankHeader(placed.input().text());
+        String source = isDeclaration ? java : "{" + java.replaceFirst("^static\\b", "") + "\n;}";
+        ParsedMembers parsed = ParsedMembers.ofSnippets(source);
+        ToIntFunction<Tree> lineOf = tree -> placed.start()
+                + CompileProblem.at(source, parsed.start(tree), 0, "", false).line()
+                - 1;
+        for (Tree tree : parsed.members()) {
+            if (tree instanceof ClassTree type) {
+                type.getMembers()
+                        .forEach(each -> members.add(
+                                new Code(each, type.getSimpleName().toString(), new Effects(each), lineOf)));
+            } else {
+                for (Tree each : tree instanceof BlockTree block ? block.getStatements() : List.of(tree)) {
+                    boolean isMember = each instanceof VariableTree || each instanceof MethodTree;
+                    (isMember ? members : statements).add(new Code(each, "", new Effects(each), lineOf));
+                }
+            }
+        }
+    }
+
+    private List<CompileProblem> find() {
+        if (members.size() + statements.size() > MAX_PARTS) {
+            return List.of();
+        }
+        List<Code> fromMain = reachedFrom(each -> each.isMethod() && each.name().equals("main"));
+        List<Code> checked = reachedFrom(each ->
+                !each.isMethod() || (required.isEmpty() ? !fromMain.contains(each) : required.contains(each.name())));
+        List<Code> unchecked =
+                members.stream().filter(each -> !checked.contains(each)).toList();
+        // A library may call a method of a class, such as a watcher's, that no code names.
+        Predicate<Code> mayRun = each -> checked.contains(each) || (!each.owner.isEmpty() && !fromMain.contains(each));
+        Set<String> variables = members.stream()
+                .filter(each -> each.tree instanceof VariableTree)
+                .map(Code::name)
+                .filter(name -> members.stream().filter(mayRun).anyMatch(each -> each.effects.mentions(name)))
+                .collect(Collectors.toSet());
+        Predicate<String> isOnlySetByMain =
+                name -> variables.contains(name) && checked.stream().noneMatch(each -> each.effects.assigns(name));
+        return Stream.of(
+                        statements.stream().flatMap(each -> changedOutside(each, variables, unchecked).stream()),
+                        fromMain.stream()
+                                .filter(unchecked::contains)
+                                .flatMap(each -> changedInMain(each, isOnlySetByMain)),
+                        members.stream().filter(Code::isMethod).flatMap(each -> declaredAgain(each).stream()))
+                .flatMap(each -> each)
+                .sorted(Comparator.comparingInt(CompileProblem::from))
+                .distinct()
+                .toList();
+    }
+
+    private List<Code> reachedFrom(Predicate<Code> isRoot) {
+        List<Code> reached = new ArrayList<>(members.stream().filter(isRoot).toList());
+        List<Code> others =
+                new ArrayList<>(members.stream().filter(isRoot.negate()).toList());
+        for (int next = 0; next < reached.size(); next++) {
+            Effects user = reached.get(next).effects;
+            List<Code> used =
+                    others.stream().filter(each -> user.mentions(each.name())).toList();
+            others.removeAll(used);
+            reached.addAll(used);
+        }
+        return reached;
+    }
+
+    /** @param unchecked the methods that the check does not call, to which the statement may leave the change */
+    private Optional<CompileProblem> changedOutside(Code statement, Set<String> variables, List<Code> unchecked) {
+        Set<String> changed = new LinkedHashSet<>(statement.effects.changed().keySet());
+        for (Code each : unchecked) {
+            MethodInvocationTree call = statement.effects.calls().get(each.name());
+            if (call != null && each.tree instanceof MethodTree method) {
+                changed.addAll(each.effects.changed().keySet());
+                IntStream.range(
+                                0,
+                                Math.min(
+                                        call.getArguments().size(),
+                                        method.getParameters().size()))
+                        .filter(at ->
+                                each.effects.changes(method.getParameters().get(at)))
+                        .forEach(at -> changed.add(call.getArguments().get(at).toString()));
+            }
+        }
+        return changed.stream()
+                .filter(variables::contains)
+                .findFirst()
+                .map(name -> warning(
+                        statement,
+                        statement.tree,
+                        Texts.of("the check does not run this statement, which changes {0}", name),
+                        Texts.of("Move it into a method that the check calls, or into the declaration of {0}.", name)));
+    }
+
+    private Stream<CompileProblem> changedInMain(Code method, Predicate<String> isOnlySetByMain) {
+        return method.effects.changed().entrySet().stream()
+                .filter(each -> isOnlySetByMain.test(each.getKey()))
+                .map(each -> {
+                    String name = each.getKey();
+                    boolean hidesClient = name.equals(Predefined.ZK.name()) || name.equals(Predefined.ADMIN.name());
+                    return warning(
+                            method,
+                            each.getValue(),
+                            Texts.of("the check does not run main, which sets up {0}", name),
+                            hidesClient
+                                    ? Texts.of(
+                                            "Your {0} hides the predefined {0}, which is connected. Remove this line and your declaration of {0}.",
+                                            name)
+                                    : Texts.of("Move this line into a method that the check calls."));
+                });
+    }
+
+    private Optional<CompileProblem> declaredAgain(Code upper) {
+        Declaration declared = upper.declaration().orElseThrow();
+        return members.subList(members.indexOf(upper) + 1, members.size()).stream()
+                .filter(lower -> lower.declaration().filter(declared::replaces).isPresent()
+                        && competes(upper)
+                        && competes(lower))
+                .reduce((earlier, later) -> later)
+                .map(lower -> warning(
+                        upper,
+                        upper.tree,
+                        Texts.of(
+                                "{0} is declared again in line {1}, and only that one runs",
+                                declared.label(), lower.lineOf.applyAsInt(lower.tree) + 1),
+                        Texts.of("Delete the one that you do not want.")));
+    }
+
+    /** A check also looks for its methods in a class, unless other code uses that class. */
+    private boolean competes(Code method) {
+        return method.owner.isEmpty()
+                || (required.contains(method.name())
+                        && method.tree instanceof MethodTree tree
+                        && tree.getBody() != null
+                        && members.stream()
+                                .noneMatch(each ->
+                                        !each.owner.equals(method.owner) && each.effects.mentions(method.owner)));
+    }
+
+    private CompileProblem warning(Code code, Tree part, String message, String repair) {
+        int index = code.lineOf.applyAsInt(part);
+        int start = Stream.of(text.split("\n", -1))
+                .limit(index)
+                .mapToInt(line -> line.length() + 1)
+                .sum();
+        String line = text.lines().skip(index).findFirst().orElse("");
+        return CompileProblem.at(text, start + line.indexOf(line.strip()), start + line.length(), message, false)
+                .withAdvice(repair);
+    }
+}

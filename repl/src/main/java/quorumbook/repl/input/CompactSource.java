@@ -1,0 +1,99 @@
+package quorumbook.repl.input;
+
+import com.sun.source.tree.MethodTree;
+import java.lang.reflect.Modifier;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.lang.model.SourceVersion;
+
+/**
+ * A compact source file of Java 25: {@code main} and other members without a class. For a check that calls its methods it is a
+ * script. Everywhere else it gets its class, and runs. Neither needs JDK 25.
+ */
+public final class CompactSource {
+    /** Follows the file's text in a submission, before the files of the classes that it uses. */
+    private static final String MARK = "\n//// end of compact source file ";
+
+    private CompactSource() {}
+
+    static boolean isOne(String text) {
+        if (!text.contains("main")
+                || text.contains(MARK)
+                || FileStructure.parse(text).packageEnd() > 0) {
+            return false;
+        }
+        ParsedMembers parsed = ParsedMembers.of(text.substring(endOfImports(text)));
+        return !parsed.hasErrors()
+                && parsed.members().stream()
+                        .anyMatch(each -> each instanceof MethodTree method && MainMethod.isMain(method));
+    }
+
+    /** The file with a class around its members. Line numbers stay. */
+    static JavaFile withClass(String name, String text) {
+        String stem = name.replaceFirst("\\.[^.]*$", "");
+        // Its name must not hide a class that the code uses.
+        boolean isFree = SourceVersion.isName(stem) && !stem.contains(".") && !new JavaWords(text).contain(stem);
+        int start = endOfImports(text);
+        return new JavaFile(
+                name,
+                "%s final class %s { %s\n}"
+                        .formatted(
+                                text.substring(0, start), isFree ? stem : "CompactSourceFile", text.substring(start)));
+    }
+
+    /** @param files the result of {@link #withClass}, and the files that it uses */
+    static String submission(String text, List<JavaFile> files) {
+        String imports = implicitImports(files);
+        boolean fitsFirstLine = imports.isEmpty() || text.matches("(?s)(?://|import\\s|\\R).*");
+        return imports + (fitsFirstLine ? "" : "\n") + text.stripTrailing() + MARK
+                + JavaSources.safe(files.get(0).name()) + "\n" + JavaSources.write(files.subList(1, files.size()));
+    }
+
+    /** Turns such a submission into source files. Any other text stays as it is. */
+    public static String runnable(String submission) {
+        String[] halves = submission.split(MARK, 2);
+        if (halves.length < 2 || !halves[1].contains("\n") || !isOne(halves[0])) {
+            return submission;
+        }
+        String[] nameAndRest = halves[1].split("\n", 2);
+        return JavaSources.marked(withClass(nameAndRest[0], halves[0])) + nameAndRest[1];
+    }
+
+    private static int endOfImports(String text) {
+        FileStructure file = FileStructure.parse(text);
+        return file.imports().stream().mapToInt(file::end).reduce(0, Math::max);
+    }
+
+    /** Such a file imports all of {@code java.base}, which Java 17 can say only class by class. */
+    private static String implicitImports(List<JavaFile> files) {
+        FileStructure file = files.get(0).structure();
+        List<String> imported = Stream.concat(
+                        file.imports().stream().map(each -> FileStructure.dottedName(each.getQualifiedIdentifier())),
+                        Stream.of(
+                                        List.of("java.lang.*"),
+                                        PredefinedImports.JDK,
+                                        PredefinedImports.ZOOKEEPER,
+                                        PredefinedImports.KAFKA)
+                                .flatMap(List::stream))
+                .toList();
+        Module base = Object.class.getModule();
+        List<String> packages =
+                base.getPackages().stream().filter(base::isExported).sorted().toList();
+        return file.names().stream()
+                .map(name -> name.replaceFirst("\\..*", ""))
+                .distinct()
+                .filter(name -> Character.isUpperCase(name.charAt(0)))
+                .filter(name -> files.stream()
+                        .noneMatch(each -> each.structure().declaredTypes().contains(name)))
+                .filter(name -> imported.stream()
+                        .noneMatch(each ->
+                                each.endsWith("." + name) || (each.endsWith("*") && ParsedInput.hasClass(each, name))))
+                .flatMap(name -> packages.stream()
+                        .map(each -> Class.forName(base, each + "." + name))
+                        .filter(type -> type != null && Modifier.isPublic(type.getModifiers()))
+                        .limit(1))
+                .map(type -> "import " + type.getName() + "; ")
+                .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,127 @@
+package quorumbook.repl.input;
+
+import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.ImportTree;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import javax.lang.model.SourceVersion;
+
+/**
+ * An import, type, method or variable of an input, as javac's parser reads it.
+ *
+ * @param name what {@code /drop} takes: a simple name, or a package with its star
+ * @param parameters a method's parameter types, without type arguments and packages; the full name of a static import
+ * @param start its offset in the input; the variables of {@code int a, b;} have the same
+ */
+public record Declaration(Kind kind, String name, List<String> parameters, int start, int end) {
+    public enum Kind {
+        IMPORT,
+        TYPE,
+        METHOD,
+        VARIABLE
+    }
+
+    /** Empty for a statement. */
+    public static List<Declaration> in(String java) {
+        Optional<JavaSources> sources = JavaSources.of(java);
+        if (sources.isPresent()) {
+            return types(java, sources.get());
+        }
+        String code = JavaOutline.of(java).code();
+        if (code.matches("\\s*+(?:import\\s[^;]*+;?\\s*+)++")) {
+            return imports(code);
+        }
+        ParsedMembers parsed = ParsedMembers.ofSnippets(java);
+        if (parsed.hasErrors()) {
+            return code.contains("{") ? byHeading(code) : List.of();
+        }
+        return parsed.members().stream()
+                .flatMap(each -> of(each, parsed.start(each), Math.min(code.length(), parsed.end(each))).stream())
+                .toList();
+    }
+
+    /** A syntax error in a body, or among a method's parameters, does not hide what is being declared. */
+    private static List<Declaration> byHeading(String code) {
+        int start = code.length() - code.stripLeading().length();
+        ParsedMembers heading = ParsedMembers.ofSnippets(code.substring(0, code.indexOf('{')) + "{}");
+        Predicate<Tree> beginsAsMethod = tree ->
+                tree instanceof MethodTree method && method.getReturnType() != null && heading.start(method) == start;
+        return heading.members().stream()
+                .filter(each -> !heading.hasErrors() || beginsAsMethod.test(each))
+                .flatMap(each -> of(each, start, code.length()).stream())
+                .filter(each -> SourceVersion.isName(each.name))
+                .toList();
+    }
+
+    private static List<Declaration> types(String input, JavaSources sources) {
+        List<Declaration> types = new ArrayList<>();
+        for (JavaFile file : sources.files()) {
+            int offset = Math.max(0, input.indexOf(file.text()));
+            for (ClassTree type : file.types()) {
+                int start = file.structure().start(type);
+                int end = file.structure().end(type);
+                of(
+                                type,
+                                offset + start,
+                                offset + (end > start ? end : file.text().length()))
+                        .ifPresent(types::add);
+            }
+        }
+        return types;
+    }
+
+    private static List<Declaration> imports(String code) {
+        FileStructure file = FileStructure.parse(code.endsWith(";") ? code : code + ";");
+        List<Declaration> imports = new ArrayList<>();
+        for (ImportTree each : file.isValid() ? file.imports() : List.<ImportTree>of()) {
+            String full = FileStructure.dottedName(each.getQualifiedIdentifier());
+            boolean importsMany = full.endsWith("*") || each.toString().startsWith("import module ");
+            String name = importsMany ? full : full.substring(full.lastIndexOf('.') + 1);
+            int end = Math.min(code.length(), file.end(each));
+            imports.add(new Declaration(
+                    Kind.IMPORT, name, each.isStatic() ? List.of(full) : List.of(), file.start(each), end));
+        }
+        return imports;
+    }
+
+    /** Empty for an initializer block. */
+    public static Optional<Declaration> of(Tree member, int start, int end) {
+        if (member instanceof MethodTree method) {
+            List<String> types = method.getParameters().stream()
+                    .map(each -> erased(String.valueOf(each.getType())))
+                    .toList();
+            return Optional.of(new Declaration(Kind.METHOD, method.getName().toString(), types, start, end));
+        }
+        if (member instanceof VariableTree variable) {
+            return Optional.of(new Declaration(Kind.VARIABLE, variable.getName().toString(), List.of(), start, end));
+        }
+        return member instanceof ClassTree type
+                ? Optional.of(new Declaration(Kind.TYPE, type.getSimpleName().toString(), List.of(), start, end))
+                : Optional.empty();
+    }
+
+    private static String erased(String types) {
+        String simpler = types.replace("...", "[]").replaceAll("<[^<>]*>|\\b\\p{Ll}\\w*\\.", "");
+        return simpler.equals(types) ? types : erased(simpler);
+    }
+
+    /** Whether only one of the two can hold. */
+    public boolean replaces(Declaration other) {
+        return kind == other.kind && name.equals(other.name) && parameters.equals(other.parameters);
+    }
+
+    /** The name, with the parameter types of a method: {@code show(String,int)}. */
+    public String label() {
+        return kind == Kind.METHOD ? name + "(" + String.join(",", parameters) + ")" : name;
+    }
+
+    /** @param typed a name, or a method's name with its parameters, whose own names may be left out */
+    public boolean isCalled(String typed) {
+        return typed.equals(name) || label().equals(erased(typed).replaceAll("(?<=[\\w\\]])\\s+\\w+|\\s", ""));
+    }
+}

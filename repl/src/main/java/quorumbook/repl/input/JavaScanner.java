@@ -1,0 +1,90 @@
+package quorumbook.repl.input;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Tells code from comments and literals, in Java that may be unfinished or wrong. It can take a text line by line. */
+public final class JavaScanner {
+    static final String TEXT_BLOCK_QUOTES = "\"\"\"";
+
+    public enum Kind {
+        CODE,
+        COMMENT,
+        STRING,
+        CHARACTER,
+        TEXT_BLOCK
+    }
+
+    /** A part of the text, with its delimiters. */
+    public record Region(Kind kind, int start, int end, boolean isClosed) {
+        public String in(String text) {
+            return text.substring(start, end);
+        }
+    }
+
+    /** The comment or text block in which the last line has ended, or else {@code CODE}. */
+    private Kind open = Kind.CODE;
+
+    JavaScanner() {}
+
+    /** Together they are the whole text. */
+    public static List<Region> regions(String text) {
+        JavaScanner scanner = new JavaScanner();
+        List<Region> regions = new ArrayList<>();
+        int at = 0;
+        while (at < text.length()) {
+            Region next = scanner.next(text, at);
+            regions.add(next);
+            at = next.end();
+        }
+        return regions;
+    }
+
+    boolean isOpen() {
+        return open != Kind.CODE;
+    }
+
+    static boolean beginsComment(String text, int at) {
+        return text.startsWith("//", at) || text.startsWith("/*", at);
+    }
+
+    Region next(String text, int start) {
+        if (isOpen()) {
+            return upTo(open == Kind.COMMENT ? "*/" : TEXT_BLOCK_QUOTES, open, text, start, start);
+        }
+        if (text.startsWith("//", start)) {
+            int lineEnd = text.indexOf('\n', start);
+            return new Region(Kind.COMMENT, start, lineEnd < 0 ? text.length() : lineEnd, true);
+        }
+        if (text.startsWith("/*", start)) {
+            return upTo("*/", Kind.COMMENT, text, start, start + 2);
+        }
+        if (text.startsWith(TEXT_BLOCK_QUOTES, start)) {
+            return upTo(TEXT_BLOCK_QUOTES, Kind.TEXT_BLOCK, text, start, start + TEXT_BLOCK_QUOTES.length());
+        }
+        return switch (text.charAt(start)) {
+            case '"' -> upTo("\"", Kind.STRING, text, start, start + 1);
+            case '\'' -> upTo("'", Kind.CHARACTER, text, start, start + 1);
+            default -> code(text, start);
+        };
+    }
+
+    private static Region code(String text, int start) {
+        int end = start;
+        while (end < text.length() && "\"'".indexOf(text.charAt(end)) < 0 && !beginsComment(text, end)) {
+            end++;
+        }
+        return new Region(Kind.CODE, start, end, true);
+    }
+
+    private Region upTo(String closer, Kind kind, String text, int start, int content) {
+        boolean spansLines = kind == Kind.COMMENT || kind == Kind.TEXT_BLOCK;
+        int at = content;
+        while (at < text.length() && !text.startsWith(closer, at) && (spansLines || text.charAt(at) != '\n')) {
+            at += kind != Kind.COMMENT && text.charAt(at) == '\\' ? 2 : 1;
+        }
+        boolean isClosed = text.startsWith(closer, at);
+        open = spansLines && !isClosed ? kind : Kind.CODE;
+        return new Region(kind, start, isClosed ? at + closer.length() : Math.min(at, text.length()), isClosed);
+    }
+}

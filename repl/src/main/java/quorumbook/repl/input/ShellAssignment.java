@@ -1,0 +1,46 @@
+package quorumbook.repl.input;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A line such as {@code TOPIC=pears}. It may also be Java, which depends on the variables that there are.
+ *
+ * @param value as it was typed, with its quotes
+ */
+public record ShellAssignment(String name, String value) {
+    static final String PATTERN =
+            "([A-Za-z]\\w*+)=(\"[^\"`(]*+\"|'[^']*+'|[\\p{L}\\d_$./~-][\\p{L}\\d_$./~:,@={}-]*+(?<![.:,={-]))(?:\\s++#.*)?";
+
+    private static final Pattern LINE = Pattern.compile(PATTERN);
+
+    public static Optional<ShellAssignment> of(String input) {
+        return Optional.of(LINE.matcher(input.strip()))
+                .filter(Matcher::matches)
+                .map(line -> new ShellAssignment(line.group(1), line.group(2)));
+    }
+
+    /** The shell's convention. Any other name is more likely a mistake in Java. */
+    public boolean hasCapitalName() {
+        return name.equals(name.toUpperCase(Locale.ROOT));
+    }
+
+    /** @param types those of the learner's variables, by name */
+    public boolean isJava(Map<String, String> types) {
+        boolean isJavaValue =
+                value.matches("null|\".*|[A-Z]\\w*\\..*|\\$\\d+") || types.containsKey(value.replaceFirst("\\..*", ""));
+        boolean setsTextAgain = hasCapitalName() && "String".equals(types.get(name)) && !isJavaValue;
+        return types.containsKey(name) && !setsTextAgain;
+    }
+
+    /** @param expand replaces the variables in the value */
+    public String asDeclaration(UnaryOperator<String> expand) {
+        String word = String.join("", ShellWords.of(value));
+        String text = value.startsWith("'") ? word : expand.apply(word);
+        return "var " + name + " = " + (value.matches("0|-?[1-9]\\d{0,8}") ? value : MainMethod.literal(text));
+    }
+}

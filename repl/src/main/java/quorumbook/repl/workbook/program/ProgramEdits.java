@@ -1,0 +1,251 @@
+package quorumbook.repl.workbook.program;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import quorumbook.labs.text.Texts;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.Typed;
+import quorumbook.repl.engine.result.Evaluation;
+import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.engine.shell.Shell;
+import quorumbook.repl.input.Declaration;
+import quorumbook.repl.input.JavaSources;
+import quorumbook.repl.input.ParsedInput;
+import quorumbook.repl.input.ProgramSource;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+
+/** Decides which inputs of an attempt belong in the program's file, and loads the file for those that use it. */
+public final class ProgramEdits {
+    private final LearnerProgram program;
+    private final LessonId lesson;
+    private final AttemptSession session;
+    private final Examples examples;
+    private final ProgramWriter writer;
+    private final ProgramNotices notices;
+
+    /** The file's statements and commands that this attempt has run. */
+    private final Set<ParsedInput> run = new HashSet<>();
+
+    /** The text that the current inputs come from. It has the comments between them. */
+    private String pasted = "";
+
+    public ProgramEdits(LearnerProgram program, AttemptSession session, Examples examples) {
+        this.program = program;
+        this.lesson = program.starter().lesson();
+        this.session = session;
+        this.examples = examples;
+        this.writer = new ProgramWriter(program.file(), program::saved, session.screen());
+        this.notices = new ProgramNotices(program);
+    }
+
+    public ProgramNotices notices() {
+        return notices;
+    }
+
+    public void beginText(String text) {
+        pasted = Starter.withoutTask(text);
+        program.loader().endOpening();
+    }
+
+    /** Only now are problems shown, because a later input of a pasted text may supply what an earlier one lacks. */
+    public void endText() {
+        Optional.of(notices.afterTyping()).filter(page -> !page.isEmpty()).ifPresent(session.screen()::show);
+    }
+
+    /** The actions that have not run. One that has left the file and come back runs again. */
+    public List<ParsedInput> dueActions(ProgramSource saved) {
+        run.retainAll(saved.actions());
+        return saved.actions().stream().filter(each -> !run.contains(each)).toList();
+    }
+
+    public void noteRun(ParsedInput action) {
+        run.add(action);
+    }
+
+    /** Without those that the file holds, or held. Running them again would undo the learner's edits. */
+    public List<String> restorable(List<String> inputs) {
+        ProgramSource saved = program.readable().orElseGet(() -> program.parse(""));
+        return inputs.stream()
+                .filter(each -> !belongsTo(saved, program.loader().parse(each)))
+                .toList();
+    }
+
+    /** Most typed variables are experiments. See {@link #addUsedVariables}. */
+    private boolean belongsTo(ProgramSource saved, ParsedInput input) {
+        return input.isDeclaration()
+                && !examples.contain(input.text())
+                && (!input.isVariable() || saved.declarations().stream().anyMatch(input::redefines));
+    }
+
+    /** Loads the saved program if the input uses it. Returns false if the input must not run, because the program has errors. */
+    public boolean beforeJava(String source) throws InterruptedException {
+        ParsedInput input = ParsedInput.of(source);
+        if (program.loader().isOpening()) {
+            return true;
+        }
+        ProgramSource saved = program.saved();
+        List<ParsedInput> users = Stream.concat(Stream.of(input), program.helpersOf(List.of(input)).stream())
+                .toList();
+        List<ParsedInput> used = Stream.concat(
+                        saved.declarations().stream(), program.loader().fromFile(lesson).stream())
+                .filter(each -> !input.redefines(each) && users.stream().anyMatch(user -> user.needs(each)))
+                .filter(each -> !examples.contain(source) || !(each.isImport() || examples.declare(each)))
+                .toList();
+        // A declaration may be the repair of the errors, and an import with a star may not be needed at all.
+        boolean runsDespiteErrors = belongsTo(saved, input) || used.stream().allMatch(ParsedInput::isImport);
+        return used.isEmpty()
+                || (runsDespiteErrors && !program.compileErrors(saved).isEmpty())
+                || program.load(session, saved);
+    }
+
+    public void afterJava(String source, Evaluation evaluation) {
+        ParsedInput input = ParsedInput.of(source);
+        if (program.loader().noteOpened(lesson, input, evaluation)) {
+            notices.noteChanged();
+        } else if (!examples.contain(source) && !run.contains(input)) {
+            snippetsOf(input, evaluation).forEach(this::afterTyped);
+        } else if (evaluation.succeeded()) {
+            program.loader().noteReplaced(lesson, input);
+        }
+        program.loader()
+                .storeHelpers(lesson, source, program.helpersOf(program.saved().inputs()));
+    }
+
+    /** Each declaration and statement of the input, and whether the prompt has accepted it. */
+    private static Map<ParsedInput, Boolean> snippetsOf(ParsedInput input, Evaluation evaluation) {
+        Map<ParsedInput, Boolean> snippets = new LinkedHashMap<>();
+        for (Result result : evaluation.results()) {
+            String snippet = Shell.written(result.source()).strip();
+            // The other results are about earlier declarations, which have waited for this one.
+            if (!snippet.isEmpty() && LessonDefinitions.isWrittenIn(input.text(), snippet)) {
+                snippets.put(ParsedInput.of(snippet), result.succeeded());
+            }
+        }
+        boolean isAccepted = snippets.isEmpty() ? evaluation.succeeded() : !snippets.containsValue(false);
+        return snippets.size() > 1 && JavaSources.of(input.text()).isEmpty() ? snippets : Map.of(input, isAccepted);
+    }
+
+    private void afterTyped(ParsedInput input, boolean isAccepted) {
+        boolean isForFile = belongsTo(program.saved(), input);
+        if (isAccepted) {
+            notices.noteTyped(input);
+            if (isForFile) {
+                declare(input);
+            } else {
+                program.loader().noteReplaced(lesson, input);
+            }
+            addUsedVariables();
+        } else if (isForFile) {
+            program.loader().noteRejected(lesson, input);
+            session.screen()
+                    .show(Page.of(Span.warning(Texts.of(
+                            "This code was not written to {0}. The Up key recalls your input.",
+                            program.file().name()))));
+        }
+    }
+
+    private void declare(ParsedInput typed) {
+        ProgramSource after =
+                writer.declare(typed, ProgramSource.commentsAbove(typed, pasted), supersededBy(typed)::contains);
+        program.loader().noteTyped(lesson, typed, after.declarations());
+        notices.noteChanged();
+    }
+
+    /** A typed variable joins the file when the program uses it. */
+    public void addUsedVariables() {
+        program.helpersOf(program.saved().declarations()).stream()
+                .filter(each -> each.isVariable() && wasTyped(each))
+                .forEach(this::declare);
+    }
+
+    private boolean wasTyped(ParsedInput variable) {
+        return session.typed().all().stream()
+                .map(Typed::text)
+                .anyMatch(typed -> LessonDefinitions.isWrittenIn(typed, variable.text()) && !examples.contain(typed));
+    }
+
+    /** A class with all of the task's methods replaces them. A method of the starter, or one with errors, also gives way to an overload. */
+    private List<ParsedInput> supersededBy(ParsedInput typed) {
+        ProgramSource saved = program.saved();
+        Set<String> methods = new HashSet<>(typed.methods());
+        if (!typed.isMethod()) {
+            methods.retainAll(methods.containsAll(program.requiredNames()) ? program.requiredNames() : Set.of());
+        }
+        Predicate<ParsedInput> isFromStarter =
+                old -> program.starter().declarations().contains(old);
+        Predicate<ParsedInput> isUnrelated = old -> !old.needs(typed) && !typed.needs(old);
+        Predicate<ParsedInput> hasErrors = old -> program.compileErrors(saved).stream()
+                .anyMatch(error -> saved.inputAt(error.line()).equals(Optional.of(old)));
+        return saved.declarations().stream()
+                .filter(old -> old.isMethod() && !typed.redefines(old) && methods.containsAll(old.names()))
+                .filter(isFromStarter.or(typed.isMethod() ? isUnrelated.and(hasErrors) : isUnrelated))
+                .toList();
+    }
+
+    /** Removes the declarations of that name or signature from the file, and tells whether it had any. */
+    public boolean drop(String name) {
+        List<Declaration> named = ProgramWriter.declared(program.saved())
+                .filter(each -> each.isCalled(name))
+                .toList();
+        boolean isOverloaded = named.stream().map(Declaration::label).distinct().count() > 1;
+        if (isOverloaded && program.requiredNames().contains(name)) {
+            throw new IllegalArgumentException(Texts.of(
+                    "The check calls one of these, so type /drop with the one that you mean: {0}",
+                    ProgramWriter.labels(named.stream())));
+        }
+        writer.remove(each -> each.isCalled(name));
+        if (!named.isEmpty()) {
+            program.loader().noteDropped();
+            notices.noteChanged();
+        }
+        return !named.isEmpty();
+    }
+
+    /**
+     * Prepares for running another file. If that is a whole program, it replaces this one and keeps its line numbers. Otherwise its
+     * declarations are added as they run, like typed ones.
+     */
+    public void beforeOpening(Path file, String text) throws InterruptedException {
+        beginText(text);
+        OtherFiles.Version opened = program.otherFiles().open(file, text);
+        if (opened.copy().isEmpty()) {
+            // What was deleted from that file must not be checked.
+            List<ParsedInput> deleted = opened.deleted().stream()
+                    .filter(program.saved().declarations()::contains)
+                    .toList();
+            writer.remove(each -> deleted.stream().anyMatch(input -> input.replaces(each)));
+            return;
+        }
+        ProgramSource copy = opened.copy().get();
+        session.awaitReady();
+        writer.replaceAll(copy);
+        run.addAll(copy.actions());
+        program.beginOpening(session, copy);
+        session.interpreters().files().add(program.file().name(), copy.text());
+    }
+
+    /** Makes the file exactly that earlier text. */
+    public void restore(String text) {
+        writer.replaceAll(program.parse(ProgramFile.Saved.of(text).text()));
+    }
+
+    /** Replaces the whole program by that code, below the task. */
+    public void replaceWith(String code) {
+        restore(program.starter().withTask(code));
+    }
+
+    /** In a later stage of a project, that is the program of the stage before. */
+    public void replaceWithStarter() throws IOException {
+        replaceWith(program.file().renewStart());
+    }
+}

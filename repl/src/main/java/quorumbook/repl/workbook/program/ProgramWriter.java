@@ -1,0 +1,121 @@
+package quorumbook.repl.workbook.program;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.input.Declaration;
+import quorumbook.repl.input.ParsedInput;
+import quorumbook.repl.input.ProgramSource;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Screen;
+import quorumbook.repl.page.Span;
+
+/** Every change that the prompt makes to a program's file. Each is announced in one line, with the command that takes it back. */
+record ProgramWriter(ProgramFile file, Supplier<ProgramSource> saved, Screen screen) {
+    /** @param superseded see {@link SourceEdits#with} */
+    ProgramSource declare(ParsedInput typed, List<String> comments, Predicate<ParsedInput> superseded) {
+        Predicate<ParsedInput> isReplaced = superseded.or(typed::redefines);
+
+        return write(before -> SourceEdits.with(before, typed, comments, superseded), before -> {
+            if (before.inputs().stream().anyMatch(isReplaced)) {
+                String replaced = names(
+                        before,
+                        before.inputs().stream()
+                                .filter(isReplaced)
+                                .flatMap(each -> each.declarations().stream()
+                                        .filter(old -> superseded.test(each) || typed.replaces(old))));
+                return Texts.of("Replaced {0} in {1}. To undo: {2}", replaced, file.name(), undo(before));
+            }
+            String namesakes =
+                    labels(declared(before).filter(each -> typed.names().contains(each.name())));
+            return namesakes.isEmpty()
+                    ? Texts.of(
+                            "Added {0} to {1}. To undo: {2}",
+                            names(before, typed.declarations().stream()),
+                            file.name(),
+                            "/drop " + String.join(" ", typed.names()))
+                    : Texts.of(
+                            "Added {0} to {1}, which still has {2} too. To undo: {3}",
+                            labels(typed.declarations().stream()), file.name(), namesakes, undo(before));
+        });
+    }
+
+    void remove(Predicate<Declaration> removed) {
+        write(
+                before -> SourceEdits.without(before, removed),
+                before -> Texts.of(
+                        "Removed {0} from {1}. To undo: {2}",
+                        names(before, declared(before).filter(removed)), file.name(), undo(before)));
+    }
+
+    void replaceAll(ProgramSource next) {
+        write(any -> next, before -> Texts.of("Replaced all of {0}. To undo: {1}", file.name(), undo(before)));
+    }
+
+    static Stream<Declaration> declared(ProgramSource program) {
+        return program.inputs().stream().flatMap(each -> each.declarations().stream());
+    }
+
+    static String labels(Stream<Declaration> declarations) {
+        return declarations.map(Declaration::label).distinct().collect(Collectors.joining(", "));
+    }
+
+    /** Only an overloaded method gets its parameters, so that the line fits one row. */
+    private static String names(ProgramSource program, Stream<Declaration> declarations) {
+        Predicate<Declaration> isOverloaded =
+                one -> declared(program).anyMatch(each -> each.name().equals(one.name()) && !each.replaces(one));
+        return declarations
+                .map(each -> isOverloaded.test(each) ? each.label() : each.name())
+                .distinct()
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Keeps a copy of that text, unless it is the starter, and returns the command that restores it. */
+    private String undo(ProgramSource before) throws IOException {
+        if (file.isStart(before.text())) {
+            return "/edit --starter";
+        }
+        Path copy = file.keepCopy(before.text());
+        Path name = Objects.requireNonNull(copy.getFileName());
+        return "/open " + (file.resolve(name).equals(copy) ? name : copy);
+    }
+
+    @FunctionalInterface
+    private interface Announcement {
+        String about(ProgramSource before) throws IOException;
+    }
+
+    /** Applies the edit to the latest text, again if another editor saves meanwhile. */
+    private ProgramSource write(UnaryOperator<ProgramSource> edit, Announcement announcement) {
+        while (true) {
+            ProgramSource before = saved.get();
+            ProgramSource after = edit.apply(before);
+            if (after.text().equals(before.text())) {
+                return after;
+            }
+            try {
+                // This makes the copy, which must exist before the file changes.
+                String line = announcement.about(before);
+                if (file.save(after.text(), ProgramFile.Saved.of(before.text()).version())
+                        .isPresent()) {
+                    screen.show(Page.of(Span.plain(line)));
+                    return after;
+                }
+            } catch (IOException e) {
+                file.keepInMemory(after.text(), before.text());
+                screen.show(Page.of(Span.warning(Texts.of(
+                        "Your program cannot be stored ({0}). It stays in memory until you exit; /save FILE writes it elsewhere.",
+                        Submission.why(e)))));
+                return after;
+            }
+        }
+    }
+}

@@ -1,0 +1,144 @@
+package quorumbook.repl.workbook.program;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import quorumbook.repl.input.Declaration;
+import quorumbook.repl.input.JavaSources;
+import quorumbook.repl.input.ParsedInput;
+import quorumbook.repl.input.ProgramSource;
+import quorumbook.repl.input.ProgramSource.Placed;
+
+/** The edits that the prompt makes to a program, as pure functions. All other declarations and all comments survive them. */
+public final class SourceEdits {
+    private SourceEdits() {}
+
+    /**
+     * The program with that declaration in place of its earlier versions, or else added.
+     *
+     * @param comments the lines to put above it, below those of the earlier version
+     * @param superseded selects further inputs that it replaces
+     */
+    public static ProgramSource with(
+            ProgramSource program, ParsedInput typed, List<String> comments, Predicate<ParsedInput> superseded) {
+        List<Placed> old = matching(program, each -> typed.redefines(each) || superseded.test(each))
+                .toList();
+        if (old.isEmpty()) {
+            return inOrder(
+                    program.insert(usualPlace(program, typed), lines(comments.stream(), typed.terminated())), typed);
+        }
+        // From the bottom up, so that the line numbers of the others stay valid.
+        ProgramSource result = program;
+        for (int index = old.size() - 1; index > 0; index--) {
+            ParsedInput input = old.get(index).input();
+            result = result.replace(
+                    old.get(index), input.without(each -> typed.replaces(each) || superseded.test(input)));
+        }
+        ParsedInput earlier = old.get(0).input();
+        List<String> above = ProgramSource.commentsAbove(earlier, program.text());
+        List<String> lines = lines(comments.stream().filter(line -> !above.contains(line)), merged(earlier, typed));
+        return inOrder(result.replace(old.get(0), String.join("\n", lines)), typed);
+    }
+
+    public static ProgramSource without(ProgramSource program, Predicate<Declaration> removed) {
+        return matching(program, each -> each.declarations().stream().anyMatch(removed))
+                .findFirst()
+                .map(first -> without(program.replace(first, first.input().without(removed)), removed))
+                .orElse(program);
+    }
+
+    private static List<String> lines(Stream<String> comments, String code) {
+        return Stream.concat(comments, Stream.of(code)).toList();
+    }
+
+    /** The earlier input with the typed code in place of what that declares again. */
+    private static String merged(ParsedInput earlier, ParsedInput typed) {
+        List<Declaration> replaced = earlier.declarations().stream()
+                .filter(each -> typed.replaces(each) || !typed.redefines(earlier))
+                .toList();
+        boolean fitsInside =
+                replaced.size() == 1 && JavaSources.of(typed.text()).isEmpty();
+        return fitsInside
+                ? earlier.replacing(replaced.get(0), typed.terminated())
+                : (typed.terminated() + "\n"
+                                + earlier.without(each -> replaced.stream().anyMatch(each::replaces)))
+                        .strip();
+    }
+
+    /** Imports go to the top, a variable before its first use, and the rest after the last declaration. */
+    private static int usualPlace(ProgramSource program, ParsedInput typed) {
+        if (typed.isImport() && !program.placed().isEmpty()) {
+            return program.placed().stream()
+                    .takeWhile(each -> each.input().isImport())
+                    .mapToInt(Placed::end)
+                    .max()
+                    .orElse(program.startOfComments(program.placed().get(0)));
+        }
+        int end = matching(program, program.declarations()::contains)
+                .mapToInt(Placed::end)
+                .max()
+                .orElse((int) program.text().lines().count());
+        return matching(program, each -> typed.isVariable() && each.needs(typed))
+                .map(program::startOfComments)
+                .findFirst()
+                .orElse(end);
+    }
+
+    /** Moves up what the typed code needs, also for the initializers that run it. Nothing moves down, so no use loses its declaration. */
+    private static ProgramSource inOrder(ProgramSource program, ParsedInput typed) {
+        List<ParsedInput> all = program.declarations();
+        Stream<ParsedInput> initializers = all.stream().filter(each -> each.isVariable() && reaches(each, typed, all));
+        ProgramSource result = program;
+        for (ParsedInput user : Stream.concat(all.stream().filter(typed::redefines), initializers)
+                .toList()) {
+            for (ParsedInput needed : prerequisites(user, all)) {
+                Optional<Placed> upper = matching(result, user::equals).findFirst();
+                Optional<Placed> lower = matching(result, needed::equals).findFirst();
+                if (upper.isPresent()
+                        && lower.isPresent()
+                        && upper.get().start() < lower.get().start()) {
+                    result = result.moveAbove(lower.get(), upper.get());
+                }
+            }
+        }
+        return result;
+    }
+
+    /** What must stand above it. JShell accepts few forward references, except from a body to a method without overloads. */
+    private static List<ParsedInput> prerequisites(ParsedInput user, List<ParsedInput> all) {
+        Predicate<ParsedInput> mayComeLater =
+                each -> !user.isVariable() && each.isMethod() && all.stream().noneMatch(each::overloads);
+        // If two need each other, the variable comes last, because its initializer runs at once.
+        Predicate<ParsedInput> mustComeLater =
+                each -> (each.isVariable() || !user.isVariable()) && reaches(each, user, all);
+        List<ParsedInput> direct = all.stream()
+                .filter(each -> (user.needs(each) && !mayComeLater.test(each)) || areRivals(user, each, all))
+                .filter(mustComeLater.negate())
+                .toList();
+        List<ParsedInput> indirect = ParsedInput.neededBy(direct, all);
+        return all.stream()
+                .filter(each -> direct.contains(each) || (indirect.contains(each) && !mustComeLater.test(each)))
+                .toList();
+    }
+
+    /** Whether a check could call the same method in both. It takes the lower one, and never a class that other code uses. */
+    private static boolean areRivals(ParsedInput one, ParsedInput other, List<ParsedInput> all) {
+        Predicate<ParsedInput> isCallable =
+                input -> input.isMethod() || all.stream().noneMatch(each -> !each.equals(input) && each.needs(input));
+        return !one.equals(other)
+                && !(one.isMethod() && other.isMethod())
+                && isCallable.test(one)
+                && isCallable.test(other)
+                && !Collections.disjoint(one.methods(), other.methods());
+    }
+
+    private static boolean reaches(ParsedInput user, ParsedInput used, List<ParsedInput> all) {
+        return ParsedInput.neededBy(List.of(user), all).stream().anyMatch(used::redefines);
+    }
+
+    private static Stream<Placed> matching(ProgramSource program, Predicate<ParsedInput> wanted) {
+        return program.placed().stream().filter(each -> wanted.test(each.input()));
+    }
+}

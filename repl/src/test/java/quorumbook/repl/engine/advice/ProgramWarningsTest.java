@@ -1,0 +1,54 @@
+package quorumbook.repl.engine.advice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import quorumbook.repl.engine.result.CompileProblem;
+
+class ProgramWarningsTest {
+    /** A tilde stands for a line break. */
+    private static List<String> warnings(String program) {
+        return ProgramWarnings.of(program.replace('~', '\n'), List.of("run")).stream()
+                .map(CompileProblem::withLineAndAdvice)
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            2 | changes s       | var s = new Properties()~s.put("a", "b")~void run() { use(s); }
+            1 | changes s       | var s = new Properties(); s.put("a", "b");~void run() { use(s); }
+            3 | changes n       | int n;~void run() { use(n); }~if (true) { n += 2; }
+            2 | changes n       | int[] n = {0};~static { n[0] = 1; }~void run() { use(n); }
+            4 | changes n       | int n;~void init() { n = 1; }~void run() { use(n); }~init();
+            3 | changes s       | List s;~void fill(List to) { to.add(1); }~fill(s);~void run() { use(s); }
+            2 | changes n       | class A { static int n; void run() { use(n); } }~A.n = 1;
+            1 | again in line 3 | void run(int a) {}~zk ls /~int run(final int b) { return 1; }
+            2 | again in line 3 | class A {~void run() {} }~void run() {}
+            3 | hides           | package p; class A { static Z zk;~void run() { zk.a(); }~static void main(String[] a) { zk = open(); } }
+            2 | sets up c       | class A { C c; void run() { c.a(); }~void open() { this.c = new C(); }~void main() { open(); } }
+            """)
+    void codeThatTheCheckDoesNotRunIsNamedWithItsLine(int line, String words, String program) {
+        assertThat(warnings(program))
+                .singleElement()
+                .asString()
+                .startsWith("Line " + line + ":")
+                .contains(words);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "int n;~void run() { n++; }~run();~System.out.println(n);",
+                "int n;~n = 1;~void run(int n) { use(n); }",
+                "void run(int a) {}~void run(long a) {}",
+                "class A { void run() {} }~void run() { new A().run(); }",
+                "class A { C c; void open() { c = new C(); } void run() { open(); c.a(); } void main() { open(); } }",
+                "class A { C c = new C(); void run() { c.a(); } void main() { C c; c = null; } }"
+            })
+    void otherCodeGetsNoWarning(String program) {
+        assertThat(warnings(program)).isEmpty();
+    }
+}
