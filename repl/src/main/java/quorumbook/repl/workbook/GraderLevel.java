@@ -33,6 +33,10 @@ public final class GraderLevel {
     private static Page newerJava(Book book, LessonId exercise, String submission) {
         Lab lab = book.lab(exercise).orElseThrow();
         int level = book.syllabus().javaLevel();
+        if (level >= Runtime.version().feature()) {
+            // The learner has already seen such lines as compile errors.
+            return Page.empty();
+        }
 
         List<JavaLevel.Refusal> refused =
                 JavaLevel.refusals(submission, level, ClassPaths.learner(), Connections.ofShape(lab.cluster()));

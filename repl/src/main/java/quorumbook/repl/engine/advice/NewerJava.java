@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import quorumbook.labs.text.Texts;
 
 /** Says which version of Java a feature needs, if this JDK is older. Its javac cannot know, so the common ones are listed. */
-final class NewerJava {
+public final class NewerJava {
     /**
      * @param error is searched for in javac's message
      * @param line is searched for in the source line
@@ -58,14 +58,23 @@ final class NewerJava {
     }
 
     static Optional<String> advice(String error, String line, int running) {
-        return ALL.stream()
-                .filter(each -> each.version > running && finds(each.error, error) && finds(each.line, line))
-                .findFirst()
+        return feature(error, line, running)
                 .map(each -> each.older.isEmpty()
                         ? Texts.of("This needs Java {0}, and this is Java {1}.", each.version, running)
                         : Texts.of(
                                 "This needs Java {0}, and this is Java {1}. Write something like this instead: {2}",
                                 each.version, running, each.older));
+    }
+
+    /** The version that would compile this line; empty if the error has another cause. */
+    public static Optional<Integer> versionNeeded(String error, String line) {
+        return feature(error, line, Runtime.version().feature()).map(Feature::version);
+    }
+
+    private static Optional<Feature> feature(String error, String line, int running) {
+        return ALL.stream()
+                .filter(each -> each.version > running && finds(each.error, error) && finds(each.line, line))
+                .findFirst();
     }
 
     private static boolean finds(String pattern, String text) {

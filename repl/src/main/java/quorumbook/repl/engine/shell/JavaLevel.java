@@ -2,6 +2,8 @@ package quorumbook.repl.engine.shell;
 
 import java.io.File;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -10,11 +12,12 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.repl.engine.Connections;
+import quorumbook.repl.engine.advice.NewerJava;
 import quorumbook.repl.engine.launch.JvmSpec;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.input.Language;
 
-/** Finds the lines of a submission that this JDK compiles and an older release of Java does not. Runs none of them. */
+/** Finds the lines of a submission that need a newer release of Java than the given one. Runs none of them. */
 public final class JavaLevel {
     private JavaLevel() {}
 
@@ -34,7 +37,7 @@ public final class JavaLevel {
         boolean hasJava = submission
                 .lines()
                 .anyMatch(line -> !line.isBlank() && !line.startsWith("//") && Language.of(line) == Language.JAVA);
-        if (level >= Runtime.version().feature() || !hasJava) {
+        if (!hasJava) {
             return List.of();
         }
         String classPath =
@@ -43,18 +46,35 @@ public final class JavaLevel {
         try (DryShell shell = new DryShell(classPath, cluster, List.of())) {
             ProgramText program = ProgramText.of(submission, shell.reader());
             shell.load(program.sources());
-            IntFunction<List<DryShell.InputError>> errors = shell.errorsByRelease();
-            return refusals(
-                    level,
-                    release -> errors.apply(release).stream()
-                            .map(each -> program.locate(program.inputs().get(each.input()), each.problem()))
-                            .collect(Collectors.toMap(
-                                    CompileProblem::line, each -> each, (first, later) -> first, TreeMap::new)));
+            List<Refusal> found = new ArrayList<>();
+            // This JDK cannot compile what is newer than itself, so those lines are recognized by their errors.
+            for (CompileProblem error : firstOfEachLine(program, shell.errors()).values()) {
+                NewerJava.versionNeeded(error.message(), error.lineText())
+                        .filter(needs -> needs > level)
+                        .ifPresent(needs -> found.add(refusal(error, needs)));
+            }
+            if (level < Runtime.version().feature()) {
+                IntFunction<List<DryShell.InputError>> errors = shell.errorsByRelease();
+                found.addAll(refusals(level, release -> firstOfEachLine(program, errors.apply(release))));
+            }
+            found.sort(Comparator.comparingInt(Refusal::line));
+            return found;
+
         } catch (RuntimeException | AssertionError | InternalError | StackOverflowError e) {
             // The verdict does not depend on this explanation.
             Unexpected.log("The compiler failed while it looked for newer Java.", e);
             return List.of();
         }
+    }
+
+    private static Map<Integer, CompileProblem> firstOfEachLine(ProgramText program, List<DryShell.InputError> errors) {
+        return errors.stream()
+                .map(each -> program.locate(program.inputs().get(each.input()), each.problem()))
+                .collect(Collectors.toMap(CompileProblem::line, each -> each, (first, later) -> first, TreeMap::new));
+    }
+
+    private static Refusal refusal(CompileProblem error, int needs) {
+        return new Refusal(error.line(), error.lineText().strip(), needs, CompileProblem.inAClause(List.of(error)));
     }
 
     /** @param errorsIn gives the first error of each line, for a release */
@@ -67,8 +87,7 @@ public final class JavaLevel {
         Map<Integer, Refusal> byLine = new TreeMap<>();
         for (int next = level + 1; !refused.isEmpty(); next++) {
             for (CompileProblem each : refused.values()) {
-                String reason = CompileProblem.inAClause(List.of(each));
-                byLine.put(each.line(), new Refusal(each.line(), each.lineText().strip(), next, reason));
+                byLine.put(each.line(), refusal(each, next));
             }
             refused.keySet()
                     .retainAll(

@@ -36,6 +36,20 @@ class JavaLevelTest {
     }
 
     @Test
+    void commonNewerJavaIsNamedOnEveryJdk() {
+        String submission = """
+                String first(List<String> names) {
+                    return names.getFirst();
+                }
+                void greet() { IO.println("hello"); }
+                """;
+
+        assertThat(JavaLevel.refusals(submission, 17, List.of(), Connections.none()))
+                .extracting(each -> each.line() + " needs " + each.needs())
+                .containsExactly("2 needs 21", "4 needs 25");
+    }
+
+    @Test
     void aLineThatNoReleaseCompilesIsNotBlamedOnTheLevel() {
         assertThat(refusedLines("int wrong = \"text\";", 11)).isEmpty();
     }
