@@ -46,8 +46,11 @@ class RubricFileTest {
                         Map.of(
                                 "released", new Worth.Share(new BigDecimal("2"), false, BigDecimal.ZERO),
                                 "one-holder", new Worth.Share(new BigDecimal("3"), true, new BigDecimal("0.25")))));
-        assertThat(rubric.worth("kafka/acks"))
-                .isEqualTo(new Worth(new BigDecimal("4"), Map.of("kept", Worth.Share.SAFETY)));
+                Worth unnamed = rubric.worth("kafka/acks");
+        assertThat(unnamed.points()).isEqualTo("4");
+        assertThat(unnamed.checks()).isEqualTo(Map.of("kept", Worth.Share.SAFETY));
+        assertThat(unnamed.setsShares()).isFalse();
+
     }
 
     @ParameterizedTest
