@@ -3,7 +3,7 @@
 
 import { autocompletion, insertBracket, insertCompletionText } from '@codemirror/autocomplete';
 import { java } from '@codemirror/lang-java';
-import { linter, nextDiagnostic } from '@codemirror/lint';
+import { linter, nextDiagnostic, setDiagnostics } from '@codemirror/lint';
 import { StateEffect, StateField } from '@codemirror/state';
 import { EditorView, keymap, showTooltip } from '@codemirror/view';
 import { byId, element, request } from './page.js';
@@ -79,6 +79,7 @@ export function javaSupport(lesson) {
     const { doc } = view.state;
     /** @type {Problem[]} */
     const problems = await ask('errors', view);
+    while (view.compositionStarted) await new Promise(resolve => setTimeout(resolve, ERRORS_MILLIS));
     if (doc === view.state.doc) list(view, problems);
     return problems.map(({ from, to, message, advice, severity }) => ({ from, to, severity, message: `${message}\n${advice}`.trim() }));
   }
@@ -123,6 +124,8 @@ export function javaSupport(lesson) {
     signatures,
     // While the learner was elsewhere, an example may have defined something that the text uses.
     linter(errors, { delay: ERRORS_MILLIS, needsRefresh: update => update.focusChanged && update.view.hasFocus }),
+    // An error's mark at the cursor ends an input method's composition, and leaves its Latin letters in the text. So none is shown meanwhile.
+    EditorView.domEventObservers({ compositionstart: (_, view) => view.dispatch(setDiagnostics(view.state, [])) }),
     autocompletion({ override: [completions], icons: false, activateOnTypingDelay: 20 }),
     keymap.of([{ key: 'F8', run: nextDiagnostic }, { key: 'F1', run: view => Boolean(explain(view)) }, { key: 'Escape', run: hideSignatures }]),
     EditorView.updateListener.of(({ view, state, transactions }) => {

@@ -46,11 +46,10 @@ class RubricFileTest {
                         Map.of(
                                 "released", new Worth.Share(new BigDecimal("2"), false, BigDecimal.ZERO),
                                 "one-holder", new Worth.Share(new BigDecimal("3"), true, new BigDecimal("0.25")))));
-                Worth unnamed = rubric.worth("kafka/acks");
+        Worth unnamed = rubric.worth("kafka/acks");
         assertThat(unnamed.points()).isEqualTo("4");
         assertThat(unnamed.checks()).isEqualTo(Map.of("kept", Worth.Share.SAFETY));
         assertThat(unnamed.setsShares()).isFalse();
-
     }
 
     @ParameterizedTest

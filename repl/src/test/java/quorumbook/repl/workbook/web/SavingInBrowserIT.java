@@ -55,6 +55,8 @@ class SavingInBrowserIT extends PageInBrowser {
 
     @Test
     void textFromAnInputMethodGoesToItsOwnExerciseAfterTheLessonHasChanged() throws Exception {
+        // The error about the missing method is marked at the cursor.
+        await("document.querySelector('.cm-lintPoint') !== null");
         blockSaves(true);
         browser.ask("Input.imeSetComposition", Map.of("text", "suo", "selectionStart", 3, "selectionEnd", 3));
         insert("\u9501");
