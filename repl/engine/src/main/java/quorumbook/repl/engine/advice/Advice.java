@@ -1,22 +1,14 @@
 package quorumbook.repl.engine.advice;
 
-import com.sun.source.tree.IdentifierTree;
-import com.sun.source.tree.MethodInvocationTree;
-import com.sun.source.tree.MethodTree;
-import com.sun.source.util.TreeScanner;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import quorumbook.labs.text.Texts;
-import quorumbook.repl.engine.declaration.CallTarget;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.input.JavaSources;
 import quorumbook.repl.input.MainMethod;
-import quorumbook.repl.input.ParsedMembers;
 
 /** Adds advice to the results of one shell. */
 public final class Advice {
@@ -117,7 +109,6 @@ public final class Advice {
     public Optional<Result> after(Result result) {
         return missingArguments(result)
                 .or(() -> wrongMain(result))
-                .or(() -> hiddenOverload(result))
                 .or(() -> result instanceof Result.Declared declared
                         ? aboutMissing(declared.missing())
                         : Optional.empty())
@@ -147,59 +138,5 @@ public final class Advice {
                 .map(type -> Texts.of(
                         "The main method of {0} is not run. Declare it as {1}.",
                         type, "public static void main(String[] args)"));
-    }
-
-    /** JShell puts each method into a class of its own, where its name hides the others of that name. */
-    public Optional<String> hiddenOverload(Result result) {
-        boolean mayBeMethod = result instanceof Result.Rejected
-                || (result instanceof Result.Declared declared
-                        && declared.name().endsWith(")"));
-        return Optional.of(result.source())
-                .filter(source -> mayBeMethod && source.contains("{"))
-                .flatMap(Advice::method)
-                .filter(this::callsAnOverload)
-                .map(method -> Texts.of(
-                        "Outside a class, {0} cannot call another method named {0}. To do that, put both into a class.",
-                        method.getName().toString()));
-    }
-
-    private boolean callsAnOverload(MethodTree method) {
-        List<Integer> calls = argumentCountsOfOwnName(method);
-        String name = method.getName().toString();
-        return !calls.isEmpty()
-                && inputs.get().stream()
-                        .filter(input -> input.contains(name))
-                        .flatMap(input -> method(input).stream())
-                        .filter(other -> other.getName().contentEquals(name)
-                                && !parameterTypes(other).equals(parameterTypes(method)))
-                        // JShell compiles an overload that mentions the name together with the new one.
-                        .filter(other -> argumentCountsOfOwnName(other).isEmpty())
-                        .map(CallTarget.Method::of)
-                        .anyMatch(other -> other.isVarargs() || calls.contains(other.parameters()));
-    }
-
-    private static Optional<MethodTree> method(String snippet) {
-        return ParsedMembers.of(snippet).first(MethodTree.class).filter(each -> each.getReturnType() != null);
-    }
-
-    private static List<String> parameterTypes(MethodTree method) {
-        return method.getParameters().stream()
-                .map(each -> String.valueOf(each.getType()))
-                .toList();
-    }
-
-    private static List<Integer> argumentCountsOfOwnName(MethodTree method) {
-        List<Integer> counts = new ArrayList<>();
-        new TreeScanner<@Nullable Void, @Nullable Void>() {
-            @Override
-            public @Nullable Void visitMethodInvocation(MethodInvocationTree call, @Nullable Void unused) {
-                if (call.getMethodSelect() instanceof IdentifierTree name
-                        && name.getName().contentEquals(method.getName())) {
-                    counts.add(call.getArguments().size());
-                }
-                return super.visitMethodInvocation(call, null);
-            }
-        }.scan(method.getBody(), null);
-        return counts;
     }
 }

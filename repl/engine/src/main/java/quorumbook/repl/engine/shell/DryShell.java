@@ -10,7 +10,6 @@ import quorumbook.agent.protocol.Payload;
 import quorumbook.agent.protocol.ReplyType;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.Predefined;
-import quorumbook.repl.engine.advice.Advice;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.input.InputReader;
@@ -154,12 +153,8 @@ final class DryShell implements AutoCloseable {
                 .max()
                 .orElse(step);
         String input = steps.get(index).input();
-        Optional<String> overload = new Advice(this::loaded).hiddenOverload(rejected);
         return rejected.problems().stream()
                 .filter(CompileProblem::isError)
-                .map(each -> overload.filter(any -> each.code().startsWith("cant.apply"))
-                        .map(each::withAdvice)
-                        .orElse(each))
                 .map(each ->
                         each.movedTo(input, Math.max(0, input.indexOf(sourceOf(each, input, snippet))) + each.from()))
                 .map(each -> new InputError(index, each))

@@ -1,5 +1,6 @@
 package quorumbook.repl.engine.shell;
 
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,7 @@ final class LocalShell implements Shell {
     private final LearnerCode learnerCode;
     private final Advice advice;
     private final SealedTypes sealedTypes;
+    private final Overloads overloads;
     private final List<String> notes = new ArrayList<>();
     private boolean preloading;
     private int preloaded;
@@ -70,6 +72,7 @@ final class LocalShell implements Shell {
                         control::loadSources, this::preload, each -> evaluate(each, each, 0), notes::add));
         this.learnerCode = new LearnerCode(shell, waiting, sourceClasses, log);
         this.advice = new Advice(learnerCode::texts);
+        this.overloads = new Overloads(shell);
         this.sealedTypes = new SealedTypes(() -> learnerCode.snippets().map(Snippet::source));
     }
 
@@ -106,7 +109,7 @@ final class LocalShell implements Shell {
     public Optional<Result> preload(String source) {
         preloading = true;
         try {
-            return evaluateSnippet(source, source, 0).filter(result -> !result.succeeded());
+            return evaluateSnippet(overloads.rewritten(source), source, 0).filter(result -> !result.succeeded());
         } finally {
             preloading = false;
         }
@@ -159,11 +162,12 @@ final class LocalShell implements Shell {
 
     private String edited(String snippet) {
         return SnippetEdits.withoutModifiersAfterAnnotations(
-                SynchronizedMethods.rewritten(sealedTypes.rewritten(snippet)));
+                SynchronizedMethods.rewritten(overloads.rewritten(sealedTypes.rewritten(snippet))));
     }
 
     private Optional<Result> evaluateAsJavacWould(String snippet, String whole, int offset) {
         sealedTypes.parentsToOpen(snippet).forEach(parent -> evaluateSnippet(parent, parent, 0));
+        overloads.link(snippet).forEach(this::declareLinked);
         Optional<Result> result = evaluateSnippet(edited(snippet), whole, offset);
         if (!(result.orElse(null) instanceof Result.Rejected rejected)) {
             return result;
@@ -179,10 +183,19 @@ final class LocalShell implements Shell {
         return again.isEmpty() ? result : evaluateSnippet(edited(again.get()), whole, offset);
     }
 
+    private void declareLinked(Snippet overload) {
+        String written = SnippetEdits.written(overload.source());
+        if (isPreloaded(overload)) {
+            preload(written);
+        } else {
+            evaluateAsJavacWould(written, written, 0);
+        }
+    }
+
     private Optional<Result> evaluateSnippet(String snippetSource, String whole, int offset) {
         List<byte[]> invoked = new ArrayList<>();
         control.observeInvocations(invoked::add);
-        List<SnippetEvent> events = shell.eval(snippetSource);
+        List<SnippetEvent> events = overloads.eval(snippetSource);
         initializers.keep(events, invoked);
         // The other events tell of snippets that changed because of this one.
         Optional<SnippetEvent> own =

@@ -138,7 +138,7 @@ final class ResultMapper {
     }
 
     private static String change(SnippetEvent event, List<SnippetEvent> events) {
-        if (!event.previousStatus().isActive()) {
+        if (overwritten(events).findAny().isEmpty()) {
             return "created";
         }
         // To JShell each change is a new signature here, since our JVM never redefines a class.

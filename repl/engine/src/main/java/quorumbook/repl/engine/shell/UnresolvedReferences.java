@@ -31,13 +31,8 @@ record UnresolvedReferences(JShell shell) {
     }
 
     static String inWords(DeclarationSnippet snippet, List<String> missing) {
-        boolean needsOverload = missing.stream().anyMatch(each -> each.startsWith("method " + snippet.name() + "("));
-        String clause = Texts.of(
-                needsOverload
-                        ? "{0} cannot find {1}; if that is an overload, put both into a class"
-                        : "{0} cannot be used until {1} is declared",
-                snippet.name(),
-                Texts.join(", and ", missing));
+        String clause =
+                Texts.of("{0} cannot be used until {1} is declared", snippet.name(), Texts.join(", and ", missing));
         return Advice.appended(clause, Advice.aboutMissing(missing).orElse(""));
     }
 }

@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnJre;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -139,11 +137,11 @@ final class ProgramCompilerTest {
     }
 
     @Test
-    @EnabledOnJre(value = JRE.JAVA_17, disabledReason = "The JShell of JDK 25 accepts this call.")
-    void aCallFromOneOverloadToAnotherIsExplained() {
-        assertThat(COMPILER.errors("a.jsh", "void f() {}\nvoid f(int n) { f(); }", List.of()))
-                .singleElement()
-                .satisfies(error -> assertThat(error.advice()).contains("put both into a class"));
+    void anOverloadMayCallAnotherAndItsErrorsKeepTheirPlace() {
+        assertThat(errors("void f() {}\nvoid f(int n) { f(); }")).isEmpty();
+        assertThat(errors("void f() { gone(); }\nvoid f(int n) { f(); lost(); }"))
+                .containsExactly("1:gone", "2:lost");
+        assertThat(errors("void f(int n) { f(); }")).containsExactly("1:f");
     }
 
     @Test

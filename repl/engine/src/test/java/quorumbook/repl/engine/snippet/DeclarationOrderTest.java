@@ -204,21 +204,4 @@ class DeclarationOrderTest {
                         "@SuppressWarnings({\"a\"}) private static synchronized int f() { return Box.size; }"))
                 .endsWith("==> 3");
     }
-
-    @Test
-    void aCallOfAnotherOverloadGetsAdviceAndRecursionDoesNot() {
-        java.evaluate("int width(String name) { return name.length(); }");
-
-        assertThat(java.evaluate("int width(int n) { return width(\"\" + n); }")
-                        .shown()
-                        .toString())
-                .contains("put both into a class");
-        assertThat(java.evaluate("int width(Object o) { return width(o.toString()); }")
-                        .shown()
-                        .toString())
-                .contains("put both into a class");
-        assertThat(java.evaluate("int width(int a, int b) { return a == 0 ? b : width(a - 1, b); }")
-                        .shown())
-                .hasSize(1);
-    }
 }

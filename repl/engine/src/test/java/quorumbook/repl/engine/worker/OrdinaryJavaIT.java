@@ -64,12 +64,9 @@ final class OrdinaryJavaIT {
     }
 
     @Test
-    void aCallOfAnEarlierOverloadGetsTheAdviceToUseAClass() throws Exception {
-        String methods = "int size(int number) { return number; }\nint size() { return size(7); }\n";
-        type(methods);
-        assertThatThrownBy(() -> assertReturns("size()", "7")).hasMessageContaining("put both into a class");
+    void aMethodMayCallAnEarlierOverload() throws Exception {
+        type("int size(int number) { return number; }\nint size() { return size(7); }\n");
 
-        type("class Sizes {\n" + methods + "}");
         assertReturns("size()", "7");
     }
 
