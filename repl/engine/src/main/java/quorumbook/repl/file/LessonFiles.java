@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.io.AtomicFiles;
+import quorumbook.labs.io.NumberedPaths;
 import quorumbook.lessons.LessonId;
 
 /**
@@ -109,11 +110,8 @@ public final class LessonFiles {
         if (!same.isEmpty()) {
             return same.get(0);
         }
-        Path free = Stream.iterate(1, number -> number + 1)
-                .map(number -> file(lesson).resolveSibling(lesson.name() + "." + number + ".jsh"))
-                .filter(each -> !Files.exists(each))
-                .findFirst()
-                .orElseThrow();
+        Path free =
+                NumberedPaths.firstFree(number -> file(lesson).resolveSibling(lesson.name() + "." + number + ".jsh"));
         return AtomicFiles.writeDurably(free, text);
     }
 

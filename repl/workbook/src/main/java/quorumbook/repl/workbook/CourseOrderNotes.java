@@ -28,10 +28,7 @@ record CourseOrderNotes(Syllabus syllabus, Standing standing) {
     }
 
     Page onEntering(LessonId id) {
-        boolean solved = standing.lesson(id.toString())
-                .filter(lesson -> lesson.mark() == Standing.Mark.PASSED)
-                .isPresent();
-        return solved
+        return standing.isSolved(id)
                 ? note("You have already solved this exercise. /skip moves on, and it stays solved.")
                 : Page.empty();
     }

@@ -102,12 +102,9 @@ public final class LessonNavigator {
 
     /** Empty unless the learner has ever passed that exercise. */
     private Page solvedNote(LessonId id) {
-        return data.progress()
-                .standing()
-                .lesson(id.toString())
-                .filter(lesson -> lesson.mark() == Standing.Mark.PASSED)
-                .map(any -> Page.of(Span.good("You have already solved this lesson's exercise.")))
-                .orElse(Page.empty());
+        return data.progress().standing().isSolved(id)
+                ? Page.of(Span.good("You have already solved this lesson's exercise."))
+                : Page.empty();
     }
 
     private int savedStep(LessonId id) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import quorumbook.lessons.LessonId;
 import quorumbook.repl.workbook.quiz.QuizAnswer;
 
 /** How far the learner has come: the journal, folded. */
@@ -62,6 +63,13 @@ public final class Standing {
     /** Whether {@code /answer} has ever shown the solution of that lesson. */
     public boolean hasOpenedAnswer(String id) {
         return answersOpened.contains(id);
+    }
+
+    /** Whether the lesson's exercise has ever passed. */
+    public boolean isSolved(LessonId id) {
+        return lesson(id.toString())
+                .filter(lesson -> lesson.mark() == Mark.PASSED)
+                .isPresent();
     }
 
     public boolean hasPassedExtended(String id) {

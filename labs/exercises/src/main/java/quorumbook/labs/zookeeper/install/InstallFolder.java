@@ -3,10 +3,10 @@ package quorumbook.labs.zookeeper.install;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Folders;
+import quorumbook.labs.io.NumberedPaths;
 import quorumbook.labs.kit.Message;
 
 /** The folder in which the learner installs the servers. It outlives the attempt: it may hold hours of somebody's work. */
@@ -35,11 +35,7 @@ record InstallFolder(Path folder) {
     /** A name of its own each time: what was put aside before may be the solution. */
     private Path aside() {
         String name = folder.getFileName() + "-before";
-        return IntStream.iterate(1, number -> number + 1)
-                .mapToObj(number -> folder.resolveSibling(number == 1 ? name : name + "-" + number))
-                .filter(Files::notExists)
-                .findFirst()
-                .orElseThrow();
+        return NumberedPaths.firstFree(number -> folder.resolveSibling(number == 1 ? name : name + "-" + number));
     }
 
     private boolean holdsSomething() throws IOException {

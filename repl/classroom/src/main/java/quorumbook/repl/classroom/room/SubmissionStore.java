@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.stream.Stream;
+import quorumbook.labs.io.NumberedPaths;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.Json;
 import quorumbook.repl.classroom.protocol.Limits;
@@ -52,11 +53,7 @@ record SubmissionStore(ClassFolder folder) {
     }
 
     private static Path nextVersion(Path earlier, Curriculum.Exercise exercise) {
-        return Stream.iterate(1, number -> number + 1)
-                .map(number -> earlier.resolve(exercise.id() + "." + number + ".jsh"))
-                .filter(file -> !Files.exists(file))
-                .findFirst()
-                .orElseThrow();
+        return NumberedPaths.firstFree(number -> earlier.resolve(exercise.id() + "." + number + ".jsh"));
     }
 
     private static long size(Path folder) throws IOException {

@@ -10,7 +10,6 @@ import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.workbook.Standing;
 import quorumbook.repl.workbook.Workbook;
 
 /** Chooses between the syllabus's core path and the whole course. */
@@ -63,11 +62,7 @@ final class CoreCommand implements CommandHandler<Workbook> {
     }
 
     private static Stream<LessonId> unsolved(Workbook workbook) {
-        return exercises(workbook)
-                .filter(id -> workbook.standing()
-                        .lesson(id.toString())
-                        .filter(lesson -> lesson.mark() == Standing.Mark.PASSED)
-                        .isEmpty());
+        return exercises(workbook).filter(id -> !workbook.standing().isSolved(id));
     }
 
     /** Empty unless the learner follows the path. */

@@ -17,7 +17,6 @@ import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.classroom.protocol.DueDate;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.workbook.Standing;
 import quorumbook.repl.workbook.Workbook;
 
 /** Chooses what {@code /submit} hands in, and names what has not passed or is left out. */
@@ -56,10 +55,7 @@ final class HandInPlan {
     private void chooseUnsolved(LessonId id, boolean isDue) throws InterruptedException {
         boolean isStarted = workbook.navigator().isStarted(id);
         // The solution of an exercise that has passed in an IDE is not the attempt that this workbook has.
-        boolean hasPassedElsewhere = workbook.standing()
-                .lesson(id.toString())
-                .filter(lesson -> lesson.mark() == Standing.Mark.PASSED)
-                .isPresent();
+        boolean hasPassedElsewhere = workbook.standing().isSolved(id);
         boolean isWanted = isOpen(id) || (isDue && isStarted && !hasPassedElsewhere);
         Optional<String> work = isWanted ? work(id) : Optional.empty();
         if (work.isPresent() && keepsEarlier.test(id, work.get())) {

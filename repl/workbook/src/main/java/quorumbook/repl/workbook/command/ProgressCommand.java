@@ -26,7 +26,7 @@ final class ProgressCommand implements CommandHandler<Workbook> {
             if (workbook.book().lab(id).isEmpty()) {
                 continue;
             }
-            solved += lesson.filter(each -> each.mark() == Standing.Mark.PASSED).isPresent() ? 1 : 0;
+            solved += workbook.standing().isSolved(id) ? 1 : 0;
             rows.add(List.of(
                     Span.code(id.toString()),
                     workbook.standing().hasPassedExtended(id.toString())

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import quorumbook.labs.io.NumberedPaths;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.text.LimitedInput;
@@ -141,11 +142,8 @@ final class SubmitCommand implements CommandHandler<Workbook> {
         if (!differs(file, submission)) {
             return Optional.empty();
         }
-        int number = 1;
-        while (Files.exists(numbered(file, number))) {
-            number++;
-        }
-        return Optional.of(Files.copy(file, numbered(file, number)));
+        Path free = NumberedPaths.firstFree(number -> file.resolveSibling(file.getFileName() + "." + number));
+        return Optional.of(Files.copy(file, free));
     }
 
     /** Whether the file exists and may hold something else. */
@@ -156,10 +154,6 @@ final class SubmitCommand implements CommandHandler<Workbook> {
         } catch (IOException longerOrUnreadable) {
             return true;
         }
-    }
-
-    private static Path numbered(Path file, int number) {
-        return file.resolveSibling(file.getFileName() + "." + number);
     }
 
     private static void write(Path file, String submission, Page.Writing page) throws IOException {

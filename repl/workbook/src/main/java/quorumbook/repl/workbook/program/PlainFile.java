@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import quorumbook.labs.io.AtomicFiles;
+import quorumbook.labs.io.NumberedPaths;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.workbook.program.ProgramFile.Saved;
 
@@ -40,11 +40,7 @@ public record PlainFile(Path path) implements EditedFile {
 
     @Override
     public synchronized Path keepCopy(String text) throws IOException {
-        Path free = IntStream.iterate(1, number -> number + 1)
-                .mapToObj(number -> path.resolveSibling(name() + "." + number))
-                .filter(copy -> !Files.exists(copy))
-                .findFirst()
-                .orElseThrow();
+        Path free = NumberedPaths.firstFree(number -> path.resolveSibling(name() + "." + number));
         return AtomicFiles.write(free, text);
     }
 }

@@ -1,11 +1,9 @@
 package quorumbook.repl.workbook.web;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.page.Conversation;
 import quorumbook.repl.page.Span;
@@ -33,14 +31,9 @@ public record CourseState(
     static CourseState of(Workbook workbook, Conversation conversation, LessonLinks links) {
         Standing standing = workbook.standing();
         Map<LessonId, Span> marks = new HashMap<>();
-        Set<LessonId> solved = new HashSet<>();
+
         for (LessonId id : workbook.book().syllabus().lessons()) {
-            standing.lesson(id.toString()).ifPresent(lesson -> {
-                marks.put(id, Marks.of(Optional.of(lesson)));
-                if (lesson.mark() == Standing.Mark.PASSED) {
-                    solved.add(id);
-                }
-            });
+            standing.lesson(id.toString()).ifPresent(lesson -> marks.put(id, Marks.of(Optional.of(lesson))));
         }
         boolean followsCorePath = workbook.navigator().followsCorePath();
         List<LessonId> exercises = workbook.book().exercises().stream()
@@ -52,10 +45,10 @@ public record CourseState(
                 // The terminal offers /web to show a failing case, which an open page does by itself.
                 conversation.offered().filter(line -> !line.equals("/web")).orElse(""),
                 new Contents(links, open, marks),
-                exercises.stream().filter(solved::contains).count(),
+                exercises.stream().filter(standing::isSolved).count(),
                 exercises.size(),
                 followsCorePath,
-                solved.contains(open),
+                standing.isSolved(open),
                 workbook.quizzes().isUnlocked(open)
                         && !workbook.quizzes().of(open).isEmpty());
     }

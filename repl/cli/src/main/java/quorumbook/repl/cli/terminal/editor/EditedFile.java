@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.io.AtomicFiles;
+import quorumbook.labs.io.NumberedPaths;
 import quorumbook.lessons.text.DecodedText;
 import quorumbook.lessons.text.LimitedInput;
 import quorumbook.repl.file.SavedText;
@@ -110,11 +111,7 @@ final class EditedFile {
     }
 
     private Path nextBackup() {
-        int number = 1;
-        while (Files.exists(sibling("." + number + ".bak"))) {
-            number++;
-        }
-        return sibling("." + number + ".bak");
+        return NumberedPaths.firstFree(number -> sibling("." + number + ".bak"));
     }
 
     private Path sibling(String suffix) {
