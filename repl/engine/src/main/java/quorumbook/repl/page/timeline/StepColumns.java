@@ -1,7 +1,9 @@
 package quorumbook.repl.page.timeline;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,6 +30,7 @@ final class StepColumns {
 
     private final List<Step> steps;
     private final ShortNames names;
+    private final Map<Step, List<String>> cutBodies = new HashMap<>();
     private final boolean hasSeveralFiles;
     private final int workerWidth;
     private final int width;
@@ -116,8 +119,8 @@ final class StepColumns {
         List<String> body = cutBody(step);
         boolean isAmbiguous = body.get(0).contains("…")
                 && steps.stream()
-                        .anyMatch(other -> !names.apply(other.label()).equals(names.apply(step.label()))
-                                && request(cutBody(other)).equals(request(body)));
+                        .anyMatch(other -> request(cutBody(other)).equals(request(body))
+                                && !names.apply(other.label()).equals(names.apply(step.label())));
         return isAmbiguous ? wrapped(step, " ") : body;
     }
 
@@ -141,7 +144,12 @@ final class StepColumns {
         return lines;
     }
 
+    /** Cached, because {@link #body} compares each step with all others. */
     private List<String> cutBody(Step step) {
+        return cutBodies.computeIfAbsent(step, this::cutToWidth);
+    }
+
+    private List<String> cutToWidth(Step step) {
         String text = names.apply(step.label());
         if (step.kind() != Kind.REQUEST) {
             return List.of(cut(text, source(step).isEmpty() ? WIDTH - Columns.of(lead(step)) : width));

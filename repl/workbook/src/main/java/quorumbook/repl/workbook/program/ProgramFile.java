@@ -73,12 +73,22 @@ public final class ProgramFile implements EditedFile {
         if (Files.exists(path())) {
             return Saved.of(SavedText.read(path(), MAX_BYTES));
         }
-        Optional<String> migrated = Files.exists(startCopy()) ? Optional.empty() : origin.migrated();
+        Optional<String> migrated = migrated();
         return Saved.of(migrated.isPresent() ? migrated.get() : origin.start());
+    }
+
+    private Optional<String> migrated() throws IOException {
+        return Files.exists(startCopy()) ? Optional.empty() : origin.migrated();
     }
 
     /** Whether the text is still the one that Quorumbook began the file with. */
     synchronized boolean isUntouched() throws IOException {
+        // /submit asks this for every exercise, and building a starter with its task is slow.
+        boolean hasNoTextYet =
+                unwritten == null && !Files.exists(path()) && migrated().isEmpty();
+        if (hasNoTextYet) {
+            return true;
+        }
         boolean isOnDisk = Files.exists(path()) && Files.exists(startCopy());
         return read().equals(Saved.of(isOnDisk ? SavedText.read(startCopy()) : origin.start()));
     }

@@ -92,11 +92,12 @@ public record SearchIndex(List<Document> lessons, List<Subject> subjects, List<E
                 .filter(question -> question.lessons().contains(english.id()))
                 .flatMap(question -> Stream.of(language.lookUp(question.english()), question.english()))
                 .map(question -> new Passage(1, 0, plain(question.replace("`", ""))));
+        List<Passage> original = translated.equals(english) ? List.of() : passages(english);
         return new Document(
                 english.id().toString(),
                 translated.title(),
                 english.id() + " " + translated.title() + " " + english.title(),
-                Stream.of(passages(translated).stream(), answered, passages(english).stream())
+                Stream.of(passages(translated).stream(), answered, original.stream())
                         .flatMap(each -> each)
                         .distinct()
                         .toList());
