@@ -26,6 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -114,6 +116,7 @@ class LearnerEndpointTest {
     /** Otherwise the client sends its next request on a connection that the server is closing. */
     @ParameterizedTest
     @ValueSource(strings = {Endpoints.JOIN, Endpoints.PROGRESS, "/unknown"})
+    @Execution(ExecutionMode.CONCURRENT) // The server waits five seconds for each body.
     void aRefusalBeforeTheBodyArrivesSaysThatTheConnectionCloses(String path) throws Exception {
         Invitation invitation = teacher.invitation();
         try (Socket socket = PinnedTrust.clientContext(invitation.pin())

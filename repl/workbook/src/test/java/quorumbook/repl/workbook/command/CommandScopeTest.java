@@ -3,8 +3,11 @@ package quorumbook.repl.workbook.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.SessionListener;
 import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.attempt.command.InputDispatcher;
 import quorumbook.repl.attempt.command.SubmissionCommands;
@@ -24,12 +27,15 @@ class CommandScopeTest extends AtThePrompt {
         String word = command.word();
         boolean inSubmission = SAVED.contains(word) || ALSO_IN_A_SUBMISSION.contains(word);
 
-        InputDispatcher.forSubmission(workbook.session()).submit("/" + word);
+        // With a lab, each command about servers would first start them.
+        AttemptSession session = new AttemptSession(workbook.host(), Optional.empty(), 1, SessionListener.NONE);
+
+        InputDispatcher.forSubmission(session).submit("/" + word);
 
         assertThat(screen.text().contains("is not allowed in a submission")).isEqualTo(!inSubmission);
         assertThat(SubmissionCommands.HANDLERS.containsKey(command)).isEqualTo(inSubmission);
-        assertThat(workbook.session().typed().all()).hasSize(SAVED.contains(word) ? 1 : 0);
-        assertThat(workbook.session().infrastructureFailure()).isEmpty();
+        assertThat(session.typed().all()).hasSize(SAVED.contains(word) ? 1 : 0);
+        assertThat(session.infrastructureFailure()).isEmpty();
         assertThat(command.isAllowedInPlayground()).isEqualTo(!NOT_IN_THE_PLAYGROUND.contains(word));
         try (PromptCommands inLesson = new PromptCommands(workbook, new PromptConversation(workbook))) {
             assertThat(inLesson.refusal(command)).isEmpty();
