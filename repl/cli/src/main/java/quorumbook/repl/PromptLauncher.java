@@ -142,7 +142,7 @@ final class PromptLauncher {
             Page first = workbook.navigator().resume().then(workbook.quizzes().reminder());
             if (start.opensPage()) {
                 screen.showWithoutPager(first);
-                workbook.screen().keepForListener(first);
+                workbook.mirror().keepForListener(first);
                 return InteractivePrompt.run(conversation, screen, places.typed(), OPEN_PAGE);
             }
             screen.show(first);

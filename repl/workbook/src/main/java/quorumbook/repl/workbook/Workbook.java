@@ -19,6 +19,7 @@ import quorumbook.repl.attempt.Interpreters;
 import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.classroom.learner.ClassroomLink;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.page.MirroredScreen;
 import quorumbook.repl.page.MutedScreen;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.runtime.Clusters;
@@ -32,6 +33,7 @@ public final class Workbook implements AutoCloseable {
 
     private final Program program;
     private final Book book;
+    private final MirroredScreen mirror;
     private final MutedScreen screen;
     private final SessionHost host;
     private final LearnerData data;
@@ -57,7 +59,8 @@ public final class Workbook implements AutoCloseable {
             Supplier<Clusters> clusters) {
         this.program = program;
         this.book = book;
-        this.screen = new MutedScreen(screen);
+        this.mirror = new MirroredScreen(screen);
+        this.screen = new MutedScreen(mirror);
         this.host = new SessionHost(clusters, Interpreters.of(program, this.screen), this.screen, book.answerWords());
         this.data = LearnerData.open(
                 book, journal, program.run().folder().resolve("workbook-" + COUNT.incrementAndGet()), host);
@@ -75,6 +78,11 @@ public final class Workbook implements AutoCloseable {
 
     public MutedScreen screen() {
         return screen;
+    }
+
+    /** Gives the live page a copy of what {@link #screen} shows. */
+    public MirroredScreen mirror() {
+        return mirror;
     }
 
     /** The host of the lessons' sessions. The playground has its own. */

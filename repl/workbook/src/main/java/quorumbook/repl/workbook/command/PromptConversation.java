@@ -148,7 +148,7 @@ public final class PromptConversation implements Conversation, AutoCloseable {
         lesson.edits().ifPresent(edits -> edits.beginText(text));
         AttemptSession session = workbook.session();
         Turn turn = run.apply(Translator.current().isEnglish() ? text : PredictCommand.inEnglish(session, text));
-        workbook.screen().forgetNotices();
+        workbook.mirror().forgetNotices();
         workbook.lesson().edits().ifPresent(ProgramEdits::endText);
         // An example that never reached its servers is offered again.
         boolean wasReady = session.hasLab() ? session.attemptNow().isPresent() : session.isStarted();

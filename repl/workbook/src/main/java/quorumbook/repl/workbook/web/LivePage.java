@@ -61,7 +61,7 @@ public final class LivePage implements AutoCloseable {
         LivePage page = new LivePage(workbook, commands, conversation);
         try {
             page.monitor.start();
-            workbook.screen().setListener(Optional.of(page.screen));
+            workbook.mirror().setListener(Optional.of(page.screen));
             return page;
         } catch (InterruptedException | RuntimeException e) {
             page.close();
@@ -172,7 +172,7 @@ public final class LivePage implements AutoCloseable {
 
     @Override
     public void close() {
-        monitor.workbook().screen().setListener(Optional.empty());
+        monitor.workbook().mirror().setListener(Optional.empty());
         browser.deleteRedirect();
         updates.close();
         try {

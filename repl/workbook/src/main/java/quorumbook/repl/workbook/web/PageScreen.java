@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.i18n.Translator;
-import quorumbook.repl.page.MutedScreen;
+import quorumbook.repl.page.MirroredScreen;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Part;
 import quorumbook.repl.page.RemoteCommands;
@@ -20,7 +20,7 @@ import quorumbook.repl.workbook.html.Markdown;
 
 /** Puts what the workbook shows into the page's transcript, and opens files in the page's editor. */
 record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcript, PageFiles files, LessonHtml html)
-        implements MutedScreen.Listener {
+        implements MirroredScreen.Listener {
     @Override
     public void shown(Page page) {
         // The reply to the /web that has opened this page is only its address.

@@ -1,0 +1,153 @@
+package quorumbook.repl.page;
+
+import java.nio.file.Path;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.stream.Stream;
+
+/** Passes everything on to another screen, and a copy to a listener, such as the live page. */
+public final class MirroredScreen implements Screen {
+    private static final int MAX_MISSED = 5;
+
+    private final Screen screen;
+    private final Deque<Page> missed = new ConcurrentLinkedDeque<>();
+
+    private volatile Optional<Listener> listener = Optional.empty();
+
+    /** Gets a copy of what is shown, on the thread that shows it. */
+    public interface Listener {
+        void shown(Page page);
+
+        /** A notice from before the listener was set. */
+        void missed(Page page);
+
+        void happened(Page page);
+
+        /** The page takes the place of what the running input has shown. */
+        void replaced(Page page);
+
+        void streamed(Stream stream, String text);
+
+        void asking(boolean forYesOrNo);
+
+        void answered(String prompt, String answer);
+
+        /** Whether the running input came from the listener, which then opens files in place of the screen. */
+        boolean hasSentInput();
+
+        /** Returns at once, and may save the file at any later time. */
+        void edit(Path file, int line);
+
+        /** @param phase empty when the work is over */
+        void busy(String phase);
+    }
+
+    public MirroredScreen(Screen screen) {
+        this.screen = screen;
+    }
+
+    public void setListener(Optional<Listener> listener) {
+        this.listener = listener;
+        listener.ifPresent(added -> missed.forEach(added::missed));
+        missed.clear();
+    }
+
+    /** Keeps a notice for a listener that comes a moment later, as the page of {@code --web} does. */
+    public void keepForListener(Page page) {
+        if (listener.isEmpty()) {
+            missed.add(page);
+            if (missed.size() > MAX_MISSED) {
+                missed.poll();
+            }
+        }
+    }
+
+    /** The learner has typed in the terminal, so they have seen what it showed. */
+    public void forgetNotices() {
+        missed.clear();
+    }
+
+    @Override
+    public void show(Page page) {
+        listener.ifPresent(copy -> copy.shown(page));
+        screen.show(page);
+    }
+
+    @Override
+    public void stream(Stream stream, String text) {
+        listener.ifPresent(copy -> copy.streamed(stream, text));
+        screen.stream(stream, text);
+    }
+
+    @Override
+    public void happened(Page page) {
+        keepForListener(page);
+        listener.ifPresent(copy -> copy.happened(page));
+        screen.happened(page);
+    }
+
+    @Override
+    public void follow(Callable<Page> pages) throws Exception {
+        screen.follow(() -> {
+            Page page = pages.call();
+            listener.ifPresent(copy -> copy.replaced(page));
+            return page;
+        });
+    }
+
+    @Override
+    public void busy(String phase) {
+        listener.ifPresent(copy -> copy.busy(phase));
+        screen.busy(phase);
+    }
+
+    @Override
+    public void idle() {
+        listener.ifPresent(copy -> copy.busy(""));
+        screen.idle();
+    }
+
+    @Override
+    public Optional<String> ask(String prompt) {
+        return ask(prompt, false);
+    }
+
+    private Optional<String> ask(String prompt, boolean forYesOrNo) {
+        listener.ifPresent(copy -> copy.asking(forYesOrNo));
+        Optional<String> answer = screen.ask(prompt);
+        answer.ifPresent(line -> listener.ifPresent(copy -> copy.answered(prompt, line)));
+        return answer;
+    }
+
+    @Override
+    public Optional<String> askYesOrNo(String prompt) {
+        return ask(prompt, true);
+    }
+
+    @Override
+    public boolean isInPage() {
+        return listener.filter(Listener::hasSentInput).isPresent();
+    }
+
+    @Override
+    public boolean takeEnter() {
+        return screen.takeEnter();
+    }
+
+    @Override
+    public boolean isAttended() {
+        return screen.isAttended();
+    }
+
+    @Override
+    public EditResult edit(Path file, int line, List<LineNote> notes) {
+        if (isInPage()) {
+            listener.ifPresent(page -> page.edit(file, line));
+            return EditResult.STILL_OPEN;
+        }
+        return screen.edit(file, line, notes);
+    }
+}
