@@ -56,7 +56,7 @@ final class Initializers {
         boolean more = true;
         while (more) {
             more = acting.addAll(declared.stream()
-                    .filter(each -> mayUseAClient(each.source(), acting))
+                    .filter(each -> mayUseAClient(SnippetEdits.written(each.source()), acting))
                     .map(DeclarationSnippet::name)
                     .toList());
         }

@@ -55,6 +55,10 @@ record LearnerCode(JShell shell, WaitingDeclarations waiting, SourceClasses sour
         ResultMapper results = new ResultMapper(shell, new UnresolvedReferences(shell));
         String source = SnippetEdits.written(snippet.source());
         List<CompileProblem> problems = new ArrayList<>(results.problems(snippet, source, 0));
+        shell.diagnostics(snippet)
+                .filter(error -> waiting.isFollowUp(snippet, error))
+                .map(error -> SnippetEdits.writtenOffset(snippet.source(), (int) error.getStartPosition()))
+                .forEach(offset -> problems.removeIf(each -> each.from() == offset));
         if (snippet instanceof DeclarationSnippet declaration
                 && shell.unresolvedDependencies(declaration).findAny().isPresent()) {
             // JShell tells where a name is missing only for a statement, which cannot wait for a later declaration.
@@ -184,6 +188,8 @@ record LearnerCode(JShell shell, WaitingDeclarations waiting, SourceClasses sour
                 .map(new UnresolvedReferences(shell)::inWords);
         Stream<String> waits = waiting.all().stream()
                 .filter(each -> words.contain(each.snippet().name()))
+                // Of several overloads, the one with the mistake comes first.
+                .sorted(Comparator.comparing(waiting::needsOnlyWaitingOnes))
                 .map(each -> UnresolvedReferences.inWords(each.snippet(), each.missing()));
         return Stream.concat(waits, undefined).findFirst();
     }

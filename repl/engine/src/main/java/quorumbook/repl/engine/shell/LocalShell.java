@@ -1,6 +1,5 @@
 package quorumbook.repl.engine.shell;
 
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +46,7 @@ final class LocalShell implements Shell {
     private final Overloads overloads;
     private final List<String> notes = new ArrayList<>();
     private boolean preloading;
+    private boolean needsRetry;
     private int preloaded;
     private int typed;
     private final Initializers initializers = new Initializers();
@@ -63,7 +63,8 @@ final class LocalShell implements Shell {
                 .build();
         this.unresolved = new UnresolvedReferences(shell);
         this.results = new ResultMapper(shell, unresolved);
-        this.waiting = new WaitingDeclarations(shell);
+        this.overloads = new Overloads(shell);
+        this.waiting = new WaitingDeclarations(shell, overloads);
         this.sourceClasses = new SourceClasses(
                 shell,
                 libraries,
@@ -72,7 +73,6 @@ final class LocalShell implements Shell {
                         control::loadSources, this::preload, each -> evaluate(each, each, 0), notes::add));
         this.learnerCode = new LearnerCode(shell, waiting, sourceClasses, log);
         this.advice = new Advice(learnerCode::texts);
-        this.overloads = new Overloads(shell);
         this.sealedTypes = new SealedTypes(() -> learnerCode.snippets().map(Snippet::source));
     }
 
@@ -167,7 +167,7 @@ final class LocalShell implements Shell {
 
     private Optional<Result> evaluateAsJavacWould(String snippet, String whole, int offset) {
         sealedTypes.parentsToOpen(snippet).forEach(parent -> evaluateSnippet(parent, parent, 0));
-        overloads.link(snippet).forEach(this::declareLinked);
+        overloads.link(snippet, waiting.snippets()).forEach(this::declareLinked);
         Optional<Result> result = evaluateSnippet(edited(snippet), whole, offset);
         if (!(result.orElse(null) instanceof Result.Rejected rejected)) {
             return result;
@@ -202,9 +202,14 @@ final class LocalShell implements Shell {
                 events.stream().filter(event -> event.causeSnippet() == null).findFirst();
         Optional<Result> waits =
                 own.flatMap(event -> waiting.update(event.snippet())).map(results::waiting);
+        needsRetry |= waiting.mayBeHelpedBy(events);
         Optional<Result> result = waits.or(() -> own.map(event -> results.of(event, events, whole, offset)));
-        if (result.filter(Result.Rejected.class::isInstance).isPresent()) {
+        if (result.orElse(null) instanceof Result.Rejected rejected) {
+            boolean mayWorkNow = waiting.suspendOverloadsThatCaused(rejected);
             ResultMapper.overwritten(events).forEach(this::declareAgain);
+            if (mayWorkNow) {
+                return evaluateSnippet(snippetSource, whole, offset);
+            }
         } else if (own.isPresent() && own.get().snippet() instanceof TypeDeclSnippet type) {
             sourceClasses.remove(type.name());
         }
@@ -214,12 +219,26 @@ final class LocalShell implements Shell {
     @Override
     public List<Result> retryWaiting() {
         List<Result> errors = new ArrayList<>();
+        if (needsRetry) {
+            retry(errors);
+            retryCallersOfOverloads(errors);
+            needsRetry = false;
+        }
+        notes.stream().distinct().map(Result.Note::new).forEach(errors::add);
+        notes.clear();
+        return errors;
+    }
+
+    private void retry(List<Result> errors) {
+        // An overload can also become incomplete through a change to what it uses.
+        overloads.ofLearner().forEach(waiting::update);
         retryUntilNoneIsAccepted(errors);
-        if (waiting.formACycle()) {
+        List<WaitingDeclarations.Waiting> cycle = waiting.cycle();
+        if (!cycle.isEmpty()) {
             List<String> blocked = waiting.blockedTypes().stream()
                     .map(each -> each.snippet().source())
                     .toList();
-            waiting.snippets().forEach(each -> shell.eval(Placeholder.of(each.source())));
+            cycle.forEach(each -> shell.eval(Placeholder.of(each.snippet().source())));
             blocked.forEach(each -> shell.eval(Placeholder.withoutBodies(each)));
             retryUntilNoneIsAccepted(errors);
             blocked.forEach(each ->
@@ -231,9 +250,16 @@ final class LocalShell implements Shell {
                 .filter(each -> sealedTypes.lacksOnlyDefaultCases(results.problems(each, each.source(), 0)))
                 .toList()
                 .forEach(each -> evaluateAgain(each.source()));
-        notes.stream().distinct().map(Result.Note::new).forEach(errors::add);
-        notes.clear();
-        return errors;
+    }
+
+    private void retryCallersOfOverloads(List<Result> errors) {
+        learnerCode
+                .snippets()
+                .filter(each -> overloads.seesTwoVersions(each) && WaitingDeclarations.canWait(each))
+                .toList()
+                .forEach(each -> evaluateAgain(each.source())
+                        .filter(result -> !result.succeeded())
+                        .ifPresent(errors::add));
     }
 
     private void retryUntilNoneIsAccepted(List<Result> errors) {
@@ -263,7 +289,7 @@ final class LocalShell implements Shell {
         if (isPreloaded(dropped) && !(dropped instanceof VarSnippet)) {
             preload(dropped.source());
         } else if (!(dropped instanceof VarSnippet)) {
-            shell.eval(dropped.source());
+            overloads.eval(dropped.source());
         }
     }
 

@@ -1,9 +1,22 @@
 package quorumbook.repl.engine.shell;
 
+import com.sun.source.tree.IdentifierTree;
+import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.Tree;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.lang.model.SourceVersion;
+import jdk.jshell.DeclarationSnippet;
+import jdk.jshell.Diag;
 import jdk.jshell.JShell;
 import jdk.jshell.MethodSnippet;
 import jdk.jshell.Snippet;
@@ -12,51 +25,84 @@ import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ParsedMembers;
 
 /**
- * Lets a method outside of classes call another overload of itself on JDK 17, as it can on JDK 25. JShell 17 puts each method into a
- * class of its own, where its name hides the other overloads. It puts them into one class only if the body of each mentions that name.
+ * Makes overloads outside of classes work as those of one class do, on every JDK.
+ *
+ * <p>JShell puts overloads into one class only when it compiles them at the same time. Otherwise a method's name hides the other
+ * overloads from it, and callers can see an outdated copy. JShell compiles a method again whenever a name in it is declared, so we
+ * <em>link</em> overloads: each gets dead code that mentions their name, and every name that one of them uses.
  */
 final class Overloads {
     private final JShell shell;
-    private final Set<String> linkedNames = new HashSet<>();
+
+    /** For each linked name, that name and all others that one of its overloads uses. */
+    private final Map<String, Set<String>> mentions = new HashMap<>();
 
     Overloads(JShell shell) {
         this.shell = shell;
     }
 
     /**
-     * If the snippet is a method that calls its own name, all methods of that name are {@link #rewritten} from now on.
+     * If the snippet is a method with other overloads, their name is linked from now on.
      *
+     * @param waiting the declarations that JShell does not hold
      * @return the earlier methods that must be declared again for this
      */
-    List<MethodSnippet> link(String snippet) {
+    List<MethodSnippet> link(String snippet, Stream<DeclarationSnippet> waiting) {
         String name = ParsedMembers.of(snippet)
                 .first(MethodTree.class)
                 .map(method -> method.getName().toString())
                 .orElse("");
-        boolean callsOwnName = !name.isEmpty() && ParsedInput.of(snippet).uses().contains(name + "(");
-        return callsOwnName && linkedNames.add(name)
-                ? shell.methods().filter(each -> each.name().equals(name)).toList()
-                : List.of();
+        List<MethodSnippet> declared =
+                shell.methods().filter(each -> each.name().equals(name)).toList();
+        List<ParsedInput> others = Stream.concat(
+                        declared.stream(), waiting.filter(each -> each.name().equals(name)))
+                .map(each -> ParsedInput.of(SnippetEdits.written(each.source())))
+                .filter(each -> each.overloads(ParsedInput.of(snippet)))
+                .toList();
+        if (others.isEmpty()) {
+            return List.of();
+        }
+        Set<String> used = new HashSet<>(Set.of(name));
+        Stream.concat(others.stream(), Stream.of(ParsedInput.of(snippet)))
+                .flatMap(each -> each.uses().stream())
+                .map(use -> use.replaceFirst("\\(.*", ""))
+                .filter(SourceVersion::isName)
+                .forEach(used::add);
+        return mentions.computeIfAbsent(name, any -> new TreeSet<>()).addAll(used) ? declared : List.of();
     }
 
-    /** Adds dead code that mentions the name to a method with a linked name. Any other snippet stays as it is. */
+    /** The learner's linked methods that JShell holds. */
+    List<MethodSnippet> ofLearner() {
+        return shell.methods()
+                .filter(each -> isLinked(each) && !LocalShell.isPreloaded(each))
+                .toList();
+    }
+
+    boolean isLinked(Snippet snippet) {
+        return snippet instanceof MethodSnippet method && mentions.containsKey(method.name());
+    }
+
+    /** Adds the dead code to a method with a linked name. Any other snippet stays as it is. */
     String rewritten(String snippet) {
-        if (linkedNames.stream().noneMatch(snippet::contains)) {
+        if (mentions.keySet().stream().noneMatch(snippet::contains)) {
             return snippet;
         }
         SnippetEdits edits = new SnippetEdits(snippet);
         edits.declaration(MethodTree.class)
                 .filter(method -> method.getBody() != null
-                        && linkedNames.contains(method.getName().toString()))
-                .ifPresent(method -> edits.insert(edits.parsed().start(method.getBody()) + 1, mentionOf(method)));
+                        && mentions.containsKey(method.getName().toString()))
+                .ifPresent(method -> edits.insert(edits.parsed().start(method.getBody()) + 1, mentionsFor(method)));
         return edits.result();
     }
 
-    private static String mentionOf(MethodTree method) {
-        boolean isAlsoAParameter =
-                method.getParameters().stream().anyMatch(each -> each.getName().contentEquals(method.getName()));
-        String variable = isAlsoAParameter ? "" : "int " + method.getName() + " = 0; ";
-        return "if (false) { " + variable + "Object $mention = " + method.getName() + "; }";
+    private String mentionsFor(MethodTree method) {
+        Set<String> names = mentions.getOrDefault(method.getName().toString(), Set.of());
+        String variables = names.stream()
+                .filter(name -> method.getParameters().stream()
+                        .noneMatch(each -> each.getName().contentEquals(name)))
+                .map(name -> "int " + name + " = 0; ")
+                .collect(Collectors.joining());
+        return "if (false) { " + variables + "Object[] $mentions = {" + String.join(", ", names) + "}; }";
     }
 
     /**
@@ -68,7 +114,7 @@ final class Overloads {
         boolean wasRejectedAlone = events.size() == 1
                 && events.get(0).status() == Snippet.Status.REJECTED
                 && events.get(0).snippet() instanceof MethodSnippet method
-                && linkedNames.contains(method.name())
+                && isLinked(method)
                 && shell.methods().anyMatch(each -> each.name().equals(method.name()));
         if (!wasRejectedAlone) {
             return events;
@@ -78,5 +124,42 @@ final class Overloads {
         return shell.eval(snippet).stream()
                 .filter(each -> !each.snippet().equals(placeholder))
                 .toList();
+    }
+
+    /** When JShell 17 moves overloads to a new class, it may compile a caller against both classes. A second try succeeds. */
+    boolean seesTwoVersions(Snippet caller) {
+        return shell.status(caller).isActive()
+                && shell.diagnostics(caller)
+                        .map(error -> error.getMessage(Locale.ROOT))
+                        .anyMatch(message -> mentions.keySet().stream()
+                                .anyMatch(name -> message.startsWith("reference to " + name + " is ambiguous")));
+    }
+
+    /** If a later overload of one of the learner's methods can correct this error, that overload in JShell's words. */
+    Optional<String> awaitedBy(DeclarationSnippet caller, Diag error) {
+        ParsedMembers parsed = ParsedMembers.ofSnippets(caller.source());
+        int offset = (int) error.getStartPosition();
+        for (Tree each : parsed.around(offset)) {
+            if (each instanceof MethodInvocationTree call && call.getMethodSelect() instanceof IdentifierTree called) {
+                String name = called.getName().toString();
+                boolean mayBeLinked = name.equals(caller.name()) || mentions.containsKey(name);
+                // For any other method, an argument of another type is far more often a mistake.
+                boolean isWrongArgument = error.getCode().equals("compiler.err.prob.found.req")
+                        && call.getArguments().stream().anyMatch(argument -> parsed.start(argument) == offset);
+                if (mayBeLinked && isWrongArgument) {
+                    return Optional.of("method " + call);
+                }
+                if (parsed.start(call) == offset
+                        && error.getCode().startsWith("compiler.err.cant.apply")
+                        && (mayBeLinked || isLearnersMethod(name))) {
+                    return UnresolvedReferences.wantedOverload(error);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean isLearnersMethod(String name) {
+        return shell.methods().anyMatch(each -> each.name().equals(name) && !LocalShell.isPreloaded(each));
     }
 }

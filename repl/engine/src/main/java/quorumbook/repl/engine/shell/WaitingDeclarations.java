@@ -12,14 +12,18 @@ import java.util.stream.Stream;
 import jdk.jshell.DeclarationSnippet;
 import jdk.jshell.Diag;
 import jdk.jshell.JShell;
+import jdk.jshell.MethodSnippet;
 import jdk.jshell.Snippet;
+import jdk.jshell.SnippetEvent;
 import jdk.jshell.VarSnippet;
 import quorumbook.repl.engine.advice.Advice;
+import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.input.JavaWords;
 
 /**
  * Methods, types and callback variables that JShell rejected only because something they use is declared later. JShell accepts a plain forward
  * reference, but not one that causes a second error: a {@code catch} of the later method's exception, an {@code @Override}
- * of the later interface, or a nested type of the later class.
+ * of the later interface, or a nested type of the later class. Incomplete {@link Overloads} wait here too.
  */
 final class WaitingDeclarations {
 
@@ -29,6 +33,7 @@ final class WaitingDeclarations {
     private static final Pattern SYMBOL = Pattern.compile("symbol:(.*)");
 
     private final JShell shell;
+    private final Overloads overloads;
     private final Map<String, Waiting> bySignature = new LinkedHashMap<>();
 
     /** @param missing in JShell's words: {@code method tryOnce(String)}, {@code class Bell} */
@@ -38,8 +43,9 @@ final class WaitingDeclarations {
         }
     }
 
-    WaitingDeclarations(JShell shell) {
+    WaitingDeclarations(JShell shell, Overloads overloads) {
         this.shell = shell;
+        this.overloads = overloads;
     }
 
     /** Takes note of a snippet that was just evaluated, and tells whether it now waits. */
@@ -49,15 +55,27 @@ final class WaitingDeclarations {
         }
         String signature = ResultMapper.name(declaration);
         bySignature.remove(signature);
-        List<String> missing =
-                shell.status(snippet) == Snippet.Status.REJECTED && canWait(snippet) ? missing(declaration) : List.of();
+        List<String> missing = List.of();
+        if (shell.status(snippet) == Snippet.Status.REJECTED && canWait(snippet)) {
+            missing = missing(declaration);
+        } else if (overloads.isLinked(snippet)) {
+            // In JShell, an incomplete method would break the others in its class.
+            missing = new UnresolvedReferences(shell).missing(declaration);
+        }
         if (!missing.isEmpty()) {
-            bySignature.put(signature, new Waiting(declaration, missing));
+            add(new Waiting(declaration, missing));
         }
         return Optional.ofNullable(bySignature.get(signature));
     }
 
-    private static boolean canWait(Snippet snippet) {
+    private void add(Waiting waiting) {
+        bySignature.put(ResultMapper.name(waiting.snippet()), waiting);
+        if (shell.status(waiting.snippet()).isActive()) {
+            shell.drop(waiting.snippet());
+        }
+    }
+
+    static boolean canWait(Snippet snippet) {
         return !(snippet instanceof VarSnippet)
                 || CallbackVariable.of(snippet.source()).isPresent();
     }
@@ -70,8 +88,12 @@ final class WaitingDeclarations {
             String message = error.getMessage(Locale.ROOT);
             Matcher type = NAME_TAKEN_FOR_A_PACKAGE.matcher(message);
             Matcher symbol = SYMBOL.matcher(message);
+            Optional<String> overload = overloads.awaitedBy(snippet, error);
             if (error.getCode().equals("compiler.err.doesnt.exist") && type.lookingAt()) {
                 missing.add((Character.isUpperCase(type.group(1).charAt(0)) ? "class " : "variable ") + type.group(1));
+                isBeyondJShell = true;
+            } else if (overload.isPresent()) {
+                missing.add(overload.get());
                 isBeyondJShell = true;
             } else if (Advice.AFTER_UNRESOLVED.contains(error.getCode().replace("compiler.err.", ""))) {
                 isBeyondJShell = true;
@@ -88,6 +110,43 @@ final class WaitingDeclarations {
             }
         }
         return isBeyondJShell ? missing.stream().distinct().toList() : List.of();
+    }
+
+    /**
+     * When a declaration breaks or repairs overloads, JShell may reject it for an import of their class that JShell itself has added. In
+     * that case, this takes the learner's overloads out of JShell until the next retry, and returns true.
+     */
+    boolean suspendOverloadsThatCaused(Result.Rejected rejected) {
+        if (rejected.problems().stream()
+                .noneMatch(each -> each.code().equals("static.imp.only.classes.and.interfaces"))) {
+            return false;
+        }
+        List<MethodSnippet> linked = overloads.ofLearner();
+        linked.forEach(each -> add(new Waiting(each, List.of())));
+        return !linked.isEmpty();
+    }
+
+    /** Whether an evaluation may have supplied what one of them lacks. A needless retry of an overload would recompile its callers. */
+    boolean mayBeHelpedBy(List<SnippetEvent> events) {
+        return events.stream()
+                .map(SnippetEvent::snippet)
+                .anyMatch(changed -> changed instanceof VarSnippet variable
+                        ? snippets().anyMatch(each -> new JavaWords(each.source()).contain(variable.name()))
+                        : changed.kind().isPersistent());
+    }
+
+    /** Whether the error is at a call of an overload that waits because of an error of its own. */
+    boolean isFollowUp(Snippet caller, Diag error) {
+        String awaited = caller instanceof DeclarationSnippet declaration
+                ? overloads.awaitedBy(declaration, error).orElse("")
+                : "";
+        return all().stream()
+                .anyMatch(each ->
+                        awaited.startsWith("method " + each.snippet().name() + "(") && !needsOnlyWaitingOnes(each));
+    }
+
+    boolean needsOnlyWaitingOnes(Waiting one) {
+        return one.needsOnly(snippets().map(DeclarationSnippet::name).toList());
     }
 
     void remove(String name) {
@@ -112,16 +171,20 @@ final class WaitingDeclarations {
                 .filter(type -> shell.status(type) == Snippet.Status.RECOVERABLE_NOT_DEFINED)
                 .map(type ->
                         new Waiting(type, shell.unresolvedDependencies(type).toList()))
-                .filter(type ->
-                        type.needsOnly(snippets().map(DeclarationSnippet::name).toList()))
+                .filter(this::needsOnlyWaitingOnes)
                 .toList();
     }
 
-    /** Whether they wait only for each other and for the {@link #blockedTypes}, so that none can be the first. */
-    boolean formACycle() {
-        List<String> names = Stream.concat(all().stream(), blockedTypes().stream())
-                .map(each -> each.snippet().name())
-                .toList();
-        return !bySignature.isEmpty() && all().stream().allMatch(each -> each.needsOnly(names));
+    /** Those that wait only for each other and for the {@link #blockedTypes}, so that none can be the first. */
+    List<Waiting> cycle() {
+        List<Waiting> cycle = new ArrayList<>(all());
+        boolean hasShrunk = true;
+        while (hasShrunk) {
+            List<String> names = Stream.concat(cycle.stream(), blockedTypes().stream())
+                    .map(each -> each.snippet().name())
+                    .toList();
+            hasShrunk = cycle.removeIf(each -> !each.needsOnly(names));
+        }
+        return cycle;
     }
 }

@@ -135,6 +135,7 @@ public final class LearnerJava implements AutoCloseable {
         lock.lock();
         try {
             preloader.declare(call);
+            shell.retryWaiting();
             new JavaWords(call).names().forEach(calledByTrials::add);
             Optional<CompiledCall> known = Optional.ofNullable(compiled.get(call));
             if (known.isPresent()) {
@@ -292,6 +293,8 @@ public final class LearnerJava implements AutoCloseable {
         if (unprepared.isPresent()) {
             return List.of(abortedOr(unprepared.get(), source, run));
         }
+        // A change of the cluster, or an input that was rejected, may have affected earlier declarations.
+        shell.retryWaiting();
         Advice advice = new Advice(shell::snippets);
         return JavaSources.of(source)
                 .map(files -> evaluateFiles(source, files, run))

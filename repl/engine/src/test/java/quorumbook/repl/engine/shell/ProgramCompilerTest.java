@@ -142,6 +142,9 @@ final class ProgramCompilerTest {
         assertThat(errors("void f() { gone(); }\nvoid f(int n) { f(); lost(); }"))
                 .containsExactly("1:gone", "2:lost");
         assertThat(errors("void f(int n) { f(); }")).containsExactly("1:f");
+        assertThat(errors("void f(int n) { f(\"a\"); }\nvoid f(String s) { gone(); }\nvoid g() { f(1); }"))
+                .containsExactly("2:gone");
+        assertThat(errors("void f() {}\nvoid f(int n) { f(true); }")).containsExactly("2:true");
     }
 
     @Test

@@ -3,9 +3,14 @@ package quorumbook.repl.engine.snippet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import quorumbook.repl.engine.Heard;
 
 /** Overloads outside of classes call each other on every JDK, so a program's verdict does not depend on the grader's JDK. */
@@ -64,6 +69,118 @@ class OverloadsTest {
         assertThat(type("read()")).endsWith("==> 2");
         type("int fallback() { return 3; }");
         assertThat(type("read()")).endsWith("==> 3");
+    }
+
+    static Stream<List<Integer>> ordersOfFour() {
+        return IntStream.range(0, 256)
+                .mapToObj(each -> List.of(each / 64, each / 16 % 4, each / 4 % 4, each % 4))
+                .filter(order -> Set.copyOf(order).size() == 4);
+    }
+
+    @ParameterizedTest
+    @MethodSource("ordersOfFour")
+    void overloadsAndTheirCallerWorkInAnyOrder(List<Integer> order) {
+        List<String> methods = List.of(
+                "int sum() { try { return sum(1); } catch (IOException e) { return -1; } }",
+                "int sum(int a) throws IOException { return sum(a, 2); }",
+                "int sum(int a, int b) throws IOException { return a + b; }",
+                "int caller() { try { return sum() + sum(10, 20); } catch (IOException e) { return -2; } }");
+        order.forEach(index -> assertThat(type(methods.get(index))).doesNotContain("Error"));
+
+        assertThat(type("caller()")).endsWith("==> 33");
+    }
+
+    @Test
+    void aCallThatFitsNoOverloadIsNamed() {
+        type("int size(int n) { return n; }");
+
+        assertThat(type("int size() { return size(1, 2); }")).contains("until method size(int,int) is declared");
+        assertThat(type("size(4)")).endsWith("==> 4");
+    }
+
+    @Test
+    void overloadsThatShareALaterHelperCanBeCalledAndChanged() {
+        type("int both() { return size(1) + size(1, 2); }");
+        type("int size(int a) { return base(); }");
+        type("int size(int a, int b) { return base(); }");
+        type("int base() { return 1; }");
+        assertThat(type("both()")).endsWith("==> 2");
+
+        type("int size(int a) { return 10; }");
+        assertThat(type("both()")).endsWith("==> 11");
+    }
+
+    @Test
+    void anOverloadThatWaitsDoesNotResetTheVariablesOfOtherInputs() {
+        type("int size(int n) { return n; }");
+        type("int size() { return forgotten(); }");
+        type("class Box { int n = size(4); }");
+        type("Box box = new Box();");
+        type("int other = 1;");
+
+        assertThat(type("box.n")).endsWith("==> 4");
+    }
+
+    @Test
+    void aCallbackAndAnOverloadMayUseEachOtherAndBeDeclaredAgain() {
+        List<String> program = List.of(
+                "Callable<Integer> again = () -> size(1);",
+                "int size(int n) throws Exception { return n > 1 ? again.call() : 5; }",
+                "int size() { return 2; }");
+        for (int round = 0; round < 2; round++) {
+            program.forEach(each -> assertThat(type(each)).doesNotContain("Error"));
+            assertThat(type("size(size())")).endsWith("==> 5");
+        }
+    }
+
+    @Test
+    void aRejectedChangeLeavesTheCallersOfAnOverloadUsable() {
+        type("int both() { return size() + size(1); }");
+        type("int size(int n) { return n; }");
+        type("int size() { return size(2); }");
+
+        assertThat(type("int size() { return true; }")).contains("Error");
+        assertThat(type("both()")).endsWith("==> 3");
+    }
+
+    @Test
+    void aHelperIsNotRejectedForTheOverloadsThatItBreaks() {
+        type("class Box { int n = size(1); }");
+        type("int base() { return 1; }");
+        type("int both() { return size() + size(1); }");
+        type("int size(int n) { return base(); }");
+        type("int size() { return base(); }");
+
+        assertThat(type("int base() throws IOException { return 2; }"))
+                .contains("modified method base")
+                .doesNotContain("static import");
+        assertThat(type("base()")).endsWith("==> 2");
+    }
+
+    @Test
+    void aCallNamesTheMistakeInTheOverloadThatItLeadsTo() {
+        type("int size() { return size(1); }");
+        type("int size(int n) { return misspelled; }");
+
+        assertThat(type("size()")).contains("variable misspelled");
+    }
+
+    @Test
+    void aParameterMayChangeItsTypeArgument() {
+        type("int size() { return 0; }");
+        type("int size(List<String> all) { return 1; }");
+        assertThat(type("int size(List<Integer> all) { return 2; }")).doesNotContain("Error");
+
+        assertThat(type("size(List.of(7)) + size()")).endsWith("==> 2");
+    }
+
+    @Test
+    void overloadsMayCallEachOtherInACycleWhileAnotherIsIncomplete() {
+        type("int count() { return forgotten(); }");
+        type("int count(int n) { return n == 0 ? 0 : count(n, 1); }");
+        type("int count(int n, int step) { return step + count(n - step); }");
+
+        assertThat(type("count(3)")).endsWith("==> 3");
     }
 
     @Test
