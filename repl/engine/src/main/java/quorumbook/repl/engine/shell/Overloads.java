@@ -119,8 +119,7 @@ final class Overloads {
         if (!wasRejectedAlone) {
             return events;
         }
-        Snippet placeholder =
-                shell.eval(Placeholder.of(SnippetEdits.written(snippet))).get(0).snippet();
+        Snippet placeholder = shell.eval(Placeholder.of(snippet)).get(0).snippet();
         return shell.eval(snippet).stream()
                 .filter(each -> !each.snippet().equals(placeholder))
                 .toList();

@@ -64,8 +64,10 @@ class OverloadsTest {
         type("int read(int n) throws IOException { throw new IOException(); }");
         type("int fallback() { return 2; }");
 
-        assertThat(type("int read() { try { return read(1); } catch (IOException e) { return fallback(); } }"))
-                .contains("created method read()");
+        assertThat(
+                        type(
+                                "synchronized int read() { try { return read(1); } catch (IOException e) { return fallback(); } }"))
+                .endsWith("created method read()");
         assertThat(type("read()")).endsWith("==> 2");
         type("int fallback() { return 3; }");
         assertThat(type("read()")).endsWith("==> 3");

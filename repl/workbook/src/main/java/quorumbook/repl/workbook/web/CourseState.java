@@ -31,7 +31,6 @@ public record CourseState(
     static CourseState of(Workbook workbook, Conversation conversation, LessonLinks links) {
         Standing standing = workbook.standing();
         Map<LessonId, Span> marks = new HashMap<>();
-
         for (LessonId id : workbook.book().syllabus().lessons()) {
             standing.lesson(id.toString()).ifPresent(lesson -> marks.put(id, Marks.of(Optional.of(lesson))));
         }
