@@ -241,8 +241,7 @@ final class LocalShell implements Shell {
             cycle.forEach(each -> shell.eval(Placeholder.of(each.snippet().source())));
             blocked.forEach(each -> shell.eval(Placeholder.withoutBodies(each)));
             retryUntilNoneIsAccepted(errors);
-            blocked.forEach(each ->
-                    evaluateAgain(each).filter(result -> !result.succeeded()).ifPresent(errors::add));
+            blocked.forEach(each -> retryOne(each, errors));
         }
         learnerCode
                 .snippets()
@@ -257,9 +256,7 @@ final class LocalShell implements Shell {
                 .snippets()
                 .filter(each -> overloads.seesTwoVersions(each) && WaitingDeclarations.canWait(each))
                 .toList()
-                .forEach(each -> evaluateAgain(each.source())
-                        .filter(result -> !result.succeeded())
-                        .ifPresent(errors::add));
+                .forEach(each -> retryOne(each.source(), errors));
     }
 
     private void retryUntilNoneIsAccepted(List<Result> errors) {
@@ -267,11 +264,13 @@ final class LocalShell implements Shell {
         while (waiting.all().size() < before) {
             before = waiting.all().size();
             for (DeclarationSnippet each : waiting.snippets().toList()) {
-                evaluateAgain(each.source())
-                        .filter(result -> !result.succeeded())
-                        .ifPresent(errors::add);
+                retryOne(each.source(), errors);
             }
         }
+    }
+
+    private void retryOne(String edited, List<Result> errors) {
+        evaluateAgain(edited).filter(result -> !result.succeeded()).ifPresent(errors::add);
     }
 
     private Optional<Result> evaluateAgain(String edited) {

@@ -52,18 +52,21 @@ final class Overloads {
                 .first(MethodTree.class)
                 .map(method -> method.getName().toString())
                 .orElse("");
-        List<MethodSnippet> declared =
-                shell.methods().filter(each -> each.name().equals(name)).toList();
+        if (name.isEmpty()) {
+            return List.of();
+        }
+        ParsedInput added = ParsedInput.of(snippet);
+        List<MethodSnippet> declared = methodsNamed(name);
         List<ParsedInput> others = Stream.concat(
                         declared.stream(), waiting.filter(each -> each.name().equals(name)))
                 .map(each -> ParsedInput.of(SnippetEdits.written(each.source())))
-                .filter(each -> each.overloads(ParsedInput.of(snippet)))
+                .filter(each -> each.overloads(added))
                 .toList();
         if (others.isEmpty()) {
             return List.of();
         }
         Set<String> used = new HashSet<>(Set.of(name));
-        Stream.concat(others.stream(), Stream.of(ParsedInput.of(snippet)))
+        Stream.concat(others.stream(), Stream.of(added))
                 .flatMap(each -> each.uses().stream())
                 .map(use -> use.replaceFirst("\\(.*", ""))
                 .filter(SourceVersion::isName)
@@ -106,8 +109,9 @@ final class Overloads {
     }
 
     /**
-     * Like {@link JShell#eval}. JShell first compiles a method alone, and may reject it there, as for a {@code catch} of what the other
-     * overload throws. It then adds the others only if the method replaces one, so a placeholder is declared for it to replace.
+     * Like {@link JShell#eval}. JShell first compiles a new method alone, and may reject it then, for example if it catches an exception
+     * that only another overload throws. JShell tries again with the other overloads only if the method replaces an earlier version.
+     * So this declares a placeholder as that earlier version.
      */
     List<SnippetEvent> eval(String snippet) {
         List<SnippetEvent> events = shell.eval(snippet);
@@ -115,7 +119,7 @@ final class Overloads {
                 && events.get(0).status() == Snippet.Status.REJECTED
                 && events.get(0).snippet() instanceof MethodSnippet method
                 && isLinked(method)
-                && shell.methods().anyMatch(each -> each.name().equals(method.name()));
+                && !methodsNamed(method.name()).isEmpty();
         if (!wasRejectedAlone) {
             return events;
         }
@@ -134,7 +138,7 @@ final class Overloads {
                                 .anyMatch(name -> message.startsWith("reference to " + name + " is ambiguous")));
     }
 
-    /** If a later overload of one of the learner's methods can correct this error, that overload in JShell's words. */
+    /** Returns the overload that the learner could still declare to correct this error, such as {@code method size(int)}. */
     Optional<String> awaitedBy(DeclarationSnippet caller, Diag error) {
         ParsedMembers parsed = ParsedMembers.ofSnippets(caller.source());
         int offset = (int) error.getStartPosition();
@@ -142,7 +146,7 @@ final class Overloads {
             if (each instanceof MethodInvocationTree call && call.getMethodSelect() instanceof IdentifierTree called) {
                 String name = called.getName().toString();
                 boolean mayBeLinked = name.equals(caller.name()) || mentions.containsKey(name);
-                // For any other method, an argument of another type is far more often a mistake.
+                // For a method without overloads, an argument of another type is usually a mistake.
                 boolean isWrongArgument = error.getCode().equals("compiler.err.prob.found.req")
                         && call.getArguments().stream().anyMatch(argument -> parsed.start(argument) == offset);
                 if (mayBeLinked && isWrongArgument) {
@@ -159,6 +163,10 @@ final class Overloads {
     }
 
     private boolean isLearnersMethod(String name) {
-        return shell.methods().anyMatch(each -> each.name().equals(name) && !LocalShell.isPreloaded(each));
+        return methodsNamed(name).stream().anyMatch(each -> !LocalShell.isPreloaded(each));
+    }
+
+    private List<MethodSnippet> methodsNamed(String name) {
+        return shell.methods().filter(each -> each.name().equals(name)).toList();
     }
 }

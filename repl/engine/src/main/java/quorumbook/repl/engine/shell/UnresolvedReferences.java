@@ -28,7 +28,7 @@ record UnresolvedReferences(JShell shell) {
                 .toList();
     }
 
-    /** If the error is that a call fits no overload, the one that it would fit, such as {@code method size(int)}. */
+    /** If the error says that a call fits no overload, returns the signature that the call needs, such as {@code method size(int)}. */
     static Optional<String> wantedOverload(Diag error) {
         return Stream.of(NOT_APPLICABLE, NONE_SUITABLE)
                 .map(pattern -> pattern.matcher(error.getMessage(Locale.ROOT)))

@@ -178,9 +178,10 @@ final class WaitingDeclarations {
     /** Those that wait only for each other and for the {@link #blockedTypes}, so that none can be the first. */
     List<Waiting> cycle() {
         List<Waiting> cycle = new ArrayList<>(all());
+        List<Waiting> blocked = blockedTypes();
         boolean hasShrunk = true;
         while (hasShrunk) {
-            List<String> names = Stream.concat(cycle.stream(), blockedTypes().stream())
+            List<String> names = Stream.concat(cycle.stream(), blocked.stream())
                     .map(each -> each.snippet().name())
                     .toList();
             hasShrunk = cycle.removeIf(each -> !each.needsOnly(names));
