@@ -4,10 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import quorumbook.labs.Attempt;
-import quorumbook.labs.ExtendedCheck;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
 import quorumbook.labs.cluster.ClusterException;
@@ -15,22 +13,18 @@ import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 import quorumbook.labs.kit.Drill;
 import quorumbook.labs.kit.Message;
-import quorumbook.labs.kit.RunningSystem;
 import quorumbook.labs.observe.ClusterWatch;
 import quorumbook.labs.observe.Members;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.Settling;
-import quorumbook.labs.sandbox.ResourceLimit;
 import quorumbook.labs.search.FailedCase;
 import quorumbook.repl.course.PracticeCluster;
 import quorumbook.repl.engine.Predefined;
 import quorumbook.repl.engine.result.Evaluation;
-import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.failure.SourceFile;
-import quorumbook.repl.runtime.SandboxRestrictions;
 
 /**
  * One attempt at a lab: its values, its cluster, what was typed, and the last report. The prompt, the playground and the
@@ -44,15 +38,13 @@ public final class AttemptSession {
     private final long seed;
     private final Given given;
     private final SessionListener listener;
+    private final Checking checking;
     private final Chronicle chronicle = new Chronicle();
     private final TypedLines typed = new TypedLines();
     private final CleanUpWait cleanUp = new CleanUpWait();
     private volatile boolean started;
     private volatile boolean serversDeferred;
-    private volatile Optional<Report> latestReport = Optional.empty();
     private volatile Optional<String> infrastructureFailure = Optional.empty();
-    private Optional<LastTrial> lastTrial = Optional.empty();
-    private volatile List<SourceFile> checkedSource = List.of();
     private Instant lastInputEnd = Instant.MIN;
 
     /** @param lab empty for a session that only runs Java, without servers */
@@ -62,6 +54,7 @@ public final class AttemptSession {
         this.seed = seed;
         this.given = lab.map(each -> each.given(seed)).orElse(new Given(0, Map.of()));
         this.listener = listener;
+        this.checking = new Checking(host, listener);
     }
 
     /** Ends the host's current session and prepares the cluster in the background. The first use does this too. */
@@ -221,28 +214,11 @@ public final class AttemptSession {
     public boolean drop(String name) throws InterruptedException {
         awaitReady();
         boolean wasStored = listener.beforeDrop(name);
-        boolean wasDefined =
-                name.contains("(") ? dropOverload(name) : interpreters().drop(name);
+        boolean wasDefined = name.contains("(")
+                ? OverloadDrop.drop(interpreters(), name)
+                : interpreters().drop(name);
         listener.dropped();
         return wasStored || wasDefined;
-    }
-
-    /** The interpreter drops by name, so the other methods of that name are defined again. */
-    private boolean dropOverload(String signature) {
-        String name = signature.substring(0, signature.indexOf('(')).strip();
-        List<ParsedInput> named = interpreters().definitions().stream()
-                .map(ParsedInput::of)
-                .filter(each -> each.names().contains(name))
-                .toList();
-        List<ParsedInput> others = named.stream()
-                .filter(input -> input.declarations().stream().noneMatch(each -> each.isCalled(signature)))
-                .toList();
-        if (others.equals(named)) {
-            return false;
-        }
-        interpreters().drop(name);
-        others.forEach(each -> interpreters().define(each.text()));
-        return true;
     }
 
     /** Locks in a prediction. Returns false if the answer has a form that cannot be judged. */
@@ -269,51 +245,7 @@ public final class AttemptSession {
         exercise();
         Attempt attempt = attempt();
         noteZooKeeperSessions();
-        // The grader runs no jobs, and a consumer could take records or partitions from the trial.
-        interpreters().tools().jobs().stopAll();
-        host.beforeCheck();
-        attempt.bench().findBackground(RunningSystem.class).ifPresent(RunningSystem::close);
-        screen().busy("checking");
-        attempt.bench()
-                .tell(phase -> screen().busy(Message.of(
-                        ExtendedCheck.isIn(attempt.history()) ? "extended check: {0}" : "checking: {0}", phase)));
-        CheckListener around = host.checkListener();
-        try {
-            around.beforeCheck();
-            Report report = judge(attempt);
-            latestReport = Optional.of(report);
-            Set<ResourceLimit> unenforced = interpreters().takeUnenforcedLimits();
-            if (!unenforced.isEmpty()) {
-                screen().show(SandboxRestrictions.warning(lab(), unenforced));
-            }
-            listener.checked(report);
-            host.afterCheck();
-            return report;
-        } finally {
-            around.afterCheck();
-            screen().idle();
-        }
-    }
-
-    /** A grader always runs the trial. */
-    private Report judge(Attempt attempt) throws InterruptedException {
-        if (listener.equals(SessionListener.NONE) || lab().questions().isEmpty()) {
-            return attempt.check();
-        }
-        List<String> code = Stream.concat(
-                        interpreters().definitions().stream(),
-                        checkedSource.stream().map(SourceFile::text))
-                .toList();
-        Optional<Report> corrected = lastTrial
-                .filter(any -> !attempt.bench().isExtendedCheckRequested())
-                .flatMap(last -> last.withNewAnswers(lab(), attempt.history(), typed.all(), code));
-        lastTrial = Optional.empty();
-        corrected.ifPresent(any -> screen().show(
-                        Page.of(Span.faint("Only your answers have changed, so the experiment was not repeated."))));
-        Report report = corrected.isPresent() ? corrected.get() : attempt.check();
-        lastTrial = Optional.of(
-                new LastTrial(report.ordinary().history(), typed.all().size(), code));
-        return report;
+        return checking.run(attempt, typed.all());
     }
 
     /** The case that the next check tries first. It outlives the session, because {@code /watch} starts one for each save. */
@@ -327,27 +259,27 @@ public final class AttemptSession {
 
     /** The program of the last check, with what it uses. Empty outside of programming exercises at the prompt. */
     public List<SourceFile> checkedSource() {
-        return checkedSource;
+        return checking.source();
     }
 
     public void setCheckedSource(List<SourceFile> files) {
-        checkedSource = List.copyOf(files);
+        checking.setSource(files);
     }
 
     /** Keeps hints and pages from describing code that the learner has replaced. */
     public void forgetReport() {
-        latestReport = Optional.empty();
+        checking.forgetReport();
     }
 
     public Optional<Report> latestReport() {
-        return latestReport;
+        return checking.latestReport();
     }
 
     /** The history, with typed lines, role changes and votes added, in no order. It is never judged. */
     public History historyForDisplay() throws InterruptedException {
         Attempt attempt = attempt();
         noteZooKeeperSessions();
-        return chronicle.with(attempt, latestReport.map(Report::history));
+        return chronicle.with(attempt, latestReport().map(Report::history));
     }
 
     /** Adds an input to those that a saved submission repeats. */

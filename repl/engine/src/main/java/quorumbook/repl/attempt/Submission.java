@@ -7,7 +7,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -18,13 +17,9 @@ import quorumbook.labs.kit.Drill;
 import quorumbook.labs.text.Texts;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.input.InputReader;
-import quorumbook.repl.input.Language;
 
-/** A submission is what one types; names and values of this attempt are written by their names, so that it fits others. */
+/** The file of a submission: its header, and how it is written and read. */
 public final class Submission {
-    /** A shorter value may mean something else. */
-    private static final int SHORTEST = 4;
-
     /** Begins the line with which an answer to a drill names the cause that it repairs. */
     public static final String CAUSE = "// cause:";
 
@@ -96,36 +91,6 @@ public final class Submission {
         return e instanceof FileAlreadyExistsException
                 ? Texts.of("{0} is a file, where a folder should be", e.getMessage())
                 : String.valueOf(e.getMessage());
-    }
-
-    /**
-     * The inputs with each given value written by its name: {@code ${name}} in a {@code zk} or {@code kafka-} line, an
-     * expression in Java. What is typed of a command answers questions about this draw, and stays.
-     */
-    public static List<String> lines(List<String> typed, Map<String, String> given) {
-        Map<String, String> names = new LinkedHashMap<>();
-        given.entrySet().stream()
-                .filter(entry -> entry.getValue().length() >= SHORTEST)
-                .sorted(Comparator.comparing((Map.Entry<String, String> entry) ->
-                                entry.getValue().length())
-                        .reversed())
-                .forEach(entry -> names.putIfAbsent(entry.getValue(), entry.getKey()));
-        GivenInJava java = new GivenInJava(names);
-        return typed.stream()
-                .map(input -> switch (Language.of(input)) {
-                    case ZK, KAFKA -> general(input, names);
-                    case JAVA -> java.general(input);
-                    case COMMAND, ZK_SERVER, SHELL -> input;
-                })
-                .toList();
-    }
-
-    private static String general(String line, Map<String, String> names) {
-        String general = line;
-        for (Map.Entry<String, String> each : names.entrySet()) {
-            general = general.replace(each.getKey(), "${" + each.getValue() + "}");
-        }
-        return general;
     }
 
     /** A {@code zk} or {@code kafka-} line with each {@code $name} and {@code ${name}} replaced by the given value. */

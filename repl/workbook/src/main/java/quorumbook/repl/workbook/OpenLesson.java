@@ -22,6 +22,7 @@ import quorumbook.repl.file.AnswerNote;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.ProgramSource;
 import quorumbook.repl.page.Page;
+import quorumbook.repl.workbook.handin.HandInLines;
 import quorumbook.repl.workbook.program.LearnerProgram;
 import quorumbook.repl.workbook.program.ProgramEdits;
 import quorumbook.repl.workbook.program.ProgramSubmission;
@@ -265,16 +266,14 @@ public final class OpenLesson {
     /** The same, with that version of the program. */
     public String submission(ProgramSource code) {
         return new ProgramSubmission(
-                        program.orElseThrow(),
-                        session,
-                        reading.examples(),
-                        Waits.between(session.typed().all()))
+                        program.orElseThrow(), session, reading.examples(), HandInLines.of(session.typed()))
                 .text(code, header());
     }
 
     private String submission(List<String> inputs) {
         return header()
-                + InputReader.write(Submission.lines(inputs, session.given().values()));
+                + InputReader.write(
+                        HandInLines.withGivenNames(inputs, session.given().values()));
     }
 
     private String header() {
@@ -405,7 +404,7 @@ public final class OpenLesson {
                     data.unfinished().archive(id());
                 }
                 savedInputs = typed.size();
-                saveUnfinished(restorable(Waits.between(typed)));
+                saveUnfinished(restorable(HandInLines.of(session.typed())));
                 if (isSolved) {
                     data.unfinished().archive(id());
                 }

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.input.Language;
+import quorumbook.repl.workbook.handin.HandInLines;
 import quorumbook.repl.workbook.program.LessonDefinitions;
 
 /** Chooses the inputs with which a grader can repeat an attempt. */
@@ -25,7 +26,7 @@ final class SubmissionInputs {
             return FilesInJava.written(files);
         }
         AttemptSession session = lesson.session();
-        List<String> typed = Waits.between(session.typed().all());
+        List<String> typed = HandInLines.of(session.typed());
         String java = typed.stream()
                 .filter(input -> Language.of(input) == Language.JAVA)
                 .collect(Collectors.joining("\n"));

@@ -9,29 +9,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Trouble;
-import quorumbook.labs.cluster.driver.DriverCluster;
-import quorumbook.labs.history.Given;
 import quorumbook.labs.io.Unexpected;
-import quorumbook.labs.kit.Message;
-import quorumbook.labs.machine.NativeCodecs;
 import quorumbook.labs.machine.Resources;
-import quorumbook.labs.machine.Shortage;
-import quorumbook.labs.observe.Observation;
-import quorumbook.labs.observe.Role;
-import quorumbook.labs.observe.ServerSight;
 import quorumbook.lessons.LessonException;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.StartDeclinedException;
-import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.attempt.Typed;
-import quorumbook.repl.course.Glossary;
 import quorumbook.repl.engine.Predefined;
 import quorumbook.repl.engine.result.Evaluation;
-import quorumbook.repl.engine.tools.zookeeper.ZkTool;
-import quorumbook.repl.file.Places;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.Language;
-import quorumbook.repl.input.Pipeline;
 import quorumbook.repl.input.ShellAssignment;
 import quorumbook.repl.input.ShellCommand;
 import quorumbook.repl.input.ShellLines;
@@ -138,13 +125,14 @@ public final class InputDispatcher implements InputRunner {
     }
 
     private Turn dispatch(AttemptSession session, String input) throws Exception {
+        ToolLines tools = new ToolLines(session, commands.isSubmission());
         return switch (Language.of(input)) {
             case COMMAND -> command(session, input);
             case SHELL ->
-                ShellCommand.of(input).writesFile() ? writeFile(session, input) : shell(session, ShellLines.of(input));
-            case ZK_SERVER -> ZkFileLine.isOne(input) ? zkFiles(session, input) : zkServer(session, input);
-            case ZK -> offeringExplanations(session, zk(session, input) ? Turn.DONE : Turn.FAILED);
-            case KAFKA -> offeringExplanations(session, runClient(session, () -> kafka(session, input)));
+                ShellCommand.of(input).writesFile() ? tools.writeFile(input) : shell(session, ShellLines.of(input));
+            case ZK_SERVER -> ZkFileLine.isOne(input) ? tools.zkFiles(input) : zkServer(session, input);
+            case ZK -> offeringExplanations(session, tools.zk(input) ? Turn.DONE : Turn.FAILED);
+            case KAFKA -> offeringExplanations(session, runClient(session, () -> tools.kafka(input)));
             case JAVA -> offeringExplanations(session, javaOrShell(session, input));
         };
     }
@@ -153,37 +141,9 @@ public final class InputDispatcher implements InputRunner {
     private Turn offeringExplanations(AttemptSession session, Turn turn) {
         String errors = session.interpreters().takeErrors();
         if (!errors.isBlank() && !commands.isSubmission()) {
-            // A client prints the same warning for a broker that is down as for a wrong address.
-            boolean isAnyDown = session.observation()
-                    .filter(InputDispatcher::isAnyDownOrStarting)
-                    .isPresent();
-            shortageBehind(session, errors)
-                    .ifPresent(shortage -> session.screen().show(Page.of(Span.warning(shortage.message()))));
-            Glossary.errorsIn(errors).stream()
-                    .filter(term -> !(isAnyDown && term.equals("advertised.listeners")))
-                    .limit(2)
-                    .map(term -> Message.of("{0} explains this error.", Message.of("/search {0}", term)))
-                    .forEach(offer -> session.screen().show(Page.of(Span.faint(offer))));
+            ErrorOffers.show(session, errors);
         }
         return turn;
-    }
-
-    /** If no broker answers at all, the cause can be a wrong address. */
-    private static boolean isAnyDownOrStarting(Observation seen) {
-        List<Role> roles = seen.servers().stream().map(ServerSight::role).toList();
-        return roles.contains(Role.DOWN) || (roles.contains(Role.SILENT) && roles.contains(Role.BROKER));
-    }
-
-    private static Optional<Shortage> shortageBehind(AttemptSession session, String errors) {
-        if (errors.contains("UnsatisfiedLinkError") || errors.contains("failed to map segment")) {
-            return NativeCodecs.problem(Places.ofThisUser().state());
-        }
-        return Resources.withoutDisk()
-                .causeOf(errors)
-                .or(() -> session.attemptNow()
-                        .flatMap(attempt -> attempt.cluster() instanceof DriverCluster cluster
-                                ? cluster.fatalShortage()
-                                : Optional.empty()));
     }
 
     private Turn failed(Span message) {
@@ -279,32 +239,6 @@ public final class InputDispatcher implements InputRunner {
         return dispatch(session, translation.equivalent().get());
     }
 
-    /** It is not recorded, because a tool's line is recorded with the file that it reads. */
-    private static Turn writeFile(AttemptSession session, String input) throws InterruptedException {
-        Pipeline line = Pipeline.parse(input, text -> Variables.expand(session, text));
-        String text = String.join("\n", line.input().orElseThrow());
-        boolean hasQuotedMark = input.matches("(?s)[^<]*<<-?\\s*['\"].*");
-        session.interpreters()
-                .tools()
-                .print(
-                        line,
-                        () -> (hasQuotedMark ? text : Variables.expand(session, text))
-                                .lines()
-                                .toList());
-        session.screen()
-                .show(Page.of(Span.faint(
-                        Message.of("Wrote {0}.", line.outputFile().orElseThrow().name()))));
-        return Turn.DONE;
-    }
-
-    /** A line that only reads is left out of a submission. */
-    private static Turn zkFiles(AttemptSession session, String input) throws InterruptedException {
-        session.attempt();
-        Pipeline line = Pipeline.parse(input, text -> Variables.expand(session, text));
-        session.interpreters().tools().zkFiles(line, () -> session.recordInput(line.command()));
-        return Turn.DONE;
-    }
-
     private Turn zkServer(AttemptSession session, String input) throws InterruptedException {
         new ZkServerScript(session, (command, server) -> {
                     try {
@@ -340,66 +274,5 @@ public final class InputDispatcher implements InputRunner {
             session.typed().dropLast();
         }
         return evaluation.succeeded();
-    }
-
-    private boolean zk(AttemptSession session, String input) throws InterruptedException {
-        session.attempt();
-        Pipeline line = Pipeline.parse(input, text -> Variables.expand(session, text));
-        String command = line.command().replaceFirst("^zk\\s+", "");
-        if (!ZkTool.isPromptOnly(command)) {
-            session.recordInput(input);
-        } else if (commands.isSubmission()) {
-            throw new IllegalArgumentException(Message.of("{0} is not allowed in a submission.", line.command()));
-        }
-        boolean succeeded = session.interpreters().tools().zk(line);
-        if (succeeded) {
-            HardQuotas.note(command, session.lab().cluster())
-                    .ifPresent(note -> session.screen().show(Page.of(Span.warning(note))));
-        }
-        return succeeded;
-    }
-
-    private void startJob(AttemptSession session, String input) throws InterruptedException {
-        if (commands.isSubmission()) {
-            throw new IllegalArgumentException("A submission cannot run a tool in the background. Leave out the &.");
-        }
-        Pipeline line = Pipeline.parse(input, text -> Variables.expand(session, text));
-        int number = session.interpreters()
-                .tools()
-                .jobs()
-                .start(line, session.attempt().cluster().bootstrapServers());
-        session.screen()
-                .show(Page.of(
-                        Span.faint(Message.of("Job {0} runs in the background. /jobs stop {0} ends it.", number))));
-        if (session.hasExercise()) {
-            session.screen()
-                    .show(Page.of(Span.warning("Use it only to watch: it is not handed in, and /check ends it.")));
-        }
-    }
-
-    private boolean kafka(AttemptSession session, String input) throws InterruptedException {
-        session.attempt();
-        Optional<String> job = Pipeline.inBackground(input);
-        if (job.isPresent()) {
-            startJob(session, job.get());
-            return true;
-        }
-        Pipeline line = Pipeline.parse(input, text -> Variables.expand(session, text));
-        Optional<List<String>> lines = session.interpreters().tools().input(line);
-        session.recordInput(input);
-        if (line.inputFile().isPresent()) {
-            session.typed().inlineInput(line.command(), lines.orElseThrow());
-        }
-        try {
-            return session.interpreters().tools().kafka(line, lines.map(all -> withValues(all, session.given())));
-        } finally {
-            session.typed().toProgram(session.interpreters().tools().typedToTool());
-        }
-    }
-
-    private static List<String> withValues(List<String> lines, Given given) {
-        return lines.stream()
-                .map(line -> Submission.particular(line, given.values()))
-                .toList();
     }
 }

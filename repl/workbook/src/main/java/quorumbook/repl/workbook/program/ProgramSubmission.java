@@ -12,6 +12,7 @@ import quorumbook.repl.input.Language;
 import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ProgramSource;
 import quorumbook.repl.input.SubmittedProgram;
+import quorumbook.repl.workbook.handin.HandInLines;
 
 /**
  * Writes the submission of a programming exercise: the program with its line numbers, what it uses, and the attempt's set-up.
@@ -59,7 +60,8 @@ public record ProgramSubmission(
     }
 
     private List<String> general(List<ParsedInput> inputs) {
-        return Submission.lines(ParsedInput.texts(inputs), session.given().values());
+        return HandInLines.withGivenNames(
+                ParsedInput.texts(inputs), session.given().values());
     }
 
     /**

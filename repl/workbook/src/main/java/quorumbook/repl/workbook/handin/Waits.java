@@ -1,4 +1,4 @@
-package quorumbook.repl.workbook;
+package quorumbook.repl.workbook.handin;
 
 import java.util.ArrayList;
 import java.util.List;

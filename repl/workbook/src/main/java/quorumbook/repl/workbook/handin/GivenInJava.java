@@ -1,4 +1,4 @@
-package quorumbook.repl.attempt;
+package quorumbook.repl.workbook.handin;
 
 import java.util.ArrayList;
 import java.util.BitSet;

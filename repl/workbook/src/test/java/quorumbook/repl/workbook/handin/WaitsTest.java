@@ -1,4 +1,4 @@
-package quorumbook.repl.workbook;
+package quorumbook.repl.workbook.handin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,95 @@
+package quorumbook.repl.attempt;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import quorumbook.labs.Attempt;
+import quorumbook.labs.ExtendedCheck;
+import quorumbook.labs.Report;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.RunningSystem;
+import quorumbook.labs.sandbox.ResourceLimit;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Screen;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.page.failure.SourceFile;
+import quorumbook.repl.runtime.SandboxRestrictions;
+
+/** Runs the checks of one session, and keeps the last report. */
+final class Checking {
+    private final SessionHost host;
+    private final SessionListener listener;
+    private volatile Optional<Report> latestReport = Optional.empty();
+    private volatile List<SourceFile> source = List.of();
+    private Optional<LastTrial> lastTrial = Optional.empty();
+
+    Checking(SessionHost host, SessionListener listener) {
+        this.host = host;
+        this.listener = listener;
+    }
+
+    Report run(Attempt attempt, List<Typed> typed) throws InterruptedException {
+        Screen screen = host.screen();
+        // The grader runs no jobs, and a consumer could take records or partitions from the trial.
+        host.interpreters().tools().jobs().stopAll();
+        host.beforeCheck();
+        attempt.bench().findBackground(RunningSystem.class).ifPresent(RunningSystem::close);
+        screen.busy("checking");
+        attempt.bench()
+                .tell(phase -> screen.busy(Message.of(
+                        ExtendedCheck.isIn(attempt.history()) ? "extended check: {0}" : "checking: {0}", phase)));
+        CheckListener around = host.checkListener();
+        try {
+            around.beforeCheck();
+            Report report = judge(attempt, typed);
+            latestReport = Optional.of(report);
+            Set<ResourceLimit> unenforced = host.interpreters().takeUnenforcedLimits();
+            if (!unenforced.isEmpty()) {
+                screen.show(SandboxRestrictions.warning(attempt.lab(), unenforced));
+            }
+            listener.checked(report);
+            host.afterCheck();
+            return report;
+        } finally {
+            around.afterCheck();
+            screen.idle();
+        }
+    }
+
+    /** A grader always runs the trial. */
+    private Report judge(Attempt attempt, List<Typed> typed) throws InterruptedException {
+        if (listener.equals(SessionListener.NONE) || attempt.lab().questions().isEmpty()) {
+            return attempt.check();
+        }
+        List<String> code = Stream.concat(
+                        host.interpreters().definitions().stream(),
+                        source.stream().map(SourceFile::text))
+                .toList();
+        Optional<Report> corrected = lastTrial
+                .filter(any -> !attempt.bench().isExtendedCheckRequested())
+                .flatMap(last -> last.withNewAnswers(attempt.lab(), attempt.history(), typed, code));
+        lastTrial = Optional.empty();
+        corrected.ifPresent(any -> host.screen()
+                .show(Page.of(Span.faint("Only your answers have changed, so the experiment was not repeated."))));
+        Report report = corrected.isPresent() ? corrected.get() : attempt.check();
+        lastTrial = Optional.of(new LastTrial(report.ordinary().history(), typed.size(), code));
+        return report;
+    }
+
+    Optional<Report> latestReport() {
+        return latestReport;
+    }
+
+    void forgetReport() {
+        latestReport = Optional.empty();
+    }
+
+    List<SourceFile> source() {
+        return source;
+    }
+
+    void setSource(List<SourceFile> files) {
+        source = List.copyOf(files);
+    }
+}

@@ -1,0 +1,27 @@
+package quorumbook.repl.attempt;
+
+import java.util.List;
+import quorumbook.repl.input.ParsedInput;
+
+/** Removes one overload. The interpreter drops by name, so the other methods of that name are defined again. */
+final class OverloadDrop {
+    private OverloadDrop() {}
+
+    /** Tells whether there was a method with that signature. */
+    static boolean drop(Interpreters interpreters, String signature) {
+        String name = signature.substring(0, signature.indexOf('(')).strip();
+        List<ParsedInput> named = interpreters.definitions().stream()
+                .map(ParsedInput::of)
+                .filter(each -> each.names().contains(name))
+                .toList();
+        List<ParsedInput> others = named.stream()
+                .filter(input -> input.declarations().stream().noneMatch(each -> each.isCalled(signature)))
+                .toList();
+        if (others.equals(named)) {
+            return false;
+        }
+        interpreters.drop(name);
+        others.forEach(each -> interpreters.define(each.text()));
+        return true;
+    }
+}

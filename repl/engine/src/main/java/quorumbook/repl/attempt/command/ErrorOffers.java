@@ -1,0 +1,53 @@
+package quorumbook.repl.attempt.command;
+
+import java.util.List;
+import java.util.Optional;
+import quorumbook.labs.cluster.driver.DriverCluster;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.machine.NativeCodecs;
+import quorumbook.labs.machine.Resources;
+import quorumbook.labs.machine.Shortage;
+import quorumbook.labs.observe.Observation;
+import quorumbook.labs.observe.Role;
+import quorumbook.labs.observe.ServerSight;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.course.Glossary;
+import quorumbook.repl.file.Places;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+
+/** After an error of a tool or of Java, names a shortage that has caused it, and the searches that explain it. */
+final class ErrorOffers {
+    private ErrorOffers() {}
+
+    static void show(AttemptSession session, String errors) {
+        // A client prints the same warning for a broker that is down as for a wrong address.
+        boolean isAnyDown =
+                session.observation().filter(ErrorOffers::isAnyDownOrStarting).isPresent();
+        shortageBehind(session, errors)
+                .ifPresent(shortage -> session.screen().show(Page.of(Span.warning(shortage.message()))));
+        Glossary.errorsIn(errors).stream()
+                .filter(term -> !(isAnyDown && term.equals("advertised.listeners")))
+                .limit(2)
+                .map(term -> Message.of("{0} explains this error.", Message.of("/search {0}", term)))
+                .forEach(offer -> session.screen().show(Page.of(Span.faint(offer))));
+    }
+
+    /** If no broker answers at all, the cause can be a wrong address. */
+    private static boolean isAnyDownOrStarting(Observation seen) {
+        List<Role> roles = seen.servers().stream().map(ServerSight::role).toList();
+        return roles.contains(Role.DOWN) || (roles.contains(Role.SILENT) && roles.contains(Role.BROKER));
+    }
+
+    private static Optional<Shortage> shortageBehind(AttemptSession session, String errors) {
+        if (errors.contains("UnsatisfiedLinkError") || errors.contains("failed to map segment")) {
+            return NativeCodecs.problem(Places.ofThisUser().state());
+        }
+        return Resources.withoutDisk()
+                .causeOf(errors)
+                .or(() -> session.attemptNow()
+                        .flatMap(attempt -> attempt.cluster() instanceof DriverCluster cluster
+                                ? cluster.fatalShortage()
+                                : Optional.empty()));
+    }
+}

@@ -1,0 +1,107 @@
+package quorumbook.repl.attempt.command;
+
+import java.util.List;
+import java.util.Optional;
+import quorumbook.labs.history.Given;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.engine.tools.zookeeper.ZkTool;
+import quorumbook.repl.input.Pipeline;
+import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+
+/** Runs a line of ZooKeeper's shell or of a tool, and records it if it can affect a verdict. */
+record ToolLines(AttemptSession session, boolean isSubmission) {
+    /** It is not recorded, because a tool's line is recorded with the file that it reads. */
+    Turn writeFile(String input) throws InterruptedException {
+        Pipeline line = parse(input);
+        String text = String.join("\n", line.input().orElseThrow());
+        boolean hasQuotedMark = input.matches("(?s)[^<]*<<-?\\s*['\"].*");
+        session.interpreters()
+                .tools()
+                .print(
+                        line,
+                        () -> (hasQuotedMark ? text : Variables.expand(session, text))
+                                .lines()
+                                .toList());
+        session.screen()
+                .show(Page.of(Span.faint(
+                        Message.of("Wrote {0}.", line.outputFile().orElseThrow().name()))));
+        return Turn.DONE;
+    }
+
+    /** A line that only reads is left out of a submission. */
+    Turn zkFiles(String input) throws InterruptedException {
+        session.attempt();
+        Pipeline line = parse(input);
+        session.interpreters().tools().zkFiles(line, () -> session.recordInput(line.command()));
+        return Turn.DONE;
+    }
+
+    boolean zk(String input) throws InterruptedException {
+        session.attempt();
+        Pipeline line = parse(input);
+        String command = line.command().replaceFirst("^zk\\s+", "");
+        if (!ZkTool.isPromptOnly(command)) {
+            session.recordInput(input);
+        } else if (isSubmission) {
+            throw new IllegalArgumentException(Message.of("{0} is not allowed in a submission.", line.command()));
+        }
+        boolean succeeded = session.interpreters().tools().zk(line);
+        if (succeeded) {
+            HardQuotas.note(command, session.lab().cluster())
+                    .ifPresent(note -> session.screen().show(Page.of(Span.warning(note))));
+        }
+        return succeeded;
+    }
+
+    private void startJob(String input) throws InterruptedException {
+        if (isSubmission) {
+            throw new IllegalArgumentException("A submission cannot run a tool in the background. Leave out the &.");
+        }
+        Pipeline line = parse(input);
+        int number = session.interpreters()
+                .tools()
+                .jobs()
+                .start(line, session.attempt().cluster().bootstrapServers());
+        session.screen()
+                .show(Page.of(
+                        Span.faint(Message.of("Job {0} runs in the background. /jobs stop {0} ends it.", number))));
+        if (session.hasExercise()) {
+            session.screen()
+                    .show(Page.of(Span.warning("Use it only to watch: it is not handed in, and /check ends it.")));
+        }
+    }
+
+    boolean kafka(String input) throws InterruptedException {
+        session.attempt();
+        Optional<String> job = Pipeline.inBackground(input);
+        if (job.isPresent()) {
+            startJob(job.get());
+            return true;
+        }
+        Pipeline line = parse(input);
+        Optional<List<String>> lines = session.interpreters().tools().input(line);
+        session.recordInput(input);
+        if (line.inputFile().isPresent()) {
+            session.typed().inlineInput(line.command(), lines.orElseThrow());
+        }
+        try {
+            return session.interpreters().tools().kafka(line, lines.map(all -> withValues(all, session.given())));
+        } finally {
+            session.typed().toProgram(session.interpreters().tools().typedToTool());
+        }
+    }
+
+    private static List<String> withValues(List<String> lines, Given given) {
+        return lines.stream()
+                .map(line -> Submission.particular(line, given.values()))
+                .toList();
+    }
+
+    private Pipeline parse(String input) {
+        return Pipeline.parse(input, text -> Variables.expand(session, text));
+    }
+}
