@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
 import quorumbook.labs.ExtendedCheck;
@@ -31,7 +32,11 @@ final class ProgramTrial {
 
     /** Those of the first claim that has any. The program can be checked without the methods of a later one. */
     Optional<String> firstSignatures() {
-        return claims.stream().flatMap(claim -> claim.signatures().stream()).findFirst();
+        return signatures().findFirst();
+    }
+
+    Stream<String> signatures() {
+        return claims.stream().flatMap(claim -> claim.signatures().stream());
     }
 
     void run(Trial trial) throws Exception {

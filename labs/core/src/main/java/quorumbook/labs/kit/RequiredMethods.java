@@ -20,6 +20,14 @@ public final class RequiredMethods {
         return NAME.matcher(signatures).results().map(MatchResult::group).toList();
     }
 
+    /** The names of all methods that its checks call, also of those that only a later check needs. */
+    public static List<String> ofAllChecks(Lab lab) {
+        String signatures = lab instanceof Exercise exercise
+                ? String.join(" ", exercise.programTrial().signatures().toList())
+                : "";
+        return NAME.matcher(signatures).results().map(MatchResult::group).toList();
+    }
+
     /** Whether the last trial ended because a method is missing or does not compile. */
     public static boolean wereNotCallable(History history) {
         return Checks.whyNotCallable(Evidence.of(history).lastTrial()).isPresent();

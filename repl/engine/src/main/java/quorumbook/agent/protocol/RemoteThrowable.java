@@ -25,7 +25,7 @@ public record RemoteThrowable(
 
     private static Optional<String> messageOf(Throwable thrown) {
         try {
-            return Optional.ofNullable(thrown.getMessage());
+            return Optional.ofNullable(thrown.getMessage()).map(GeneratedNames::removedFrom);
         } catch (RuntimeException e) {
             return Optional.of("(its getMessage threw " + e.getClass().getName() + ")");
         }

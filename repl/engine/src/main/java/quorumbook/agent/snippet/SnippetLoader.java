@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import quorumbook.agent.protocol.GeneratedNames;
 import quorumbook.agent.worker.WorkerInstance;
 
 /** Defines the learner's classes: the snippets that JShell compiled, and the source files that javac did. */
@@ -71,7 +72,9 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
     private void copyVariable(String className, SnippetLoader next) {
         Matcher snippet = SNIPPET.matcher(className);
         Class<?> before = findLoadedClass(className);
-        if (before == null || !snippet.matches() || snippet.group(1) != null) {
+        // A program's fields are initialized again at their next use.
+        boolean isProgram = className.startsWith(GeneratedNames.PROGRAM_PREFIX);
+        if (before == null || isProgram || !snippet.matches() || snippet.group(1) != null) {
             return;
         }
         try {

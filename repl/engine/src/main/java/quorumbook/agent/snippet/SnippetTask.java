@@ -33,8 +33,7 @@ class SnippetTask extends StoppableTask {
 
     @Override
     protected byte[] failed(Throwable thrown) {
-        Throwable cause =
-                thrown instanceof InvocationTargetException && thrown.getCause() != null ? thrown.getCause() : thrown;
+        Throwable cause = unwrapped(thrown);
         if (isStopping()) {
             // The exception is a result of the interrupt.
             return stopped();
@@ -44,6 +43,14 @@ class SnippetTask extends StoppableTask {
         }
         WorkerLogs.threw(LogEntry.Kind.CALL, cause);
         return Payload.of(ReplyType.THROWN, RemoteThrowable.of(cause)::write);
+    }
+
+    /** What the learner's code has thrown, also in a static initializer. */
+    private static Throwable unwrapped(Throwable thrown) {
+        Throwable cause = thrown.getCause();
+        boolean isWrapper =
+                thrown instanceof InvocationTargetException || thrown instanceof ExceptionInInitializerError;
+        return isWrapper && cause != null ? unwrapped(cause) : thrown;
     }
 
     private static void writeUnresolved(DataOutputStream out, Throwable unresolved) throws IOException {

@@ -205,7 +205,9 @@ public final class AttemptSession {
 
     public Evaluation java(String source) throws InterruptedException {
         awaitReady();
-        Evaluation evaluation = interpreters().java(source);
+        Optional<Evaluation> member = listener.compileInProgram(source);
+        member.ifPresent(interpreters()::show);
+        Evaluation evaluation = member.orElseGet(() -> interpreters().java(source));
         listener.javaEvaluated(source, evaluation);
         return evaluation;
     }

@@ -19,6 +19,7 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.Output;
 import quorumbook.repl.engine.launch.ProcessLauncher;
+import quorumbook.repl.engine.program.ProgramDraft;
 import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.engine.shell.Completeness;
@@ -174,7 +175,19 @@ public final class Interpreters implements AutoCloseable {
 
     /** Finds the errors in a program for that lab. It compiles in this JVM, so it is not for a stranger's submission. */
     public ProgramCompiler compiler(Lab lab) {
-        return compilers.of(Connections.ofShape(lab.cluster()), RequiredMethods.of(lab));
+        return compilers.of(
+                Connections.ofShape(lab.cluster()), RequiredMethods.of(lab), RequiredMethods.ofAllChecks(lab));
+    }
+
+    /**
+     * See {@link quorumbook.repl.engine.shell.Shell#declareProgram}.
+     *
+     * @param text the program with its helpers, as in a submission
+     */
+    public List<String> declareProgram(Lab lab, String fileName, String text) {
+        ProgramDraft draft =
+                new ProgramDraft(fileName, text, RequiredMethods.ofAllChecks(lab), Connections.ofShape(lab.cluster()));
+        return runningJava(() -> openJava().declareProgram(draft));
     }
 
     /** Whether the Java interpreter has been opened. */
@@ -271,9 +284,13 @@ public final class Interpreters implements AutoCloseable {
 
     /** Runs Java without showing its results. */
     public Evaluation define(String source) {
+        return runningJava(() -> openJava().evaluate(source));
+    }
+
+    private <T> T runningJava(Supplier<T> work) {
         javaIsRunning = true;
         try {
-            return openJava().evaluate(source);
+            return work.get();
         } finally {
             javaIsRunning = false;
         }
@@ -314,7 +331,7 @@ public final class Interpreters implements AutoCloseable {
     }
 
     public List<Variable> variables() {
-        return java.map(LearnerJava::variables).orElse(List.of());
+        return runningJava(() -> java.map(LearnerJava::variables).orElse(List.of()));
     }
 
     public List<String> snippets() {

@@ -1,5 +1,6 @@
 package quorumbook.repl.attempt;
 
+import java.util.Optional;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.Report;
 import quorumbook.repl.engine.result.Evaluation;
@@ -23,6 +24,11 @@ public interface SessionListener {
     /** Returns false, after it has shown why, if that Java must not run. */
     default boolean beforeJava(String source) throws InterruptedException {
         return true;
+    }
+
+    /** Empty if the interpreter is to evaluate that Java. A declaration for the exercise's program is compiled with the program instead. */
+    default Optional<Evaluation> compileInProgram(String source) {
+        return Optional.empty();
     }
 
     default void javaEvaluated(String source, Evaluation evaluation) {}

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.repl.input.JavaFile;
@@ -64,6 +65,10 @@ public final class Predefined {
     /** Begins the ids that JShell gives to our snippets. The learner's have numbers. */
     public static final String SNIPPET_ID_PREFIX = "s";
 
+    /** Any mention of a client, and of standard input, which would block. */
+    private static final Pattern MAY_USE_A_CLIENT = Pattern.compile(
+            "\\b(zk|admin|report|producer|consumer|\\w*(ZooKeeper|Admin|Producer|Consumer)|System\\.in)\\b");
+
     private static final Connections BOTH = new Connections("zookeeper", "kafka", Map.of());
 
     private Predefined() {}
@@ -96,6 +101,19 @@ public final class Predefined {
         return declarations(connections).stream()
                 .filter(each -> each.startsWith("import "))
                 .toList();
+    }
+
+    /** The names of the variables and methods that snippets have on that cluster. */
+    public static List<String> namesFor(Connections connections) {
+        List<String> names = new ArrayList<>(List.of("given", "connectString", "bootstrapServers", "report"));
+        names.addAll(connections.hasKafka() ? List.of("producer", "consumer") : List.of());
+        variables(connections).forEach(variable -> names.add(variable.name()));
+        return names;
+    }
+
+    /** @param code without comments and the contents of literals */
+    public static boolean mayUseAClient(String code) {
+        return MAY_USE_A_CLIENT.matcher(code).find();
     }
 
     public static List<String> allImports() {

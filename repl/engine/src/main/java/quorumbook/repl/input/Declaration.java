@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.lang.model.SourceVersion;
 
 /**
@@ -19,6 +21,8 @@ import javax.lang.model.SourceVersion;
  * @param start its offset in the input; the variables of {@code int a, b;} have the same
  */
 public record Declaration(Kind kind, String name, List<String> parameters, int start, int end) {
+    private static final Pattern IMPORTS = Pattern.compile("\\s*+(?:import\\s[^;]*+;?\\s*+)++");
+
     public enum Kind {
         IMPORT,
         TYPE,
@@ -33,9 +37,19 @@ public record Declaration(Kind kind, String name, List<String> parameters, int s
             return types(java, sources.get());
         }
         String code = JavaOutline.of(java).code();
-        if (code.matches("\\s*+(?:import\\s[^;]*+;?\\s*+)++")) {
-            return imports(code);
+        Matcher leadingImports = IMPORTS.matcher(code);
+        if (!leadingImports.lookingAt()) {
+            return members(java, code);
         }
+        String blanks = " ".repeat(leadingImports.end());
+        List<Declaration> all = new ArrayList<>(imports(leadingImports.group().stripTrailing()));
+        if (leadingImports.end() < code.length()) {
+            all.addAll(members(blanks + java.substring(blanks.length()), blanks + code.substring(blanks.length())));
+        }
+        return all;
+    }
+
+    private static List<Declaration> members(String java, String code) {
         ParsedMembers parsed = ParsedMembers.ofSnippets(java);
         if (parsed.hasErrors()) {
             return code.contains("{") ? byHeading(code) : List.of();

@@ -2,8 +2,10 @@ package quorumbook.repl.input;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Splits text into inputs, each of which is run by itself: a command, or the lines that make up a piece of Java. The text
@@ -125,6 +127,12 @@ public record InputReader(Predicate<String> needsMoreJava) {
         List<String> lines = new ArrayList<>(text.lines().toList());
         List<Input> inputs = new ArrayList<>();
         boolean isSourceFile = new JavaFile("", text).isValid();
+        // JShell would end a member at a line that is complete by itself, such as one with only its type.
+        Map<Integer, Integer> memberEnds = isSourceFile || lines.size() < 2
+                ? Map.of()
+                : ParsedMembers.linesOfMembers(lines.stream()
+                        .map(line -> line.startsWith("/predict ") ? "" : line)
+                        .collect(Collectors.joining("\n")));
         int start = 0;
         while (start < lines.size()) {
             boolean isMarked = JavaSources.beginsFile(lines.get(start));
@@ -141,8 +149,11 @@ public record InputReader(Predicate<String> needsMoreJava) {
             if (header.isPresent()) {
                 start = skipPackage(lines, start, header.get());
             }
-            boolean isJava = isSourceFile || isJava(lines.get(start));
-            int end = isJava ? endOfJava(lines, start) : endOfCommand(lines, start);
+            Integer memberEnd = memberEnds.get(start);
+            boolean isJava = isSourceFile || memberEnd != null || isJava(lines.get(start));
+            int end = memberEnd != null
+                    ? Math.max(memberEnd, endOfBraces(lines, start, memberEnd))
+                    : isJava ? endOfJava(lines, start) : endOfCommand(lines, start);
             if (isSourceFile && !isOnlyComments(join(lines, start, end))) {
                 // A line break may follow any word, also one that JShell takes for complete.
                 end = endOfDeclaration(lines, start);

@@ -40,4 +40,9 @@ public enum Language {
         }
         return ZK_LINE.matcher(line).lookingAt() ? ZK : JAVA;
     }
+
+    /** Whether any line of the text may be Java. */
+    public static boolean hasJava(String text) {
+        return text.lines().anyMatch(line -> !line.isBlank() && !line.startsWith("//") && of(line) == JAVA);
+    }
 }

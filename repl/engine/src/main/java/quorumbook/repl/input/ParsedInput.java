@@ -1,5 +1,6 @@
 package quorumbook.repl.input;
 
+import com.sun.source.tree.BlockTree;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -20,6 +21,8 @@ public record ParsedInput(String text, List<Declaration> declarations, Set<Strin
     /** Packages whose classes this JVM has too. */
     private static final Pattern KNOWN_PACKAGE = Pattern.compile(
             "(?:java|javax\\.sql|org\\.apache\\.(?:zookeeper|kafka\\.clients|kafka\\.common))[a-z.]*\\*");
+
+    private static final Pattern BLOCK_START = Pattern.compile("\\s*+(?:static\\s*+)?\\{");
 
     public static ParsedInput of(String input) {
         // A class with a package comes with the comments above it, which may be the task.
@@ -219,5 +222,19 @@ public record ParsedInput(String text, List<Declaration> declarations, Set<Strin
                     .forEach(later::add);
         }
         return kept;
+    }
+
+    /** Whether it is {@code static { … }} or {@code { … }}. Outside a class, the latter is also a statement. */
+    public boolean isInitializerBlock() {
+        if (!BLOCK_START.matcher(JavaOutline.of(text).code()).lookingAt()) {
+            return false;
+        }
+        ParsedMembers parsed = ParsedMembers.of(text);
+        return !parsed.hasErrors() && parsed.members().stream().allMatch(BlockTree.class::isInstance);
+    }
+
+    /** Whether it needs the instance of a class around it, so that it cannot be static or a snippet. */
+    public boolean usesThis() {
+        return !Collections.disjoint(uses, UsedNames.OF_THE_INSTANCE);
     }
 }

@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +17,11 @@ import org.jspecify.annotations.Nullable;
 public final class ParsedMembers {
     private static final String WRAPPER = "class W {";
     private static final Pattern HEADER = Pattern.compile("\\b(?:package|import)\\s[\\w\\s.*$]+;");
+
+    /** The type name that stands for {@code var}. */
+    static final String VAR = "Var";
+
+    private static final Pattern VAR_KEYWORD = Pattern.compile("\\bvar(?=\\s+\\p{javaJavaIdentifierStart})");
 
     private final FileStructure file;
 
@@ -28,7 +35,12 @@ public final class ParsedMembers {
 
     /** As the prompt takes a variable: without its semicolon, and with {@code var}, which a field cannot have. */
     public static ParsedMembers ofSnippets(String source) {
-        return of(source.replaceAll("\\bvar(?=\\s+\\p{javaJavaIdentifierStart})", "Var") + "\n;");
+        return of(withVarAsAType(source) + "\n;");
+    }
+
+    /** Offsets stay. */
+    static String withVarAsAType(String source) {
+        return VAR_KEYWORD.matcher(source).replaceAll(VAR);
     }
 
     public boolean hasErrors() {
@@ -77,6 +89,32 @@ public final class ParsedMembers {
 
     public List<? extends Tree> members() {
         return file.types().isEmpty() ? List.of() : file.types().get(0).getMembers();
+    }
+
+    /**
+     * If the text is imports and the body of a class, the lines of its members: for each first line, the line after the last. Members
+     * that share a line count as one, and the first line is 0. Otherwise it is empty.
+     */
+    static Map<Integer, Integer> linesOfMembers(String text) {
+        String body = blankHeader(text);
+        ParsedMembers parsed = of(withVarAsAType(body));
+        NavigableMap<Integer, Integer> ends = new TreeMap<>();
+        int line = 0;
+        int counted = 0;
+        for (Tree member : parsed.hasErrors() ? List.<Tree>of() : parsed.members()) {
+            int start = Math.max(counted, parsed.start(member));
+            int first = line + lineBreaks(body, counted, start);
+            counted = Math.max(start, parsed.end(member));
+            line = first + lineBreaks(body, start, counted);
+            boolean sharesALine = !ends.isEmpty() && first < ends.lastEntry().getValue();
+            ends.put(sharesALine ? ends.lastKey() : first, line + 1);
+        }
+        return ends;
+    }
+
+    private static int lineBreaks(String text, int from, int to) {
+        return (int)
+                text.substring(from, to).chars().filter(each -> each == '\n').count();
     }
 
     /** The first member, if it is of that kind. */

@@ -51,7 +51,7 @@ public final class ProgramSource {
         return placed.stream().map(Placed::input).toList();
     }
 
-    /** What a check needs. A variable below a statement or a command is one of the {@link #actions}, unless other code uses it. */
+    /** What a check needs. A variable below a statement or a command is one of the {@link #actions}, unless a member uses it. */
     public List<ParsedInput> declarations() {
         return declarations;
     }
@@ -59,10 +59,16 @@ public final class ProgramSource {
     private List<ParsedInput> findDeclarations() {
         List<ParsedInput> all =
                 inputs().stream().filter(ParsedInput::isDeclaration).toList();
-        List<ParsedInput> leading =
-                inputs().stream().takeWhile(ParsedInput::isDeclaration).toList();
+        List<ParsedInput> leading = inputs().stream()
+                .takeWhile(each -> each.isDeclaration()
+                        || each.isInitializerBlock()
+                        || each.text().startsWith("/predict "))
+                .toList();
         List<ParsedInput> used = ParsedInput.neededBy(
-                all.stream().filter(each -> !each.isVariable()).toList(), all);
+                inputs().stream()
+                        .filter(each -> each.isDeclaration() ? !each.isVariable() : each.isInitializerBlock())
+                        .toList(),
+                all);
         return all.stream()
                 .filter(each -> !each.isVariable() || leading.contains(each) || used.contains(each))
                 .toList();

@@ -2,16 +2,21 @@ package quorumbook.repl.input;
 
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.IdentifierTree;
+import com.sun.source.tree.MemberReferenceTree;
+import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreeScanner;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.lang.model.element.Name;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the names that a piece of Java needs from outside. Local variables and members after a dot are not among them. */
@@ -27,17 +32,25 @@ final class UsedNames extends TreeScanner<@Nullable Void, Set<String>> {
             Tree.Kind.CASE,
             Tree.Kind.INSTANCE_OF);
 
+    /** What every object has. A class within the text has its own. */
+    static final Set<String> OF_THE_INSTANCE = Set.of("this", "super", "getClass(", "wait(", "notify(", "notifyAll(");
+
+    private static final String WRAPPER = "$W";
+
     private final Set<String> used = new HashSet<>();
 
     private UsedNames() {}
 
     /** A call such as {@code f(a, b)} gives {@code f(} and {@code f(2}. In text with a syntax error, every word counts. */
     static Set<String> in(String java) {
-        for (String wrapper : List.of("class W {%s\n;}", "class W {{%s\n;}}", "class W { Object w = %s\n;}", "%s\n;")) {
-            FileStructure parsed = FileStructure.parse(wrapper.replace("%s", java));
+        String code = java.startsWith("import ") ? ParsedMembers.blankHeader(java) : java;
+        for (String wrapper :
+                List.of("class $W {%s\n;}", "class $W {{%s\n;}}", "class $W { Object w = %s\n;}", "%s\n;")) {
+            FileStructure parsed = FileStructure.parse(wrapper.replace("%s", ParsedMembers.withVarAsAType(code)));
             if (parsed.isValid()) {
                 UsedNames names = new UsedNames();
                 names.scan(parsed.types(), new HashSet<>());
+                names.used.remove(ParsedMembers.VAR);
                 return names.used;
             }
         }
@@ -49,18 +62,62 @@ final class UsedNames extends TreeScanner<@Nullable Void, Set<String>> {
 
     @Override
     public @Nullable Void scan(@Nullable Tree tree, Set<String> local) {
-        if (tree instanceof MethodInvocationTree call && call.getMethodSelect() instanceof IdentifierTree method) {
-            used.add(method.getName() + "(");
-            used.add(method.getName() + "(" + call.getArguments().size());
-            return scan(call.getArguments(), local);
+        if (tree instanceof MethodInvocationTree call) {
+            Optional<Name> method = call.getMethodSelect() instanceof IdentifierTree plain
+                    ? Optional.of(plain.getName())
+                    : memberOfThis(call.getMethodSelect(), local);
+            if (method.isPresent()) {
+                if (!local.contains(method.get() + "(")) {
+                    used.add(method.get() + "(");
+                    used.add(method.get() + "(" + call.getArguments().size());
+                }
+                return scan(call.getArguments(), local);
+            }
         }
         if (tree instanceof IdentifierTree name
                 && !local.contains(name.getName().toString())) {
             used.add(name.getName().toString());
         } else if (tree instanceof VariableTree variable) {
             local.add(variable.getName().toString());
+        } else if (tree != null) {
+            memberOfThis(tree, local)
+                    .ifPresent(member -> used.add(member + (tree instanceof MemberReferenceTree ? "(" : "")));
         }
-        boolean opensScope = tree instanceof ClassTree || (tree != null && SCOPES.contains(tree.getKind()));
-        return super.scan(tree, opensScope ? new HashSet<>(local) : local);
+        if (tree instanceof ClassTree type) {
+            return super.scan(tree, withMembers(local, type));
+        }
+        return super.scan(tree, tree != null && SCOPES.contains(tree.getKind()) ? new HashSet<>(local) : local);
+    }
+
+    /** The name in {@code this.count} or {@code this::process}, unless {@code this} is an instance of a class within the text. */
+    private Optional<Name> memberOfThis(Tree tree, Set<String> local) {
+        Optional<Name> member = Optional.empty();
+        if (tree instanceof MemberSelectTree select && isThis(select.getExpression(), local)) {
+            member = Optional.of(select.getIdentifier());
+        } else if (tree instanceof MemberReferenceTree reference && isThis(reference.getQualifierExpression(), local)) {
+            member = Optional.of(reference.getName());
+        }
+        member.ifPresent(any -> used.add("this"));
+        return member;
+    }
+
+    private static boolean isThis(Tree tree, Set<String> local) {
+        return tree instanceof IdentifierTree name && name.getName().contentEquals("this") && !local.contains("this");
+    }
+
+    /** The members of a class hide what is outside it, wherever in the class they are declared. */
+    private static Set<String> withMembers(Set<String> local, ClassTree type) {
+        Set<String> names = new HashSet<>(local);
+        if (!type.getSimpleName().contentEquals(WRAPPER)) {
+            names.addAll(OF_THE_INSTANCE);
+            for (Tree member : type.getMembers()) {
+                if (member instanceof VariableTree field) {
+                    names.add(field.getName().toString());
+                } else if (member instanceof MethodTree method) {
+                    names.add(method.getName() + "(");
+                }
+            }
+        }
+        return names;
     }
 }

@@ -347,6 +347,11 @@ public final class OpenLesson {
         }
 
         @Override
+        public Optional<Evaluation> compileInProgram(String source) {
+            return edits.flatMap(each -> each.compileTyped(source));
+        }
+
+        @Override
         public void javaEvaluated(String source, Evaluation evaluation) {
             edits.ifPresentOrElse(
                     each -> each.afterJava(source, evaluation),

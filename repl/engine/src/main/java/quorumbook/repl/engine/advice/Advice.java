@@ -4,6 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.result.Result;
@@ -15,6 +18,12 @@ public final class Advice {
     /** A name that javac cannot find also hides the exceptions that it throws, and the methods that it declares. */
     public static final Set<String> AFTER_UNRESOLVED =
             Set.of("except.never.thrown.in.try", "method.does.not.override.superclass");
+
+    private static final Pattern NOT_APPLICABLE =
+            Pattern.compile("(?s)(\\w+) (\\S+) in .*?cannot be applied.*?found: +(?:no arguments)?([^\\r\\n]*)");
+
+    private static final Pattern NONE_SUITABLE =
+            Pattern.compile("no suitable (method) found for (\\S+?)\\((?:no arguments)?(.*)\\)");
 
     private final Supplier<List<String>> inputs;
     private final MissingLibraries missingLibraries = new MissingLibraries();
@@ -84,6 +93,15 @@ public final class Advice {
                         LibraryNames.advice(each.substring(each.indexOf(' ') + 1))
                                 .or(() -> NewerJava.advice(each, ""))
                                 .stream())
+                .findFirst();
+    }
+
+    /** If javac's message says that a call fits no overload, returns the signature that the call needs, such as {@code method size(int)}. */
+    public static Optional<String> wantedOverload(String message) {
+        return Stream.of(NOT_APPLICABLE, NONE_SUITABLE)
+                .map(pattern -> pattern.matcher(message))
+                .filter(Matcher::lookingAt)
+                .map(call -> call.group(1) + " " + call.group(2) + "(" + call.group(3) + ")")
                 .findFirst();
     }
 

@@ -116,8 +116,12 @@ final class Braces {
             return false;
         }
         int margin = open.element().statement().indent();
-        if (previous.indent() == 0
-                || (margin == 0 && previous.equals(open.element().opening()))) {
+        boolean isOpeningLine = previous.equals(open.element().opening());
+        if (isOpeningLine && previous.code().endsWith(";")) {
+            // A block that has a statement after its opening brace was probably meant to fit on that line.
+            return line.indent() <= margin && !line.closes();
+        }
+        if (previous.indent() == 0 || (margin == 0 && isOpeningLine)) {
             // In a body without indentation, only an empty line or a comment after a brace suggests the end of a
             // method.
             return previous.code().equals("}")

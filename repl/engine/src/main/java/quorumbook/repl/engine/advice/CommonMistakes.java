@@ -238,6 +238,9 @@ record CommonMistakes(CompileProblem problem, String source) {
                     case "byte[]>int" -> convert("Integer.parseInt(new String(bytes))");
                     case "String>int" -> convert("Integer.parseInt(text)");
                     case "int>String", "long>String" -> convert("String.valueOf(number)");
+                    case "Program>Watcher" ->
+                        say(
+                                "Here \"this\" is your whole program, which implements no interface. Pass one of its methods instead, as in this::process.");
                     case "Stat>int" -> convert("stat.getVersion()");
                     case "ConsumerRecord>String" -> convert("record.value()");
                     case "Stat>boolean" -> say(STAT_IS_NO_BOOLEAN);

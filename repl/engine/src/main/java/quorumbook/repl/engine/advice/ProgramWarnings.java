@@ -99,9 +99,9 @@ public final class ProgramWarnings {
     }
 
     private void add(ProgramSource.Placed placed) {
-        boolean isDeclaration = placed.input().isDeclaration();
+        boolean isDeclaration = placed.input().isDeclaration() || placed.input().isInitializerBlock();
         String java = ParsedMembers.blankHeader(placed.input().text());
-        String source = isDeclaration ? java : "{" + java.replaceFirst("^static\\b", "") + "\n;}";
+        String source = isDeclaration ? java : "{" + java + "\n;}";
         ParsedMembers parsed = ParsedMembers.ofSnippets(source);
         ToIntFunction<Tree> lineOf = tree -> placed.start()
                 + CompileProblem.at(source, parsed.start(tree), 0, "", false).line()
@@ -112,8 +112,9 @@ public final class ProgramWarnings {
                         .forEach(each -> members.add(
                                 new Code(each, type.getSimpleName().toString(), new Effects(each), lineOf)));
             } else {
-                for (Tree each : tree instanceof BlockTree block ? block.getStatements() : List.of(tree)) {
-                    boolean isMember = each instanceof VariableTree || each instanceof MethodTree;
+                for (Tree each :
+                        tree instanceof BlockTree block && !isDeclaration ? block.getStatements() : List.of(tree)) {
+                    boolean isMember = isDeclaration || each instanceof VariableTree;
                     (isMember ? members : statements).add(new Code(each, "", new Effects(each), lineOf));
                 }
             }

@@ -9,6 +9,7 @@ enum CompilerRequest {
     PRELOAD_EACH_TIME,
     HAS_PRELOADED,
     DROP,
+    DECLARE_PROGRAM,
     EVALUATE,
     RETRY_WAITING,
     CAPTURE,

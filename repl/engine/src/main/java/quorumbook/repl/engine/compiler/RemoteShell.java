@@ -17,6 +17,7 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.launch.JvmLauncher;
 import quorumbook.repl.engine.launch.KillReason;
+import quorumbook.repl.engine.program.ProgramDraft;
 import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.engine.result.Result.Cause;
 import quorumbook.repl.engine.shell.AgentLink;
@@ -105,6 +106,13 @@ final class RemoteShell implements Shell {
         return reply.isPresent()
                 ? read(reply.get(), in -> Wire.readOptional(in, ShellCodec::result))
                 : Optional.of(new Result.Ended(snippetSource.strip(), Cause.COMPILATION, sentence(), false));
+    }
+
+    @Override
+    public List<String> declareProgram(ProgramDraft program) {
+        return request(CompilerRequest.DECLARE_PROGRAM, out -> ShellCodec.program(out, program))
+                .map(reply -> read(reply, in -> Wire.readList(in, Wire::readText)))
+                .orElse(List.of());
     }
 
     @Override

@@ -3,7 +3,10 @@ package quorumbook.repl.engine.compiler;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.util.Map;
 import quorumbook.agent.protocol.Wire;
+import quorumbook.repl.engine.Connections;
+import quorumbook.repl.engine.program.ProgramDraft;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.result.ExceptionInfo;
 import quorumbook.repl.engine.result.Result;
@@ -19,6 +22,22 @@ import quorumbook.repl.engine.source.SnippetLine;
 final class ShellCodec {
 
     private ShellCodec() {}
+
+    static void program(DataOutput out, ProgramDraft program) throws IOException {
+        Wire.writeText(out, program.fileName());
+        Wire.writeText(out, program.text());
+        Wire.writeList(out, program.taskMethods(), Wire::writeText);
+        Wire.writeText(out, program.cluster().connectString());
+        Wire.writeText(out, program.cluster().bootstrapServers());
+    }
+
+    static ProgramDraft program(DataInput in) throws IOException {
+        return new ProgramDraft(
+                Wire.readText(in),
+                Wire.readText(in),
+                Wire.readList(in, Wire::readText),
+                new Connections(Wire.readText(in), Wire.readText(in), Map.of()));
+    }
 
     static void snippetLine(DataOutput out, SnippetLine line) throws IOException {
         Wire.writeText(out, line.source());

@@ -23,8 +23,9 @@ import quorumbook.repl.input.ParsedMembers;
  * or in a class. A class that another declaration uses is a helper, and is taken only if nothing else has the method.
  *
  * @param declarations the latest first
+ * @param fields the declarations of a program's fields
  */
-public record CallTargets(List<CallTarget> declarations) {
+public record CallTargets(List<CallTarget> declarations, List<String> fields) {
 
     private record Invocation(String name, int arguments, int offset) {}
 
@@ -66,14 +67,14 @@ public record CallTargets(List<CallTarget> declarations) {
     }
 
     private boolean isHelper(CallTarget type) {
+        Stream<String> others = declarations.stream()
+                .filter(other -> other.errors().isEmpty() && !other.input().equals(type.input()))
+                .filter(other -> declarations.stream()
+                        .noneMatch(version -> version.input().equals(other.input())
+                                && version.name().equals(type.name())))
+                .map(CallTarget::input);
         return type.kind() != CallTarget.Kind.METHOD
-                && declarations.stream()
-                        .filter(other ->
-                                other.errors().isEmpty() && !other.input().equals(type.input()))
-                        .filter(other -> declarations.stream()
-                                .noneMatch(version -> version.input().equals(other.input())
-                                        && version.name().equals(type.name())))
-                        .anyMatch(other -> new JavaWords(other.input()).contain(type.name()));
+                && Stream.concat(others, fields.stream()).anyMatch(other -> new JavaWords(other).contain(type.name()));
     }
 
     /** The errors of the latest version of what the call would run. Ask this before {@link #qualify}. */

@@ -73,9 +73,12 @@ public final class DeclarationLog {
         return current;
     }
 
-    /** @param active the inputs that still hold */
-    public CallTargets targets(List<String> active) {
-        return new CallTargets(current(active));
+    /**
+     * @param active the inputs that still hold
+     * @param fields those of them that are fields of a program
+     */
+    public CallTargets targets(List<String> active, List<String> fields) {
+        return new CallTargets(current(active), fields);
     }
 
     /** Refuses to run the {@code main} of a class whose latest version did not compile. It does not repeat a fresh error. */

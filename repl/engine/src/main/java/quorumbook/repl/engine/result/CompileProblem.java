@@ -57,6 +57,10 @@ public record CompileProblem(
         return new CompileProblem(other, isError, from, to, line, column, lineText, file, code, advice);
     }
 
+    public CompileProblem asWarning() {
+        return new CompileProblem(message, false, from, to, line, column, lineText, file, code, advice);
+    }
+
     public CompileProblem withCode(String other) {
         return new CompileProblem(message, isError, from, to, line, column, lineText, file, other, advice);
     }
@@ -88,6 +92,12 @@ public record CompileProblem(
                 : Optional.empty();
     }
 
+    /** The marked text, as far as it is in its first line. */
+    public String marked() {
+        int start = Math.min(lineText.length(), column - 1);
+        return lineText.substring(start, Math.min(lineText.length(), start + to - from));
+    }
+
     /** The message without package names, and without javac's details about each overload and type variable. */
     public String summary() {
         if (Texts.sourceOf(message).isPresent()) {
@@ -97,7 +107,8 @@ public record CompileProblem(
                 code.equals("cant.apply.symbols") ? message.lines().findFirst().orElse("") : message;
         // The packages are what tells ambiguous classes apart.
         return (code.equals("ref.ambiguous") ? text : PACKAGE.matcher(text).replaceAll(""))
-                .replace(" in class  ", " ")
+                .replace(" in class Program ", " ")
+                .replace(" in class ", " ")
                 .replaceAll("\\R\\s*symbol:", ":")
                 .replaceAll(";?\\R", "; ")
                 .replaceAll("\\s+", " ");
@@ -146,7 +157,8 @@ public record CompileProblem(
                 .collect(Collectors.joining(": "))
                 .replace("java.lang.", "")
                 // JShell's wrapper class has no name that the learner would know.
-                .replace(" in class  ", " ")
+                .replace(" in class Program ", " ")
+                .replace(" in class ", " ")
                 .replaceAll(" +", " ");
     }
 

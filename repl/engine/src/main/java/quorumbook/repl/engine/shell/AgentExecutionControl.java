@@ -14,6 +14,7 @@ import quorumbook.agent.protocol.Payload;
 import quorumbook.agent.protocol.RemoteThrowable;
 import quorumbook.agent.protocol.ReplyType;
 import quorumbook.agent.protocol.Wire;
+import quorumbook.repl.engine.program.PromptFacade;
 
 /**
  * JShell's execution engine: it turns JShell's calls into commands for the agent. It extends the JDK's local engine
@@ -58,17 +59,29 @@ final class AgentExecutionControl extends LocalExecutionControl {
     @Override
     public void load(ClassBytecodes[] classes)
             throws ClassInstallException, NotImplementedException, EngineTerminationException {
+        ClassBytecodes[] linked = Arrays.stream(classes)
+                .map(each -> new ClassBytecodes(each.name(), PromptFacade.link(each.bytecodes())))
+                .toArray(ClassBytecodes[]::new);
         try {
-            super.load(classes);
+            super.load(linked);
         } catch (IllegalArgumentException e) {
             // The stop checks could not be inserted. The snippet can still be interrupted, or its JVM killed.
-            loader.load(classes);
+            loader.load(linked);
         }
     }
 
     /** Replaces all classes of source files in the learner's JVM. */
     void loadSources(Map<String, byte[]> classes) {
-        loader.op = CommandType.LOAD_SOURCES;
+        load(CommandType.LOAD_SOURCES, classes);
+    }
+
+    /** Adds the classes of a program to those of the snippets. */
+    void loadProgram(Map<String, byte[]> classes) {
+        load(CommandType.LOAD, classes);
+    }
+
+    private void load(CommandType type, Map<String, byte[]> classes) {
+        loader.op = type;
         try {
             load(classes.entrySet().stream()
                     .map(each -> new ClassBytecodes(each.getKey(), each.getValue()))

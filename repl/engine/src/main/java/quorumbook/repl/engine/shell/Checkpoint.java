@@ -26,6 +26,7 @@ record Checkpoint(List<Snippet> active, List<String> sources, boolean hadWaiting
             return false;
         }
         code.waiting().clear();
+        code.program().clear();
         addedLastFirst(code).forEach(code.shell()::drop);
         for (String input : code.sources().inputs()) {
             if (!sources.contains(input)) {

@@ -10,8 +10,10 @@ import quorumbook.agent.protocol.Payload;
 import quorumbook.agent.protocol.ReplyType;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.Predefined;
+import quorumbook.repl.engine.program.ProgramDraft;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.input.Declaration;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.JavaSources;
 import quorumbook.repl.input.Language;
@@ -25,6 +27,10 @@ final class DryShell implements AutoCloseable {
     private final Supplier<LocalShell> opening;
     private final List<Step> steps = new ArrayList<>();
     private LocalShell shell;
+    private Optional<ProgramDraft> program = Optional.empty();
+
+    /** The number of steps before the first of the loaded inputs. */
+    private int preliminarySteps;
 
     private record Step(Checkpoint before, String input, List<Result.Rejected> rejections) {}
 
@@ -49,6 +55,10 @@ final class DryShell implements AutoCloseable {
                 && ShellLines.unlessVariable(input).isEmpty();
     }
 
+    boolean isUnused() {
+        return steps.isEmpty();
+    }
+
     /** Valid until the next {@link #load}. */
     Shell shell() {
         return shell;
@@ -58,12 +68,44 @@ final class DryShell implements AutoCloseable {
         return new InputReader(java -> shell.completeness(java) == Completeness.INCOMPLETE);
     }
 
-    List<String> loaded() {
-        return steps.stream().map(Step::input).toList();
+    /** Afterwards the shell has this program, whose helpers and Java are these inputs, and nothing else. */
+    void load(ProgramDraft draft, List<String> inputs) {
+        if (program.equals(Optional.of(draft))) {
+            return;
+        }
+        // An import makes JShell compile all predefined snippets again, so those that have not changed are kept.
+        loadImports(inputs);
+        List<Step> imports = List.copyOf(steps);
+        steps.add(new Step(Checkpoint.of(shell.learnerCode()), "", List.of()));
+        preliminarySteps = steps.size();
+        shell.declareProgram(draft);
+        for (String input : inputs) {
+            imports.stream()
+                    .filter(each -> each.input().equals(input))
+                    .findFirst()
+                    .ifPresentOrElse(steps::add, () -> addStep(input));
+        }
+        program = Optional.of(draft);
+    }
+
+    /** The program's declarations as members of a class, for completion. The shell must have its imports. */
+    String classBody(ProgramDraft draft) {
+        return shell.learnerCode().program().javac(shell.partsOf(draft)).classBody();
+    }
+
+    /** Afterwards the shell has the imports among these inputs, and nothing else. */
+    void loadImports(List<String> inputs) {
+        load(inputs.stream()
+                .filter(each -> each.startsWith("import ")
+                        && Declaration.in(each).stream()
+                                .allMatch(declared -> declared.kind() == Declaration.Kind.IMPORT))
+                .toList());
     }
 
     /** Afterwards the shell has these inputs and no others. Those before the first changed one are not compiled again. */
     void load(List<String> inputs) {
+        program = Optional.empty();
+        preliminarySteps = 0;
         int same = 0;
         while (same < Math.min(steps.size(), inputs.size())
                 && steps.get(same).input().equals(inputs.get(same))) {
@@ -72,16 +114,18 @@ final class DryShell implements AutoCloseable {
         if (same < steps.size()) {
             keepAtMost(same);
         }
-        for (String input : inputs.subList(steps.size(), inputs.size())) {
-            Checkpoint before = Checkpoint.of(shell.learnerCode());
-            steps.add(new Step(
-                    before,
-                    input,
-                    compile(input).stream()
-                            .filter(Result.Rejected.class::isInstance)
-                            .map(Result.Rejected.class::cast)
-                            .toList()));
-        }
+        inputs.subList(steps.size(), inputs.size()).forEach(this::addStep);
+    }
+
+    private void addStep(String input) {
+        Checkpoint before = Checkpoint.of(shell.learnerCode());
+        steps.add(new Step(
+                before,
+                input,
+                compile(input).stream()
+                        .filter(Result.Rejected.class::isInstance)
+                        .map(Result.Rejected.class::cast)
+                        .toList()));
     }
 
     private void keepAtMost(int count) {
@@ -127,13 +171,20 @@ final class DryShell implements AutoCloseable {
     /** The errors of the loaded inputs, including the names that they use and nothing declares. */
     List<InputError> errors() {
         List<InputError> errors = new ArrayList<>();
-        for (int index = 0; index < steps.size(); index++) {
+        for (int index = preliminarySteps; index < steps.size(); index++) {
             for (Result.Rejected rejected : steps.get(index).rejections()) {
                 errors.addAll(locate(rejected, index));
             }
         }
         shell.learnerCode().unresolved().forEach(each -> errors.addAll(locate(each, steps.size() - 1)));
         return errors;
+    }
+
+    /** If the program runs as snippets, the errors for which javac has refused its class. */
+    List<InputError> refusals() {
+        return shell.learnerCode().program().refusals().stream()
+                .flatMap(each -> locate(each, steps.size() - 1).stream())
+                .toList();
     }
 
     /** The errors that the loaded inputs have in each release of Java. Valid until the next {@link #load}. */
@@ -148,7 +199,7 @@ final class DryShell implements AutoCloseable {
     private List<InputError> locate(Result.Rejected rejected, int step) {
         // JShell adds a missing semicolon.
         String snippet = LearnerCode.written(rejected.source()).replaceFirst(";\\z", "");
-        int index = IntStream.rangeClosed(0, step)
+        int index = IntStream.rangeClosed(preliminarySteps, step)
                 .filter(each -> steps.get(each).input().contains(snippet))
                 .max()
                 .orElse(step);
@@ -157,7 +208,7 @@ final class DryShell implements AutoCloseable {
                 .filter(CompileProblem::isError)
                 .map(each ->
                         each.movedTo(input, Math.max(0, input.indexOf(sourceOf(each, input, snippet))) + each.from()))
-                .map(each -> new InputError(index, each))
+                .map(each -> new InputError(index - preliminarySteps, each))
                 .toList();
     }
 

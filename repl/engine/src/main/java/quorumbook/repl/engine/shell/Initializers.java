@@ -10,23 +10,21 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import jdk.jshell.DeclarationSnippet;
 import jdk.jshell.Snippet.Status;
 import jdk.jshell.Snippet.SubKind;
 import jdk.jshell.SnippetEvent;
 import jdk.jshell.VarSnippet;
+import quorumbook.repl.engine.Predefined;
+import quorumbook.repl.engine.declaration.Definition;
 import quorumbook.repl.input.JavaWords;
 
 /**
  * Keeps the invocations that initialized the learner's variables, so that each worker can create its own {@code
- * Random}, lock or number. An initializer that acts on the cluster is not repeated.
+ * Random}, lock or number. An initializer that acts on the cluster is repeated only if the task's methods need its variable.
+ * This is for code that runs as snippets; a program's class initializes its own fields.
  */
 final class Initializers {
     private static final Pattern USES_A_CLIENT = Pattern.compile("\\b(zk|admin|producer|consumer|report)\\s*[.(]");
-
-    /** Any mention of a client, and of standard input, which would block. */
-    private static final Pattern MAY_USE_A_CLIENT = Pattern.compile(
-            "\\b(zk|admin|report|producer|consumer|\\w*(ZooKeeper|Admin|Producer|Consumer)|System\\.in)\\b");
 
     private final List<Kept> kept = new ArrayList<>();
 
@@ -51,13 +49,13 @@ final class Initializers {
     }
 
     /** The names of those declarations that may act on the cluster: they name a client, or another one that may. */
-    static Set<String> namesThatUseAClient(List<DeclarationSnippet> declared) {
+    static Set<String> namesThatUseAClient(List<Definition> declared) {
         Set<String> acting = new HashSet<>();
         boolean more = true;
         while (more) {
             more = acting.addAll(declared.stream()
-                    .filter(each -> mayUseAClient(SnippetEdits.written(each.source()), acting))
-                    .map(DeclarationSnippet::name)
+                    .filter(each -> mayUseAClient(each.source(), acting))
+                    .flatMap(each -> each.names().stream())
                     .toList());
         }
         return acting;
@@ -65,21 +63,17 @@ final class Initializers {
 
     private static boolean mayUseAClient(String source, Set<String> acting) {
         JavaWords words = new JavaWords(source);
-        return MAY_USE_A_CLIENT.matcher(words.code()).find() || acting.stream().anyMatch(words::contain);
+        return Predefined.mayUseAClient(words.code()) || acting.stream().anyMatch(words::contain);
     }
 
     /**
-     * The commands for variables that still hold and whose values come neither from the cluster nor from such a method.
+     * The commands that initialize the selected variables again.
      *
      * @param recompile compiles a statement; JShell leaves a callback bound to the versions of the methods that it first saw
      */
-    List<byte[]> harmless(
-            Predicate<VarSnippet> holds,
-            Collection<String> methods,
-            Function<String, Optional<CapturedCommands>> recompile) {
+    List<byte[]> of(Predicate<VarSnippet> selected, Function<String, Optional<CapturedCommands>> recompile) {
         return kept.stream()
-                .filter(each -> holds.test(each.variable()))
-                .filter(each -> isHarmless(each.variable().source(), methods))
+                .filter(each -> selected.test(each.variable()))
                 .flatMap(each -> CallbackVariable.of(each.variable().source())
                         .map(CallbackVariable::assignment)
                         .flatMap(recompile)

@@ -14,6 +14,7 @@ import quorumbook.labs.io.Unexpected;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.advice.NewerJava;
 import quorumbook.repl.engine.launch.JvmSpec;
+import quorumbook.repl.engine.program.ProgramDraft;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.input.Language;
 
@@ -34,10 +35,7 @@ public final class JavaLevel {
      * @param cluster decides which imports and predefined names there are
      */
     public static List<Refusal> refusals(String submission, int level, List<Path> libraries, Connections cluster) {
-        boolean hasJava = submission
-                .lines()
-                .anyMatch(line -> !line.isBlank() && !line.startsWith("//") && Language.of(line) == Language.JAVA);
-        if (!hasJava) {
+        if (!Language.hasJava(submission)) {
             return List.of();
         }
         String classPath =
@@ -45,7 +43,7 @@ public final class JavaLevel {
                         + JvmSpec.agentPath();
         try (DryShell shell = new DryShell(classPath, cluster, List.of())) {
             ProgramText program = ProgramText.of(submission, shell.reader());
-            shell.load(program.sources());
+            shell.load(new ProgramDraft("", submission, List.of(), cluster), program.sources());
             List<Refusal> found = new ArrayList<>();
             // This JDK cannot compile what is newer than itself, so those lines are recognized by their errors.
             for (CompileProblem error : firstOfEachLine(program, shell.errors()).values()) {

@@ -21,9 +21,11 @@ import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.engine.source.SnippetLine;
 import quorumbook.repl.engine.source.SourceClasses;
 import quorumbook.repl.input.JavaWords;
+import quorumbook.repl.input.ParsedInput;
 
-/** The learner's snippets and source files that still hold, as they were written. */
-record LearnerCode(JShell shell, WaitingDeclarations waiting, SourceClasses sources, DeclarationLog log) {
+/** The learner's snippets, source files and members of programs that still hold, as they were written. */
+record LearnerCode(
+        JShell shell, WaitingDeclarations waiting, SourceClasses sources, ShellProgram program, DeclarationLog log) {
 
     /** With those that wait. */
     Stream<Snippet> snippets() {
@@ -37,8 +39,16 @@ record LearnerCode(JShell shell, WaitingDeclarations waiting, SourceClasses sour
     }
 
     List<String> texts() {
-        return Stream.concat(sources.inputs().stream(), snippets().map(each -> written(each.source())))
+        return Stream.of(
+                        sources.inputs().stream(),
+                        members().map(ParsedInput::text),
+                        snippets().map(each -> written(each.source())))
+                .flatMap(each -> each)
                 .toList();
+    }
+
+    private Stream<ParsedInput> members() {
+        return program.members().inputs();
     }
 
     /** What the compiler says of each declaration that still lacks something. */
@@ -72,8 +82,15 @@ record LearnerCode(JShell shell, WaitingDeclarations waiting, SourceClasses sour
         return problems;
     }
 
+    /** Takes note of what became of an input of the learner's. */
+    void note(Result result) {
+        log.add(written(result.source()), result);
+    }
+
     CallTargets targets() {
-        return log.targets(texts());
+        return log.targets(
+                texts(),
+                members().filter(ParsedInput::isVariable).map(ParsedInput::text).toList());
     }
 
     /** Tells whether there was anything of that name. */
@@ -83,22 +100,26 @@ record LearnerCode(JShell shell, WaitingDeclarations waiting, SourceClasses sour
                         && definition.name().equals(name))
                 .toList();
         waiting.remove(name);
-        for (Snippet each : named) {
-            try {
-                shell.drop(each);
-            } catch (AssertionError e) {
-                // The snippet is dropped by then. javac throws this while it recompiles overloads that have lost a
-                // parameter's type.
-                Unexpected.log("JShell failed after it dropped " + name + ".", e);
-            }
-        }
+        named.forEach(each -> drop(shell, each));
         boolean wasSource = sources.remove(name);
-        return log.forgetErrorsOf(name) || wasSource || !named.isEmpty();
+        boolean wasMember = program.members().remove(name);
+        return log.forgetErrorsOf(name) || wasSource || wasMember || !named.isEmpty();
+    }
+
+    static void drop(JShell shell, Snippet snippet) {
+        try {
+            shell.drop(snippet);
+        } catch (AssertionError e) {
+            // The snippet is dropped by then. javac throws this while it recompiles overloads that have lost a
+            // parameter's type.
+            Unexpected.log("JShell failed after it dropped snippet " + snippet.id() + ".", e);
+        }
     }
 
     /** The learner's line that became this line of a class. */
     Optional<SnippetLine> line(String className, int line) {
-        return sources.line(className, line)
+        return program.line(className, line)
+                .or(() -> sources.line(className, line))
                 .or(() -> find(active(), className, line)
                         .map(found -> new SnippetLine(SnippetEdits.written(found.source()), found.index())))
                 .or(() -> lineOfCallback(className, line));
@@ -135,10 +156,15 @@ record LearnerCode(JShell shell, WaitingDeclarations waiting, SourceClasses sour
      * variable.
      */
     List<String> actingMethods() {
-        Set<String> acting = Initializers.namesThatUseAClient(active().filter(DeclarationSnippet.class::isInstance)
-                .map(DeclarationSnippet.class::cast)
+        Set<String> acting = Initializers.namesThatUseAClient(Stream.concat(
+                        active().filter(DeclarationSnippet.class::isInstance).map(LearnerCode::definition),
+                        members().map(LearnerCode::definition))
                 .toList());
-        return shell.methods().map(MethodSnippet::name).filter(acting::contains).toList();
+        return Stream.concat(
+                        shell.methods().map(MethodSnippet::name),
+                        members().filter(ParsedInput::isMethod).flatMap(each -> each.names().stream()))
+                .filter(acting::contains)
+                .toList();
     }
 
     /** Variables come last, because what they use may have been declared again since. */
@@ -150,7 +176,15 @@ record LearnerCode(JShell shell, WaitingDeclarations waiting, SourceClasses sour
                 .filter(each -> each instanceof PersistentSnippet && !(each instanceof VarSnippet))
                 .map(LearnerCode::definition)
                 .forEach(all::add);
+        members()
+                .filter(each -> each.isDeclaration() && !each.isVariable())
+                .map(LearnerCode::definition)
+                .forEach(all::add);
         all.sort(Comparator.comparing(Definition::source, log.oldestFirst()));
+        members()
+                .filter(each -> each.isVariable() && Initializers.isHarmless(each.text(), methods))
+                .map(LearnerCode::definition)
+                .forEach(all::add);
         snippets()
                 .filter(each -> each instanceof VarSnippet
                         && each.subKind() != Snippet.SubKind.TEMP_VAR_EXPRESSION_SUBKIND
@@ -158,6 +192,10 @@ record LearnerCode(JShell shell, WaitingDeclarations waiting, SourceClasses sour
                 .map(LearnerCode::definition)
                 .forEach(all::add);
         return all;
+    }
+
+    private static Definition definition(ParsedInput member) {
+        return new Definition(member.text(), List.copyOf(member.names()));
     }
 
     private static Definition definition(Snippet snippet) {

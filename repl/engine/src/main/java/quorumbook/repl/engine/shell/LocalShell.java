@@ -5,51 +5,49 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import jdk.jshell.DeclarationSnippet;
+import java.util.stream.Stream;
 import jdk.jshell.JShell;
 import jdk.jshell.Snippet;
 import jdk.jshell.Snippet.Status;
 import jdk.jshell.SnippetEvent;
 import jdk.jshell.SourceCodeAnalysis.CompletionInfo;
-import jdk.jshell.TypeDeclSnippet;
 import jdk.jshell.VarSnippet;
 import jdk.jshell.spi.ExecutionControl;
 import jdk.jshell.spi.ExecutionControlProvider;
 import jdk.jshell.spi.ExecutionEnv;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.repl.engine.Predefined;
-import quorumbook.repl.engine.advice.Advice;
+import quorumbook.repl.engine.declaration.CallTargets;
 import quorumbook.repl.engine.declaration.DeclarationLog;
 import quorumbook.repl.engine.declaration.Definition;
 import quorumbook.repl.engine.javadoc.JavadocEntry;
 import quorumbook.repl.engine.javadoc.JavadocLookup;
+import quorumbook.repl.engine.program.ProgramDraft;
+import quorumbook.repl.engine.program.ProgramParts;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.engine.source.LibraryFiles;
 import quorumbook.repl.engine.source.SnippetLine;
 import quorumbook.repl.engine.source.SourceClasses;
+import quorumbook.repl.input.Declaration;
+import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.JavaSources;
+import quorumbook.repl.input.JavaWords;
 
-/** The shell that runs JShell in this JVM. */
+/** The shell that runs JShell in this JVM. It passes each input to the source files, to the program's class or to JShell. */
 final class LocalShell implements Shell {
     private final LibraryFiles libraries;
     private final JShell shell;
     private final AgentExecutionControl control;
-    private final UnresolvedReferences unresolved;
-    private final ResultMapper results;
-    private final WaitingDeclarations waiting;
     private final SourceClasses sourceClasses;
-    private final DeclarationLog log = new DeclarationLog();
+    private final ShellProgram program;
     private final LearnerCode learnerCode;
-    private final Advice advice;
-    private final SealedTypes sealedTypes;
-    private final Overloads overloads;
+    private final SnippetEvaluator evaluator;
+    private final Initializers initializers = new Initializers();
     private final List<String> notes = new ArrayList<>();
     private boolean preloading;
-    private boolean needsRetry;
     private int preloaded;
     private int typed;
-    private final Initializers initializers = new Initializers();
 
     private LocalShell(AgentExecutionControl control, LibraryFiles libraries, List<String> compilerOptions) {
         this.control = control;
@@ -61,19 +59,18 @@ final class LocalShell implements Shell {
                 .compilerOptions(compilerOptions.toArray(String[]::new))
                 .fileManager(unused -> libraries)
                 .build();
-        this.unresolved = new UnresolvedReferences(shell);
-        this.results = new ResultMapper(shell, unresolved);
-        this.overloads = new Overloads(shell);
-        this.waiting = new WaitingDeclarations(shell, overloads);
         this.sourceClasses = new SourceClasses(
                 shell,
                 libraries,
                 compilerOptions,
                 new SourceClasses.Callbacks(
                         control::loadSources, this::preload, each -> evaluate(each, each, 0), notes::add));
-        this.learnerCode = new LearnerCode(shell, waiting, sourceClasses, log);
-        this.advice = new Advice(learnerCode::texts);
-        this.sealedTypes = new SealedTypes(() -> learnerCode.snippets().map(Snippet::source));
+        DeclarationLog log = new DeclarationLog();
+        Overloads overloads = new Overloads(shell);
+        this.program = new ShellProgram(shell, control, sourceClasses, log, new ProgramMembers(shell, this::preload));
+        this.learnerCode =
+                new LearnerCode(shell, new WaitingDeclarations(shell, overloads), sourceClasses, program, log);
+        this.evaluator = new SnippetEvaluator(learnerCode, control, overloads, initializers, this::preload);
     }
 
     /** @param classPath what the compiler finds, as one string */
@@ -92,6 +89,14 @@ final class LocalShell implements Shell {
 
     @Override
     public Piece analyze(String source) {
+        if (program.has(source)) {
+            // JShell's parser would cut some members apart, such as a static block.
+            return new Piece(Completeness.COMPLETE, Optional.of(source), "");
+        }
+        return analyzeAsSnippet(source);
+    }
+
+    private Piece analyzeAsSnippet(String source) {
         CompletionInfo info = shell.sourceCodeAnalysis().analyzeCompletion(source);
         Completeness completeness = switch (info.completeness()) {
             case EMPTY -> Completeness.EMPTY;
@@ -109,7 +114,7 @@ final class LocalShell implements Shell {
     public Optional<Result> preload(String source) {
         preloading = true;
         try {
-            return evaluateSnippet(overloads.rewritten(source), source, 0).filter(result -> !result.succeeded());
+            return evaluator.evaluatePredefined(source).filter(result -> !result.succeeded());
         } finally {
             preloading = false;
         }
@@ -149,157 +154,71 @@ final class LocalShell implements Shell {
     }
 
     @Override
+    public List<String> declareProgram(ProgramDraft draft) {
+        List<String> members = program.declare(partsOf(draft));
+        members.forEach(each ->
+                Declaration.in(each).forEach(declared -> learnerCode.waiting().remove(declared.name())));
+        return members;
+    }
+
+    ProgramParts partsOf(ProgramDraft draft) {
+        return new ProgramParts(
+                draft, new InputReader(java -> completeness(java) == Completeness.INCOMPLETE), this::snippetsIn);
+    }
+
+    private List<String> snippetsIn(String input) {
+        List<String> snippets = new ArrayList<>();
+        String rest = input;
+        while (new JavaWords(rest).names().findAny().isPresent()) {
+            Piece piece = analyzeAsSnippet(rest);
+            snippets.add(piece.snippet().orElse(rest));
+            rest = piece.snippet().isEmpty() ? "" : piece.remaining();
+        }
+        return snippets;
+    }
+
+    @Override
     public Optional<Result> evaluate(String snippetSource, String whole, int offset) {
         Optional<JavaSources> sources = JavaSources.of(snippetSource);
-        Optional<Result> result = sources.isPresent()
+        Optional<Result> withoutJShell = sources.isPresent()
                 ? sourceClasses.define(snippetSource.strip(), sources.get())
-                : log.refuseMain(snippetSource, learnerCode::texts)
-                        .or(() -> sealedTypes.refuseUnlisted(snippetSource, whole, offset))
-                        .or(() -> evaluateAsJavacWould(snippetSource, whole, offset));
-        result.ifPresent(each -> log.add(LearnerCode.written(each.source()), each));
+                : program.take(snippetSource, whole, offset);
+        if (sources.isPresent() || withoutJShell.isPresent()) {
+            withoutJShell.ifPresent(learnerCode::note);
+            return withoutJShell;
+        }
+        program.members().importFor(snippetSource);
+        Optional<Result> result = evaluator.evaluate(snippetSource, whole, offset);
+        if (result.filter(each -> !(each instanceof Result.Rejected)).isPresent()) {
+            program.members().removeReplacedBy(snippetSource);
+        }
         return result;
-    }
-
-    private String edited(String snippet) {
-        return SnippetEdits.withoutModifiersAfterAnnotations(
-                SynchronizedMethods.rewritten(overloads.rewritten(sealedTypes.rewritten(snippet))));
-    }
-
-    private Optional<Result> evaluateAsJavacWould(String snippet, String whole, int offset) {
-        sealedTypes.parentsToOpen(snippet).forEach(parent -> evaluateSnippet(parent, parent, 0));
-        overloads.link(snippet, waiting.snippets()).forEach(this::declareLinked);
-        Optional<Result> result = evaluateSnippet(edited(snippet), whole, offset);
-        if (!(result.orElse(null) instanceof Result.Rejected rejected)) {
-            return result;
-        }
-        List<String> imports = rejected.problems().stream()
-                .flatMap(problem -> Advice.importFor(problem, learnerCode.texts()).stream())
-                .distinct()
-                .toList();
-        imports.forEach(this::preload);
-        Optional<String> again = imports.isEmpty()
-                ? sealedTypes.withDefaultCases(snippet, rejected.problems(), offset)
-                : Optional.of(snippet);
-        return again.isEmpty() ? result : evaluateSnippet(edited(again.get()), whole, offset);
-    }
-
-    private void declareLinked(Snippet overload) {
-        String written = SnippetEdits.written(overload.source());
-        if (isPreloaded(overload)) {
-            preload(written);
-        } else {
-            evaluateAsJavacWould(written, written, 0);
-        }
-    }
-
-    private Optional<Result> evaluateSnippet(String snippetSource, String whole, int offset) {
-        List<byte[]> invoked = new ArrayList<>();
-        control.observeInvocations(invoked::add);
-        List<SnippetEvent> events = overloads.eval(snippetSource);
-        initializers.keep(events, invoked);
-        // The other events tell of snippets that changed because of this one.
-        Optional<SnippetEvent> own =
-                events.stream().filter(event -> event.causeSnippet() == null).findFirst();
-        Optional<Result> waits =
-                own.flatMap(event -> waiting.update(event.snippet())).map(results::waiting);
-        needsRetry |= waiting.mayBeHelpedBy(events);
-        Optional<Result> result = waits.or(() -> own.map(event -> results.of(event, events, whole, offset)));
-        if (result.orElse(null) instanceof Result.Rejected rejected) {
-            boolean mayWorkNow = waiting.suspendOverloadsThatCaused(rejected);
-            ResultMapper.overwritten(events).forEach(this::declareAgain);
-            if (mayWorkNow) {
-                return evaluateSnippet(snippetSource, whole, offset);
-            }
-        } else if (own.isPresent() && own.get().snippet() instanceof TypeDeclSnippet type) {
-            sourceClasses.remove(type.name());
-        }
-        return result.map(advice::explain).map(learnerCode::withUnusableDeclarationNamed);
     }
 
     @Override
     public List<Result> retryWaiting() {
-        List<Result> errors = new ArrayList<>();
-        if (needsRetry) {
-            retry(errors);
-            retryCallersOfOverloads(errors);
-            needsRetry = false;
-        }
-        notes.stream().distinct().map(Result.Note::new).forEach(errors::add);
+        program.members().updateImports(learnerCode.snippets());
+        List<Result> results = new ArrayList<>(evaluator.retryWaiting());
+        notes.stream().distinct().map(Result.Note::new).forEach(results::add);
         notes.clear();
-        return errors;
-    }
-
-    private void retry(List<Result> errors) {
-        // An overload can also become incomplete through a change to what it uses.
-        overloads.ofLearner().forEach(waiting::update);
-        retryUntilNoneIsAccepted(errors);
-        List<WaitingDeclarations.Waiting> cycle = waiting.cycle();
-        if (!cycle.isEmpty()) {
-            List<String> blocked = waiting.blockedTypes().stream()
-                    .map(each -> each.snippet().source())
-                    .toList();
-            cycle.forEach(each -> shell.eval(Placeholder.of(each.snippet().source())));
-            blocked.forEach(each -> shell.eval(Placeholder.withoutBodies(each)));
-            retryUntilNoneIsAccepted(errors);
-            blocked.forEach(each -> retryOne(each, errors));
-        }
-        learnerCode
-                .snippets()
-                .filter(each -> shell.status(each) != Status.VALID)
-                .filter(each -> sealedTypes.lacksOnlyDefaultCases(results.problems(each, each.source(), 0)))
-                .toList()
-                .forEach(each -> evaluateAgain(each.source()));
-    }
-
-    private void retryCallersOfOverloads(List<Result> errors) {
-        learnerCode
-                .snippets()
-                .filter(each -> overloads.seesTwoVersions(each) && WaitingDeclarations.canWait(each))
-                .toList()
-                .forEach(each -> retryOne(each.source(), errors));
-    }
-
-    private void retryUntilNoneIsAccepted(List<Result> errors) {
-        int before = Integer.MAX_VALUE;
-        while (waiting.all().size() < before) {
-            before = waiting.all().size();
-            for (DeclarationSnippet each : waiting.snippets().toList()) {
-                retryOne(each.source(), errors);
-            }
-        }
-    }
-
-    private void retryOne(String edited, List<Result> errors) {
-        evaluateAgain(edited).filter(result -> !result.succeeded()).ifPresent(errors::add);
-    }
-
-    private Optional<Result> evaluateAgain(String edited) {
-        String written = SnippetEdits.written(edited);
-        return evaluate(written, written, 0);
+        return results;
     }
 
     LearnerCode learnerCode() {
         return learnerCode;
     }
 
-    /** JShell drops a definition for its successor even if that does not compile. */
-    private void declareAgain(Snippet dropped) {
-        // A variable is not declared again, because its initializer may act on the cluster.
-        if (isPreloaded(dropped) && !(dropped instanceof VarSnippet)) {
-            preload(dropped.source());
-        } else if (!(dropped instanceof VarSnippet)) {
-            overloads.eval(dropped.source());
-        }
-    }
-
     @Override
     public CapturedCommands capture(String source) throws NotRunnableException {
-        return captureAsWritten(learnerCode.targets().qualify(source));
+        String qualified = learnerCode.targets().qualify(source);
+        program.members().importFor(qualified);
+        return captureAsWritten(qualified);
     }
 
     @Override
     public Optional<Result> compileError(String call) {
-        return learnerCode.targets().compileError(call);
+        CallTargets targets = learnerCode.targets();
+        return targets.compileError(call).or(() -> program.errorBehind(call, targets.declarations()));
     }
 
     private Optional<CapturedCommands> tryToCapture(String source) {
@@ -317,7 +236,8 @@ final class LocalShell implements Shell {
         try {
             for (SnippetEvent event : shell.eval(source)) {
                 if (event.status() == Status.REJECTED) {
-                    String error = CompileProblem.inAClause(results.problems(event.snippet(), source, 0));
+                    String error = CompileProblem.inAClause(new ResultMapper(shell, new UnresolvedReferences(shell))
+                            .problems(event.snippet(), source, 0));
                     throw new NotRunnableException(learnerCode.unusable(error).orElse(error));
                 }
                 if (event.causeSnippet() == null && event.snippet() instanceof VarSnippet temporary) {
@@ -333,14 +253,21 @@ final class LocalShell implements Shell {
 
     @Override
     public List<byte[]> initializers() {
-        return initializers.harmless(
-                each -> shell.status(each).isActive() && !isPreloaded(each),
-                learnerCode.actingMethods(),
+        if (program.isClass()) {
+            // The variables of snippets are then trial lines and experiments.
+            return List.of();
+        }
+        List<String> acting = learnerCode.actingMethods();
+        return initializers.of(
+                each -> shell.status(each).isActive()
+                        && !isPreloaded(each)
+                        && (program.needs(each.name()) || Initializers.isHarmless(each.source(), acting)),
                 this::tryToCapture);
     }
 
     @Override
     public Optional<String> unfinished(String source) {
+        UnresolvedReferences unresolved = new UnresolvedReferences(shell);
         return shell.methods()
                 .filter(each -> !isPreloaded(each) && !unresolved.missing(each).isEmpty())
                 .filter(each -> !learnerCode.targets().isInAClass(each.name(), source))
@@ -353,11 +280,11 @@ final class LocalShell implements Shell {
 
     @Override
     public List<Variable> variables() {
-        return shell.variables()
+        Stream<Variable> ofSnippets = shell.variables()
                 // A variable of an unknown type has no value to ask for.
                 .filter(each -> !isPreloaded(each) && shell.status(each) == Status.VALID)
-                .map(each -> new Variable(each.typeName(), each.name(), shell.varValue(each)))
-                .toList();
+                .map(each -> new Variable(each.typeName(), each.name(), shell.varValue(each)));
+        return Stream.concat(ofSnippets, program.fields().stream()).toList();
     }
 
     @Override
@@ -367,7 +294,7 @@ final class LocalShell implements Shell {
 
     @Override
     public void prefer(List<String> definitions) {
-        definitions.forEach(log::moveToEnd);
+        definitions.forEach(learnerCode.log()::moveToEnd);
     }
 
     @Override
@@ -387,6 +314,7 @@ final class LocalShell implements Shell {
 
     @Override
     public List<Completion> complete(String source, int cursor) {
+        program.members().importForCompletion(source.substring(0, cursor));
         int[] anchor = {cursor};
         return shell.sourceCodeAnalysis().completionSuggestions(source, cursor, anchor).stream()
                 .filter(suggestion -> !suggestion.continuation().startsWith("quorumbook"))
@@ -407,6 +335,7 @@ final class LocalShell implements Shell {
 
     @Override
     public List<JavadocEntry> explain(String source, int cursor) {
+        program.members().importFor(source);
         return new JavadocLookup(shell.sourceCodeAnalysis(), libraries.jars()).at(source, cursor);
     }
 

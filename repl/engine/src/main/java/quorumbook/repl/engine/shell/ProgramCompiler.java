@@ -1,6 +1,5 @@
 package quorumbook.repl.engine.shell;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -11,18 +10,25 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.io.Unexpected;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.advice.Advice;
 import quorumbook.repl.engine.javadoc.JavadocEntry;
+import quorumbook.repl.engine.program.ProgramDraft;
 import quorumbook.repl.engine.result.CompileProblem;
+import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.InputReader.Input;
+import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ParsedMembers;
+import quorumbook.repl.input.SubmittedProgram;
 
 /**
- * Compiles the text of a whole program as the prompt would, in a shell of its own that runs nothing. Thread-safe: callers take turns.
+ * Compiles the text of a whole program as a check would, in a shell of its own that runs nothing. Thread-safe: callers take turns.
  *
  * <p>Helpers are earlier definitions that the text may use. Its own definitions replace them, and their errors are not reported.
  */
@@ -31,21 +37,45 @@ public final class ProgramCompiler {
     private final Connections cluster;
     private final List<String> required;
 
-    private ProgramCompiler(Factory factory, Connections cluster, List<String> required) {
+    private final List<String> taskMethods;
+
+    private ProgramCompiler(Factory factory, Connections cluster, List<String> required, List<String> taskMethods) {
         this.factory = factory;
         this.cluster = cluster;
         this.required = required;
+        this.taskMethods = taskMethods;
     }
 
     /** Opens the shell in the background, so that the first program is quick. */
     public void warmUp() {
-        CompletableFuture<?> unused =
-                factory.submit(cluster, shell -> shell.reader().split("int x"));
+        CompletableFuture<?> unused = factory.submit(
+                cluster,
+                shell -> shell.isUnused()
+                        ? allErrors(shell, ProgramText.of("void f() { report(\"\"); }", shell.reader()), List.of())
+                        : List.of());
     }
 
     /** In the order of the text, without those that follow from another. A syntax error comes alone. */
     public List<CompileProblem> errors(String fileName, String text, List<String> helpers) {
         return in(fileName, shell -> errors(shell, ProgramText.of(text, shell.reader()), helpers));
+    }
+
+    /** Those of each declaration, even if another one has a syntax error. */
+    public List<CompileProblem> allErrors(String text, List<String> helpers) {
+        return in("", shell -> allErrors(shell, ProgramText.of(text, shell.reader()), helpers));
+    }
+
+    /** For a program that runs as snippets, a warning at each place where javac has refused its class. */
+    public List<CompileProblem> snippetWarnings(String fileName, String text, List<String> helpers) {
+        String advice = Texts.of(
+                "A Java class cannot have this code. Your program still runs, but by the rules of JShell, which ignores modifiers and has no \"this\".");
+        return in(fileName, shell -> {
+            ProgramText program = ProgramText.of(text, shell.reader());
+            int first = load(shell, program, helpers);
+            return located(shell.refusals(), program, first).stream()
+                    .map(each -> each.asWarning().withAdvice(advice))
+                    .toList();
+        });
     }
 
     /** One for each method of the starter that the check needs and could not call. None while there are {@link #errors}. */
@@ -65,6 +95,7 @@ public final class ProgramCompiler {
                 cursor,
                 helpers,
                 (shell, source) -> shell.complete(source, source.length()).stream()
+                        .filter(each -> !each.text().startsWith("$"))
                         .map(each ->
                                 new Completion(cursor - source.length() + each.from(), each.text(), each.isFinal()))
                         .toList());
@@ -81,16 +112,50 @@ public final class ProgramCompiler {
                 .toList();
     }
 
-    private List<CompileProblem> errors(DryShell shell, ProgramText program, List<String> helpers) {
-        List<String> all = program.after(helpers, required::contains);
-        int first = all.size() - program.inputs().size();
-        shell.load(all);
-        List<CompileProblem> errors = shell.errors().stream()
+    /** Returns the number of helpers, which come before the program's inputs. */
+    private int load(DryShell shell, ProgramText program, List<String> helpers) {
+        List<String> used = program.usedAmong(helpers, required::contains);
+        shell.load(
+                draft(program.text(), used),
+                Stream.concat(used.stream(), program.sources().stream()).toList());
+        return used.size();
+    }
+
+    private ProgramDraft draft(String text, List<String> helpers) {
+        return new ProgramDraft(
+                "", new SubmittedProgram(text, InputReader.write(helpers), "").code(), taskMethods, cluster);
+    }
+
+    private static List<CompileProblem> located(List<DryShell.InputError> errors, ProgramText program, int first) {
+        return errors.stream()
                 .filter(each -> each.input() >= first)
                 .map(each -> program.locate(program.inputs().get(each.input() - first), each.problem()))
                 .sorted(Comparator.comparingInt(CompileProblem::from))
                 .distinct()
                 .toList();
+    }
+
+    /** If neither a class nor snippets can have the declarations, javac's errors count. JShell would also blame valid Java. */
+    private List<CompileProblem> allErrors(DryShell shell, ProgramText program, List<String> helpers) {
+        int first = load(shell, program, helpers);
+        List<CompileProblem> errors = located(shell.errors(), program, first);
+        List<CompileProblem> refusals = located(shell.refusals(), program, first);
+        Predicate<CompileProblem> isAboutAMember = error -> program.at(error.from())
+                .map(input -> ParsedInput.of(input.text()))
+                .filter(input -> input.isInitializerBlock()
+                        || (input.isDeclaration() && !input.isImport() && !error.isSyntaxError()))
+                .isPresent();
+        if (refusals.isEmpty() || errors.stream().noneMatch(isAboutAMember)) {
+            return errors;
+        }
+        return Stream.concat(refusals.stream(), errors.stream().filter(isAboutAMember.negate()))
+                .sorted(Comparator.comparingInt(CompileProblem::from))
+                .distinct()
+                .toList();
+    }
+
+    private List<CompileProblem> errors(DryShell shell, ProgramText program, List<String> helpers) {
+        List<CompileProblem> errors = allErrors(shell, program, helpers);
         Input java = program.allJava();
         return errors.stream()
                 .filter(CompileProblem::isSyntaxError)
@@ -101,7 +166,7 @@ public final class ProgramCompiler {
                 .orElseGet(() -> errors.isEmpty() ? errors : Advice.causes(errors, program.names()));
     }
 
-    /** @param question gets the snippet up to the cursor */
+    /** @param question gets an unfinished class that has all other members, and then the edited one up to the cursor */
     private <T> List<T> atCursor(
             String text, int cursor, List<String> helpers, BiFunction<Shell, String, List<T>> question) {
         String before = text.substring(0, cursor);
@@ -110,18 +175,21 @@ public final class ProgramCompiler {
         return factory.submit(cluster, shell -> {
                     ProgramText program = ProgramText.of(text, shell.reader());
                     Optional<Input> edited = program.at(cursor);
-                    List<String> others = new ArrayList<>(program.after(
-                            helpers, name -> required.contains(name) || (!word.isEmpty() && name.startsWith(word))));
-                    edited.map(Input::text).ifPresent(others::remove);
-                    // An earlier version of the edited input may stay, so that typing in it compiles nothing.
-                    if (!shell.loaded().containsAll(others)
-                            || shell.loaded().size()
-                                    > others.size() + edited.stream().count()) {
-                        shell.load(others);
-                    }
+                    List<String> used = program.usedAmong(helpers, name -> !word.isEmpty() && name.startsWith(word));
+                    shell.loadImports(Stream.concat(used.stream(), program.sources().stream())
+                            .toList());
                     int start = edited.map(input -> program.startOfLine(input.line()))
                             .orElse(lineStart);
-                    return question.apply(shell.shell(), ParsedMembers.blankHeader(before.substring(start)));
+                    String typed = ParsedMembers.blankHeader(before.substring(start));
+                    String others = edited.map(program::without).orElse(text);
+                    boolean isMember = edited.map(input -> ParsedInput.of(input.text()))
+                            .filter(input -> input.isDeclaration() || input.isInitializerBlock())
+                            .isPresent();
+                    String opening = "class Program {" + shell.classBody(draft(others, used))
+                            + (isMember ? "\n" : "\nvoid $statements() throws Throwable {\n");
+                    return question.apply(
+                            shell.shell(),
+                            before.startsWith("import ", lineStart) ? before.substring(lineStart) : opening + typed);
                 })
                 .join();
     }
@@ -143,10 +211,11 @@ public final class ProgramCompiler {
 
         /**
          * @param cluster decides which imports and predefined names there are
-         * @param required the names of the methods that the check calls
+         * @param required the names of the methods without which nothing can be checked
+         * @param taskMethods see {@link ProgramDraft}
          */
-        public ProgramCompiler of(Connections cluster, List<String> required) {
-            return new ProgramCompiler(this, cluster, required);
+        public ProgramCompiler of(Connections cluster, List<String> required, List<String> taskMethods) {
+            return new ProgramCompiler(this, cluster, required, taskMethods);
         }
 
         private synchronized <T> CompletableFuture<List<T>> submit(

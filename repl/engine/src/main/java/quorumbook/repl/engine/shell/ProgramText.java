@@ -81,6 +81,12 @@ record ProgramText(String text, List<Input> inputs) {
                 .findFirst();
     }
 
+    /** The text without the lines of that input. */
+    String without(Input input) {
+        int end = startOfLine(input.line() + (int) input.text().lines().count());
+        return text.substring(0, startOfLine(input.line())) + text.substring(end);
+    }
+
     /** The names that it declares outside of classes. */
     List<String> names() {
         return sources().stream()
@@ -90,13 +96,13 @@ record ProgramText(String text, List<Input> inputs) {
     }
 
     /**
-     * The helpers that the program uses and does not replace, followed by its own inputs.
+     * The helpers that the program uses and does not replace.
      *
      * @param alsoUsed selects the names of further helpers
      */
-    List<String> after(List<String> helpers, Predicate<String> alsoUsed) {
+    List<String> usedAmong(List<String> helpers, Predicate<String> alsoUsed) {
         if (helpers.isEmpty()) {
-            return sources();
+            return helpers;
         }
         List<Declaration> own = sources().stream()
                 .flatMap(source -> Declaration.in(source).stream())
@@ -112,7 +118,6 @@ record ProgramText(String text, List<Input> inputs) {
         String used = Stream.concat(
                         others.stream().flatMap(each -> each.names().stream()).filter(alsoUsed), sources().stream())
                 .collect(Collectors.joining("\n"));
-        return Stream.concat(Definition.usedBy(used, others).stream().map(Definition::source), sources().stream())
-                .toList();
+        return Definition.usedBy(used, others).stream().map(Definition::source).toList();
     }
 }

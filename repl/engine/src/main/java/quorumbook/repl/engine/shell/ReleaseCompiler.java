@@ -47,9 +47,10 @@ final class ReleaseCompiler {
         classes.put(wrapper.fullClassName() + suffix, new WrapperFile(wrapper, suffix));
     }
 
-    /** Those of the snippets and of the source files. */
+    /** Those of the snippets, of the source files and of the program's class. */
     List<Result.Rejected> errors(int release) {
         List<Result.Rejected> errors = new ArrayList<>(code.sources().errorsIn(release));
+        errors.addAll(code.program().errorsIn(release));
         for (Diagnostic<?> error : code.sources().errorsIn(release, List.copyOf(classes.values()))) {
             if (error.getSource() instanceof WrapperFile file) {
                 file.rejection(error).ifPresent(errors::add);

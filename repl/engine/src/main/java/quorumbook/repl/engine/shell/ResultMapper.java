@@ -26,7 +26,6 @@ import quorumbook.repl.engine.result.Result;
 
 /** Converts JShell's events into {@link Result}s. */
 final class ResultMapper {
-    private static final String AGENT_PACKAGE = "quorumbook.agent.";
 
     private final JShell shell;
     private final UnresolvedReferences unresolved;
@@ -70,22 +69,10 @@ final class ResultMapper {
             name = "call of what is not complete yet";
             message = Optional.of(unresolved.inWords(reference.getSnippet()));
         }
-        List<String> frames = Stream.of(thrown.getStackTrace())
-                .filter(each -> !each.getClassName().startsWith(AGENT_PACKAGE))
-                .map(each -> "at " + frame(each))
-                .toList();
         Optional<ExceptionInfo> cause = Optional.ofNullable(thrown.getCause())
                 .filter(JShellException.class::isInstance)
                 .map(this::exception);
-        return new ExceptionInfo(name, message, frames, cause);
-    }
-
-    private static String frame(StackTraceElement element) {
-        String className = element.getClassName();
-        String place = Optional.ofNullable(element.getFileName()).orElse("Unknown Source");
-        String method = (className.isEmpty() ? "" : className.substring(className.lastIndexOf('.') + 1) + ".")
-                + (element.getMethodName().isEmpty() ? "" : element.getMethodName() + " ");
-        return method + "(" + place + (element.getLineNumber() >= 0 ? ":" + element.getLineNumber() : "") + ")";
+        return new ExceptionInfo(name, message, StackFrames.of(thrown), cause);
     }
 
     private static Optional<String> lostVariable(List<SnippetEvent> events) {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.javadoc.JavadocEntry;
+import quorumbook.repl.engine.program.ProgramDraft;
 import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.engine.source.SnippetLine;
 import quorumbook.repl.input.InputReader;
@@ -70,6 +71,14 @@ public interface Shell extends AutoCloseable {
     boolean dropOwn(String name);
 
     /**
+     * Compiles a program's declarations as one class, unless only snippets can give them their meaning. Nothing runs. Afterwards evaluate
+     * the program's inputs in their order, whichever way was chosen.
+     *
+     * @return the inputs, and the helpers, that have become members of the class
+     */
+    List<String> declareProgram(ProgramDraft program);
+
+    /**
      * Evaluates one snippet, or source files. For the latter, an empty result means that they must be given as {@link #snippetsOf}.
      *
      * @param whole all that was typed, which problems are placed in
@@ -92,8 +101,7 @@ public interface Shell extends AutoCloseable {
     CapturedCommands capture(String source) throws NotRunnableException;
 
     /**
-     * The commands that initialize the learner's variables again, for those whose initializers do not act on the
-     * cluster.
+     * The commands that initialize the variables of the learner's snippets in a worker.
      */
     List<byte[]> initializers();
 

@@ -25,6 +25,7 @@ import quorumbook.repl.engine.compiler.CompilerPool;
 import quorumbook.repl.engine.javadoc.JavadocEntry;
 import quorumbook.repl.engine.jvm.JvmExitedException;
 import quorumbook.repl.engine.launch.KillReason;
+import quorumbook.repl.engine.program.ProgramDraft;
 import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.engine.shell.AgentLink;
@@ -43,6 +44,9 @@ import quorumbook.repl.input.JavaWords;
  */
 public final class LearnerJava implements AutoCloseable {
     private static final long COMPLETION_MILLIS = 400;
+
+    /** Reading a field may run the program's initializers, and one of them may never return. */
+    private static final Duration VALUES_TIMEOUT = Duration.ofSeconds(20);
 
     private final LearnerSettings settings;
     private final SnippetJvm jvm;
@@ -105,15 +109,34 @@ public final class LearnerJava implements AutoCloseable {
 
     /** Evaluates each snippet of the source in turn, up to the first that does not succeed. */
     public Evaluation evaluate(String source) {
+        return stoppable(settings.snippetLimit(), run -> {
+            compiled.clear();
+            Evaluation evaluation = new Evaluation(evaluateAll(source, run));
+            mayHaveCompileErrors |= !evaluation.isFullyCompiled();
+            return evaluation;
+        });
+    }
+
+    /** See {@link Shell#declareProgram}. */
+    public List<String> declareProgram(ProgramDraft program) {
+        return stoppable(settings.snippetLimit(), run -> {
+            compiled.clear();
+            preloader.declare(program.text());
+            List<String> members = shell.declareProgram(program);
+            // If a client cannot be opened, the first input that mentions it says so.
+            Optional<Result> unused = preloader.prepare(String.join("\n", members));
+            return members;
+        });
+    }
+
+    /** Does work that {@link #interrupt} or that limit can stop. */
+    private <T> T stoppable(Optional<Duration> timeLimit, Function<RunningEvaluation, T> work) {
         return locked(() -> {
             RunningEvaluation run = new RunningEvaluation();
             current = Optional.of(run);
-            compiled.clear();
-            Optional<Future<?>> limit = settings.snippetLimit().map(each -> stopper.stopAfter(each, run));
+            Optional<Future<?>> limit = timeLimit.map(each -> stopper.stopAfter(each, run));
             try {
-                Evaluation evaluation = new Evaluation(evaluateAll(source, run));
-                mayHaveCompileErrors |= !evaluation.isFullyCompiled();
-                return evaluation;
+                return work.apply(run);
             } finally {
                 current = Optional.empty();
                 run.finish();
@@ -203,9 +226,9 @@ public final class LearnerJava implements AutoCloseable {
         return tryLocked(() -> shell.explain(source, cursor), List.of());
     }
 
-    /** The learner's own variables, not {@code zk} and the like. */
+    /** The learner's own variables and the program's fields, not {@code zk} and the like. */
     public List<Variable> variables() {
-        return locked(shell::variables);
+        return stoppable(Optional.of(VALUES_TIMEOUT), run -> shell.variables());
     }
 
     /** The learner's own snippets that still hold, oldest first. */

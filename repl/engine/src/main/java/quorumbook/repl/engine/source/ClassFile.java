@@ -12,9 +12,10 @@ import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.FieldVisitor;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import quorumbook.agent.protocol.GeneratedNames;
 
 /** A class that javac compiled from the learner's source file, kept in memory. */
-final class ClassFile extends SimpleJavaFileObject {
+public final class ClassFile extends SimpleJavaFileObject {
     private final String binaryName;
     private byte[] bytes = new byte[0];
 
@@ -23,7 +24,13 @@ final class ClassFile extends SimpleJavaFileObject {
         this.binaryName = binaryName;
     }
 
-    String binaryName() {
+    public static ClassFile of(String binaryName, byte[] bytes) {
+        ClassFile file = new ClassFile(binaryName);
+        file.bytes = bytes;
+        return file;
+    }
+
+    public String binaryName() {
         return binaryName;
     }
 
@@ -31,7 +38,7 @@ final class ClassFile extends SimpleJavaFileObject {
         return binaryName.substring(0, Math.max(0, binaryName.lastIndexOf('.')));
     }
 
-    byte[] bytes() {
+    public byte[] bytes() {
         return bytes;
     }
 
@@ -45,12 +52,15 @@ final class ClassFile extends SimpleJavaFileObject {
         return new ByteArrayOutputStream() {
             @Override
             public void close() {
-                bytes = packageName().equals(SourceCompiler.SNIPPET_PACKAGE) ? toByteArray() : opened(toByteArray());
+                bytes = binaryName.startsWith(GeneratedNames.PROGRAM_PREFIX) ? toByteArray() : opened(toByteArray());
             }
         };
     }
 
-    /** Snippets and a check's calls are in another package, and must reach whatever is not private. */
+    /**
+     * Snippets and a check's calls may be in another package, and must reach whatever is not private. JShell also takes a class that is
+     * not public for inaccessible when it infers the type of a {@code var}.
+     */
     private static byte[] opened(byte[] classFile) {
         try {
             ClassWriter writer = new ClassWriter(0);

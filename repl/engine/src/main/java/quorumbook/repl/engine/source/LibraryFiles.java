@@ -40,6 +40,7 @@ public final class LibraryFiles extends ForwardingJavaFileManager<StandardJavaFi
     private final boolean hasOlderRelease;
     private boolean corrupted;
     private List<ClassFile> learnersClasses = List.of();
+    private final List<ClassFile> programClasses = new ArrayList<>();
 
     private LibraryFiles(Key key) {
         super(ToolProvider.getSystemJavaCompiler().getStandardFileManager(null, null, null));
@@ -85,6 +86,7 @@ public final class LibraryFiles extends ForwardingJavaFileManager<StandardJavaFi
     /** Call it once, when the shell closes. A file manager that may be damaged is not reused. */
     public void giveBack() {
         learnersClasses = List.of();
+        programClasses.clear();
         if (!corrupted && canBeRead()) {
             // The jars stay open. The cache is cleared, because a submission can list any number of packages.
             listed.clear();
@@ -116,6 +118,11 @@ public final class LibraryFiles extends ForwardingJavaFileManager<StandardJavaFi
     /** Puts the classes of the learner's source files on the class path, in place of the earlier ones. */
     void setLearnersClasses(List<ClassFile> classes) {
         learnersClasses = List.copyOf(classes);
+    }
+
+    /** The classes of programs. Each version has its own name, and JShell lists their package anew for each snippet. */
+    List<ClassFile> programClasses() {
+        return programClasses;
     }
 
     @Override
@@ -152,7 +159,7 @@ public final class LibraryFiles extends ForwardingJavaFileManager<StandardJavaFi
         }
         return Stream.concat(
                         files.stream(),
-                        learnersClasses.stream()
+                        Stream.concat(learnersClasses.stream(), programClasses.stream())
                                 .filter(each -> each.packageName().equals(packageName)))
                 .toList();
     }

@@ -30,6 +30,7 @@ public final class SourceClasses {
     private final Callbacks callbacks;
     private final List<Entry> entries = new ArrayList<>();
     private List<ClassFile> workbookClass = List.of();
+    private boolean isWorkbookClassLoaded;
 
     /**
      * Inputs that declare a type of the same name are compiled together, with the latest version of that type.
@@ -86,6 +87,38 @@ public final class SourceClasses {
         return sets().filter(each -> each.input().equals(input))
                 .flatMap(each -> each.names().stream())
                 .toList();
+    }
+
+    /** A compiler for the class of a program, which may use the predefined names and the source files. */
+    public SourceCompiler compilerForProgram() {
+        if (!isWorkbookClassLoaded) {
+            compileWorkbookClass();
+            publishClasses();
+        }
+        return compiler.thorough();
+    }
+
+    /** Lets snippets use the classes of a program. */
+    public void addToClassPath(List<ClassFile> program) {
+        compiler.libraries().programClasses().addAll(program);
+    }
+
+    public void clearProgramClasses() {
+        compiler.libraries().programClasses().clear();
+    }
+
+    /** The import declarations for the top-level types of all source files. */
+    public List<String> imports() {
+        return importsOf(entries);
+    }
+
+    private static List<String> importsOf(List<Entry> entries) {
+        Map<String, String> bySimpleName = new LinkedHashMap<>();
+        entries.stream()
+                .flatMap(Entry::topLevel)
+                .forEach(type -> bySimpleName.put(
+                        type.binaryName().substring(type.packageName().length()), "import " + type.binaryName() + ";"));
+        return List.copyOf(bySimpleName.values());
     }
 
     /** The errors that the source files have in that release of Java. */
@@ -216,10 +249,14 @@ public final class SourceClasses {
                 .toList();
     }
 
-    private SourceCompiler.Outcome compile(List<SourceSet> sets, List<Entry> replaced) {
+    private void compileWorkbookClass() {
         if (workbookClass.isEmpty()) {
             workbookClass = compiler.compileWorkbookClass();
         }
+    }
+
+    private SourceCompiler.Outcome compile(List<SourceSet> sets, List<Entry> replaced) {
+        compileWorkbookClass();
         compiler.libraries().setLearnersClasses(classesWithout(replaced));
         try {
             return compiler.compile(SourceSet.merged(sets));
@@ -245,22 +282,23 @@ public final class SourceClasses {
         imports.forEach(shell::drop);
         entries.removeAll(old);
         entries.addAll(added);
-        List<ClassFile> classes = classesWithout(List.of());
-        compiler.libraries().setLearnersClasses(classes);
+        publishClasses();
         // Nothing else makes JShell forget the classes that its compiler has read.
         shell.addToClasspath("");
+        importsOf(added).forEach(callbacks.preload());
+        imports.stream()
+                .filter(each -> !each.id().startsWith(Predefined.SNIPPET_ID_PREFIX))
+                .forEach(each -> callbacks.evaluate().accept(each.source()));
+    }
+
+    /** Gives the current classes to the compiler and to the learner's JVM. */
+    private void publishClasses() {
+        List<ClassFile> classes = classesWithout(List.of());
+        compiler.libraries().setLearnersClasses(classes);
         callbacks
                 .load()
                 .accept(classes.stream()
                         .collect(Collectors.toMap(ClassFile::binaryName, ClassFile::bytes, (ours, other) -> ours)));
-        Map<String, String> bySimpleName = new LinkedHashMap<>();
-        added.stream()
-                .flatMap(Entry::topLevel)
-                .forEach(type -> bySimpleName.put(
-                        type.binaryName().substring(type.packageName().length()), type.binaryName()));
-        bySimpleName.values().forEach(type -> callbacks.preload().accept("import " + type + ";"));
-        imports.stream()
-                .filter(each -> !each.id().startsWith(Predefined.SNIPPET_ID_PREFIX))
-                .forEach(each -> callbacks.evaluate().accept(each.source()));
+        isWorkbookClassLoaded = true;
     }
 }

@@ -1,5 +1,6 @@
 package quorumbook.repl.engine.source;
 
+import com.sun.source.util.JavacTask;
 import java.io.File;
 import java.io.StringWriter;
 import java.util.ArrayList;
@@ -7,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
 import javax.tools.FileObject;
@@ -21,9 +23,9 @@ import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.input.JavaFile;
 
 /** Compiles source files with javac, in memory. It runs no annotation processor, and reads only the libraries. */
-record SourceCompiler(LibraryFiles libraries, List<String> options) {
+public record SourceCompiler(LibraryFiles libraries, List<String> options) {
     /** Files without a package are compiled into JShell's, since no snippet could name a class of the unnamed package. */
-    static final String SNIPPET_PACKAGE = "REPL";
+    public static final String SNIPPET_PACKAGE = "REPL";
 
     /** @param mayNeedSnippets whether a name is missing or declared twice, which a script may put right before or after */
     record Outcome(List<ClassFile> classes, List<CompileProblem> errors, boolean mayNeedSnippets) {}
@@ -57,13 +59,14 @@ record SourceCompiler(LibraryFiles libraries, List<String> options) {
      * One that only finds the errors for that release of Java, also those after a syntax error. It skips flow analysis, which would
      * blame other lines for the exceptions of a missing method.
      */
-    SourceCompiler checking(int release) {
+    public SourceCompiler checking(int release) {
         return new SourceCompiler(
                 libraries, List.of("--release=" + release, "--should-stop=at=ATTR", "-Xmaxerrs", "1000"));
     }
 
     /** Runs javac, adds what it writes to {@code classes}, and returns its errors. */
-    List<Diagnostic<? extends JavaFileObject>> javac(List<? extends JavaFileObject> units, List<ClassFile> classes) {
+    public List<Diagnostic<? extends JavaFileObject>> javac(
+            List<? extends JavaFileObject> units, List<ClassFile> classes) {
         JavaFileManager output = new ForwardingJavaFileManager<>(libraries) {
             @Override
             public JavaFileObject getJavaFileForOutput(
@@ -74,12 +77,7 @@ record SourceCompiler(LibraryFiles libraries, List<String> options) {
             }
         };
         DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
-        List<String> all = new ArrayList<>(
-                List.of("-g", "-parameters", "-proc:none", "-implicit:none", "-nowarn", "-Xmaxerrs", "10"));
-        all.addAll(options);
-        boolean compiled = ToolProvider.getSystemJavaCompiler()
-                .getTask(new StringWriter(), output, diagnostics, all, null, units)
-                .call();
+        boolean compiled = task(units, output, diagnostics).call();
         List<Diagnostic<? extends JavaFileObject>> errors = diagnostics.getDiagnostics().stream()
                 .filter(each -> each.getKind() == Diagnostic.Kind.ERROR)
                 .toList();
@@ -87,6 +85,30 @@ record SourceCompiler(LibraryFiles libraries, List<String> options) {
             throw new IllegalStateException("javac failed without an error message.");
         }
         return errors;
+    }
+
+    /** One that reports every member's errors. Normally javac skips the flow analysis of a class that has another error. */
+    SourceCompiler thorough() {
+        return new SourceCompiler(
+                libraries,
+                Stream.concat(options.stream(), Stream.of("--should-stop=ifError=FLOW", "-Xmaxerrs", "100"))
+                        .toList());
+    }
+
+    /** For a caller that analyzes these files itself, and ignores their errors. */
+    public JavacTask task(List<? extends JavaFileObject> units) {
+        return task(units, libraries, new DiagnosticCollector<>());
+    }
+
+    private JavacTask task(
+            List<? extends JavaFileObject> units,
+            JavaFileManager files,
+            DiagnosticCollector<JavaFileObject> diagnostics) {
+        List<String> all = new ArrayList<>(
+                List.of("-g", "-parameters", "-proc:none", "-implicit:none", "-nowarn", "-Xmaxerrs", "10"));
+        all.addAll(options);
+        return (JavacTask)
+                ToolProvider.getSystemJavaCompiler().getTask(new StringWriter(), files, diagnostics, all, null, units);
     }
 
     private Outcome run(List<Unit> units) {

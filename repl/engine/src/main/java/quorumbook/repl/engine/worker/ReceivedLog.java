@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import quorumbook.agent.protocol.GeneratedNames;
 import quorumbook.agent.protocol.LogBatch;
 import quorumbook.agent.protocol.LogEntry;
 import quorumbook.agent.protocol.LogTail;
@@ -111,7 +112,7 @@ final class ReceivedLog {
                     at,
                     new OutputEntry(
                             OutputEntry.Kind.valueOf(entry.kind().name()),
-                            entry.text(),
+                            GeneratedNames.removedFrom(entry.text()),
                             entry.thrown().map(map::traces).orElse(List.of()))));
         }
         return new ProgramLog(

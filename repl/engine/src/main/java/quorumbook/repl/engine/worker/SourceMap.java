@@ -5,8 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import quorumbook.agent.protocol.GeneratedNames;
 import quorumbook.agent.protocol.RemoteThrowable;
 import quorumbook.labs.output.ExceptionTrace;
 import quorumbook.labs.output.SourceLine;
@@ -22,6 +24,9 @@ final class SourceMap {
     private static final int MAX_TEXT = 160;
     private static final String WRAPPER = "REPL.$JShell$";
     private static final Pattern LAMBDA = Pattern.compile("^lambda\\$(.*)\\$\\d+$");
+
+    /** What javac calls the initializers of a class, and the lambdas in them. */
+    private static final Set<String> INITIALIZERS = Set.of("<init>", "<clinit>", "new", "static");
 
     private final LearnerJava java;
     private final OpenedFiles files;
@@ -53,8 +58,10 @@ final class SourceMap {
     }
 
     private Optional<SourceLine> lookUp(StackTraceElement frame) {
-        String method =
-                LAMBDA.matcher(cut(frame.getMethodName())).replaceFirst("$1").replace("do_it$", "");
+        String written = LAMBDA.matcher(cut(frame.getMethodName())).replaceFirst("$1");
+        boolean isOutsideMethods = written.equals("do_it$")
+                || (GeneratedNames.isProgram(frame.getClassName()) && INITIALIZERS.contains(written));
+        String method = isOutsideMethods ? "" : written;
         if (!frame.getClassName().startsWith(WRAPPER)) {
             return Optional.ofNullable(frame.getFileName()).map(file -> {
                 Optional<SnippetLine> line = java.snippetLine(frame.getClassName(), frame.getLineNumber());

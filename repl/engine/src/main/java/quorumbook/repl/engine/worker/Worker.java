@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import quorumbook.agent.protocol.GeneratedNames;
 import quorumbook.agent.protocol.InstanceCall;
 import quorumbook.agent.protocol.Payload;
 import quorumbook.agent.protocol.RemoteThrowable;
@@ -121,7 +122,7 @@ abstract sealed class Worker implements Program permits DedicatedWorker, HostedW
 
     /** A void method returns null too. */
     private static End returned(String text) {
-        return new End.Returned(text.equals("null") ? "" : text);
+        return new End.Returned(text.equals("null") ? "" : GeneratedNames.removedFrom(text));
     }
 
     /** Ends the call because its JVM has ended. */

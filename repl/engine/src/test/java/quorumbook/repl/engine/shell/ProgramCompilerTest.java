@@ -19,7 +19,7 @@ final class ProgramCompilerTest {
     private static final ProgramCompiler.Factory FACTORY =
             new ProgramCompiler.Factory(() -> LearnerArchive.settings().spec().joinedClassPath());
     private static final ProgramCompiler COMPILER =
-            FACTORY.of(new Connections("zk", "kafka", Map.of()), List.of("follow"));
+            FACTORY.of(new Connections("zk", "kafka", Map.of()), List.of("follow"), List.of("follow"));
     private static final String STARTER = "void optional() {}\nvoid follow(String path, int count) throws Exception {}";
 
     private static final String WATCHER = """

@@ -36,6 +36,7 @@ import quorumbook.repl.attempt.SessionListener;
 import quorumbook.repl.attempt.command.InputDispatcher;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.input.Language;
 import quorumbook.repl.page.BoundedScreen;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.runtime.Clusters;
@@ -192,7 +193,7 @@ public final class SubmissionRunner implements Runner {
         String withHelpers = BareProgram.of(book, paper.exercise(), submission)
                 .map(bare -> bare.withLessonHelpers(session.given().values()))
                 .orElse(submission);
-        boolean returned = runInputs(inputs, withHelpers);
+        boolean returned = runInputs(session, inputs, withHelpers);
         laps.lap(Stage.SUBMISSION);
         laps.move(session.interpreters().waitedForJava(), Stage.SUBMISSION, Stage.JVM);
         if (session.interpreters().haveJava()) {
@@ -227,8 +228,14 @@ public final class SubmissionRunner implements Runner {
     }
 
     /** Returns false if an input did not stop, and its thread was abandoned. */
-    private boolean runInputs(TimedInputs inputs, String submission) throws InterruptedException {
-        BackgroundTask<Object> task = BackgroundTask.run("quorumbook-submission", () -> inputs.run(submission));
+    private boolean runInputs(AttemptSession session, TimedInputs inputs, String submission)
+            throws InterruptedException {
+        BackgroundTask<Object> task = BackgroundTask.run("quorumbook-submission", () -> {
+            if (session.lab().programs() > 0 && Language.hasJava(submission)) {
+                session.interpreters().declareProgram(session.lab(), fileName, submission);
+            }
+            inputs.run(submission);
+        });
         try {
             task.await(limits.whole().plus(GRACE));
             return true;

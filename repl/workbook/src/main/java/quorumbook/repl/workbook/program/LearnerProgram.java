@@ -20,7 +20,6 @@ import quorumbook.repl.engine.Predefined;
 import quorumbook.repl.engine.advice.ProgramWarnings;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.result.Evaluation;
-import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.engine.shell.ProgramCompiler;
 import quorumbook.repl.engine.snippet.OpenedFiles;
 import quorumbook.repl.file.SavedText;
@@ -46,6 +45,7 @@ public final class LearnerProgram {
     private volatile Optional<ProgramFile.Saved> checked = Optional.empty();
     private volatile List<ParsedInput> helpers = List.of();
 
+    private Optional<String> lastOnDisk = Optional.empty();
     private @Nullable ProgramSource latest;
     private @Nullable Set<String> requiredNames;
 
@@ -68,6 +68,10 @@ public final class LearnerProgram {
         return starter;
     }
 
+    InputReader reader() {
+        return reader;
+    }
+
     ProgramLoader loader() {
         return loader;
     }
@@ -75,9 +79,24 @@ public final class LearnerProgram {
     /** @throws IllegalArgumentException if the file cannot be read; the message is for the learner */
     public ProgramSource saved() {
         try {
-            return parse(file.read().text());
+            String text = file.read().text();
+            noticeDeletion(text);
+            return parse(text);
         } catch (IOException e) {
             throw new IllegalArgumentException(SavedText.unreadable(file.path(), e), e);
+        }
+    }
+
+    /** A missing file reads as the starter, which must not happen silently. */
+    private void noticeDeletion(String text) throws IOException {
+        boolean exists = Files.exists(file.path());
+        Optional<String> lost = lastOnDisk.filter(last -> !exists && !last.equals(text));
+        lastOnDisk = exists ? Optional.of(text) : Optional.empty();
+        if (lost.isPresent()) {
+            host.screen()
+                    .show(Page.of(Span.warning(Texts.of(
+                            "{0} was deleted, so your program is the starter again. To get its last text back: {1}",
+                            file.name(), "/open " + file.keepCopy(lost.get()).getFileName()))));
         }
     }
 
@@ -202,6 +221,11 @@ public final class LearnerProgram {
                 .toList();
     }
 
+    /** See {@link ProgramCompiler#snippetWarnings}. The text must have no errors. Any thread may call it. */
+    public List<CompileProblem> snippetWarnings(String text) {
+        return compiler().snippetWarnings(file.name(), text, helpersFor(text));
+    }
+
     List<ParsedInput> withWarnings(ProgramSource program) {
         return warnings(program.text()).stream()
                 .flatMap(each -> program.inputAt(each.line()).stream())
@@ -214,11 +238,13 @@ public final class LearnerProgram {
 
     /** Why a check could not call this text: compile errors, or else wrong signatures. Any thread may call it. */
     public List<CompileProblem> errors(String text) {
+        return errors(text, helpersFor(text));
+    }
+
+    private List<String> helpersFor(String text) {
         List<ParsedInput> own = new ProgramSource(text, InputReader.FOR_VALID_JAVA).inputs();
-        return errors(
-                text,
-                ParsedInput.texts(
-                        helpers.stream().filter(each -> !each.isHiddenBy(own)).toList()));
+        return ParsedInput.texts(ParsedInput.neededBy(
+                own, helpers.stream().filter(each -> !each.isHiddenBy(own)).toList()));
     }
 
     /** The same, with the session's present helpers. */
@@ -255,11 +281,17 @@ public final class LearnerProgram {
     /** Gives the session this program in place of its earlier version. Returns false if it has shown why it cannot. */
     public boolean load(AttemptSession session, ProgramSource program) throws InterruptedException {
         session.awaitReady();
+        return loadNow(session, program);
+    }
+
+    /** The same, for a session that is ready. */
+    boolean loadNow(AttemptSession session, ProgramSource program) {
         OpenedFiles files = host.interpreters().files();
         if (!program.text().equals(files.texts().get(file.name()))) {
             files.add(file.name(), program.text());
         }
-        if (isLoaded(session, program)) {
+        ProgramLoader.Version version = version(session, program);
+        if (loader.hasLoaded(lesson, version)) {
             return true;
         }
         List<CompileProblem> errors = compileErrors(program);
@@ -267,22 +299,29 @@ public final class LearnerProgram {
             host.screen().show(CompileErrors.page(errors));
             return false;
         }
-        List<Evaluation> failed = loader.load(
-                lesson, session, program.declarations(), helpersOf(program.inputs()), this::hasRequiredName);
+        announceReset(version);
+        List<Evaluation> failed = loader.load(lesson, version, this::hasRequiredName);
         failed.forEach(host.interpreters()::show);
-        // A grader goes on after an initializer that throws, and so does the prompt.
-        return failed.stream()
-                .flatMap(each -> each.results().stream())
-                .allMatch(each -> each.succeeded() || each instanceof Result.Thrown);
+        // A grader goes on after a trial line that throws, and so does the prompt.
+        return failed.stream().allMatch(ProgramLoader::hasOnlyThrown);
     }
 
-    private boolean isLoaded(AttemptSession session, ProgramSource program) {
-        return loader.hasLoaded(lesson, session, program.declarations());
+    private ProgramLoader.Version version(AttemptSession session, ProgramSource program) {
+        return new ProgramLoader.Version(session, file.name(), program, helpersOf(program.inputs()));
     }
 
-    /** Clears the session for a program whose declarations are about to be run one by one. */
+    private void announceReset(ProgramLoader.Version next) {
+        if (loader.wouldResetFields(lesson, next)) {
+            host.screen()
+                    .show(Page.of(
+                            Span.faint("Your program has changed, so its fields have their initial values again.")));
+        }
+    }
+
+    /** Prepares the session for a program whose declarations are about to be run one by one. */
     void beginOpening(AttemptSession session, ProgramSource next) {
-        loader.unload(lesson, next.declarations(), helpersOf(next.inputs()), this::hasRequiredName);
-        loader.beginOpening(session, next.declarations());
+        ProgramLoader.Version version = version(session, next);
+        announceReset(version);
+        loader.beginOpening(lesson, version, this::hasRequiredName);
     }
 }

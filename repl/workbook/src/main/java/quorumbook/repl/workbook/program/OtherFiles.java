@@ -64,6 +64,7 @@ public final class OtherFiles {
         // After a syntax error, what looks like a statement may be part of a method.
         boolean keepsAllJava = isBroken(opened);
         Predicate<ParsedInput> stays = each -> opened.declarations().contains(each)
+                || each.isInitializerBlock()
                 || warned.contains(each)
                 || (keepsAllJava && Language.of(each.text()) == Language.JAVA);
         return opened.map(each -> stays.test(each) ? each.text() : "");
@@ -71,7 +72,9 @@ public final class OtherFiles {
 
     private boolean isBroken(ProgramSource opened) {
         return opened.inputs().stream()
-                        .anyMatch(each -> !each.isDeclaration() && each.text().contains("{"))
+                        .anyMatch(each -> !each.isDeclaration()
+                                && !each.isInitializerBlock()
+                                && each.text().contains("{"))
                 && program.compileErrors(opened).stream().anyMatch(CompileProblem::isSyntaxError);
     }
 

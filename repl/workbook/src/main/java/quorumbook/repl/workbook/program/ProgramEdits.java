@@ -36,8 +36,8 @@ public final class ProgramEdits {
     /** The file's statements and commands that this attempt has run. */
     private final Set<ParsedInput> run = new HashSet<>();
 
-    /** The text that the current inputs come from. It has the comments between them. */
-    private String pasted = "";
+    /** Of the text that the current inputs come from. */
+    private TypedMembers typedMembers;
 
     public ProgramEdits(LearnerProgram program, AttemptSession session, Examples examples) {
         this.program = program;
@@ -46,6 +46,7 @@ public final class ProgramEdits {
         this.examples = examples;
         this.writer = new ProgramWriter(program.file(), program::saved, session.screen());
         this.notices = new ProgramNotices(program);
+        this.typedMembers = new TypedMembers(program, examples, "");
     }
 
     public ProgramNotices notices() {
@@ -53,7 +54,7 @@ public final class ProgramEdits {
     }
 
     public void beginText(String text) {
-        pasted = Starter.withoutTask(text);
+        typedMembers = new TypedMembers(program, examples, Starter.withoutTask(text));
         program.loader().endOpening();
     }
 
@@ -82,15 +83,27 @@ public final class ProgramEdits {
 
     /** Most typed variables are experiments. See {@link #addUsedVariables}. */
     private boolean belongsTo(ProgramSource saved, ParsedInput input) {
+        if (input.isInitializerBlock()) {
+            return input.text().startsWith("static") || saved.inputs().contains(input);
+        }
         return input.isDeclaration()
                 && !examples.contain(input.text())
                 && (!input.isVariable() || saved.declarations().stream().anyMatch(input::redefines));
     }
 
+    private boolean isTypedMember(ParsedInput input) {
+        return !program.loader().isOpening() && !run.contains(input) && typedMembers.contains(input);
+    }
+
+    /** Empty unless the input is a member for the program's class. {@link #afterJava} then writes it to the file, if it is accepted. */
+    public Optional<Evaluation> compileTyped(String source) {
+        return Optional.of(ParsedInput.of(source)).filter(this::isTypedMember).map(typedMembers::compile);
+    }
+
     /** Loads the saved program if the input uses it. Returns false if the input must not run, because the program has errors. */
     public boolean beforeJava(String source) throws InterruptedException {
         ParsedInput input = ParsedInput.of(source);
-        if (program.loader().isOpening()) {
+        if (program.loader().isOpening() || isTypedMember(input)) {
             return true;
         }
         ProgramSource saved = program.saved();
@@ -103,13 +116,24 @@ public final class ProgramEdits {
                 .toList();
         // A declaration may be the repair of the errors, and an import with a star may not be needed at all.
         boolean runsDespiteErrors = belongsTo(saved, input) || used.stream().allMatch(ParsedInput::isImport);
-        return used.isEmpty()
-                || (runsDespiteErrors && !program.compileErrors(saved).isEmpty())
-                || program.load(session, saved);
+        // Only the loaded class can tell whether a block of the file is one of its initializers or a statement.
+        boolean needsProgram = !used.isEmpty() || (input.isInitializerBlock() && run.contains(input));
+        if (!needsProgram || (runsDespiteErrors && !program.compileErrors(saved).isEmpty())) {
+            return true;
+        }
+        boolean isLoaded = program.load(session, saved);
+        if (isLoaded && !input.isInitializerBlock()) {
+            program.loader().noteUsed();
+        }
+        return isLoaded;
     }
 
     public void afterJava(String source, Evaluation evaluation) {
         ParsedInput input = ParsedInput.of(source);
+        if (isTypedMember(input)) {
+            afterTypedMember(input, evaluation.succeeded());
+            return;
+        }
         if (program.loader().noteOpened(lesson, input, evaluation)) {
             notices.noteChanged();
         } else if (!examples.contain(source) && !run.contains(input)) {
@@ -119,6 +143,22 @@ public final class ProgramEdits {
         }
         program.loader()
                 .storeHelpers(lesson, source, program.helpersOf(program.saved().inputs()));
+    }
+
+    /** After the last member of a text, the program is loaded, so that completion and {@code /list} know it. */
+    private void afterTypedMember(ParsedInput member, boolean isAccepted) {
+        if (isAccepted) {
+            notices.noteTyped(member);
+            declare(member);
+            addUsedVariables();
+        } else {
+            showNotWritten();
+        }
+        if (isAccepted
+                && typedMembers.isLast(member)
+                && program.compileErrors(program.saved()).isEmpty()) {
+            program.loadNow(session, program.saved());
+        }
     }
 
     /** Each declaration and statement of the input, and whether the prompt has accepted it. */
@@ -147,17 +187,23 @@ public final class ProgramEdits {
             addUsedVariables();
         } else if (isForFile) {
             program.loader().noteRejected(lesson, input);
-            session.screen()
-                    .show(Page.of(Span.warning(Texts.of(
-                            "This code was not written to {0}. The Up key recalls your input.",
-                            program.file().name()))));
+            showNotWritten();
         }
     }
 
+    private void showNotWritten() {
+        session.screen()
+                .show(Page.of(Span.warning(Texts.of(
+                        "This code was not written to {0}. The Up key recalls your input.",
+                        program.file().name()))));
+    }
+
     private void declare(ParsedInput typed) {
-        ProgramSource after =
-                writer.declare(typed, ProgramSource.commentsAbove(typed, pasted), supersededBy(typed)::contains);
-        program.loader().noteTyped(lesson, typed, after.declarations());
+        writer.declare(
+                typed,
+                ProgramSource.commentsAbove(typed, typedMembers.text()),
+                typedMembers.earlierVersionsOfBlock(typed).or(supersededBy(typed)::contains));
+        program.loader().noteDefined(lesson, List.of(typed));
         notices.noteChanged();
     }
 
@@ -205,7 +251,7 @@ public final class ProgramEdits {
         }
         writer.remove(each -> each.isCalled(name));
         if (!named.isEmpty()) {
-            program.loader().noteDropped();
+
             notices.noteChanged();
         }
         return !named.isEmpty();

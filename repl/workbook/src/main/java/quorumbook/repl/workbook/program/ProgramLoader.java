@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.AttemptSession;
@@ -16,14 +17,21 @@ import quorumbook.repl.attempt.Interpreters;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.engine.Predefined;
 import quorumbook.repl.engine.result.Evaluation;
+import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.ParsedInput;
+import quorumbook.repl.input.ProgramSource;
 import quorumbook.repl.input.SealedOrder;
+import quorumbook.repl.input.SubmittedProgram;
 
 /**
  * Makes the Java session agree with a program's file. The session also has helpers: the lesson's examples, variables that were typed,
  * and the code of other lessons. Only the prompt's thread uses it.
  */
 final class ProgramLoader {
+    private static final Pattern CONSTANT =
+            Pattern.compile("[^=]*\\bfinal\\s[^=]*?\\b(?:String|Duration|boolean|char|int|long|double)\\s+\\w+\\s*=");
+
     private final Book book;
     private final Interpreters java;
     private final LessonDefinitions definitions;
@@ -32,13 +40,33 @@ final class ProgramLoader {
     /** The snippets that came from each exercise's file. The stages of a project share one entry. */
     private final Map<LessonId, Set<ParsedInput>> fromFile = new HashMap<>();
 
-    private Optional<Loaded> loaded = Optional.empty();
+    private Optional<Version> loaded = Optional.empty();
 
     /** The declarations of the loaded file that the prompt has yet to run, because it runs an opened file input by input. */
     private final List<ParsedInput> pending = new ArrayList<>();
 
-    /** A new attempt has a new JVM, in which variables must be initialized again. */
-    private record Loaded(AttemptSession attempt, List<ParsedInput> declarations) {}
+    /** The trial lines among the file's variables that have run in the attempt of the last load. */
+    private final Set<ParsedInput> trialLines = new HashSet<>();
+
+    private Optional<AttemptSession> lastAttempt = Optional.empty();
+
+    /** Whether an input has used the program since the last load, so that its fields may have other values. */
+    private boolean wasUsed;
+
+    /**
+     * A program as the session is to have it.
+     *
+     * @param attempt a new one has a new JVM, in which variables must be initialized again
+     * @param helpers the definitions from outside the file that the program uses
+     */
+    record Version(AttemptSession attempt, String fileName, ProgramSource source, List<ParsedInput> helpers) {
+        /** The order of the helpers changes when they move into the program's class. */
+        boolean isSameAs(Version other) {
+            return attempt.equals(other.attempt)
+                    && source.text().equals(other.source.text())
+                    && Set.copyOf(helpers).equals(Set.copyOf(other.helpers));
+        }
+    }
 
     ProgramLoader(Book book, Interpreters java, LessonDefinitions definitions) {
         this.book = book;
@@ -77,42 +105,88 @@ final class ProgramLoader {
                 .toList();
     }
 
-    boolean hasLoaded(LessonId lesson, AttemptSession attempt, List<ParsedInput> declarations) {
-        return loaded.equals(Optional.of(new Loaded(attempt, declarations)))
-                && inSession().containsAll(fromFile(lesson));
+    boolean hasLoaded(LessonId lesson, Version version) {
+        return loaded.filter(version::isSameAs).isPresent() && inSession().containsAll(fromFile(lesson));
+    }
+
+    void noteUsed() {
+        wasUsed = true;
+    }
+
+    /** Whether loading that version would take values from fields that the learner has worked with. */
+    boolean wouldResetFields(LessonId lesson, Version version) {
+        return wasUsed
+                && lastAttempt.equals(Optional.of(version.attempt()))
+                && fromFile(lesson).stream()
+                        .anyMatch(each -> each.isVariable()
+                                && !trialLines.contains(each)
+                                && !CONSTANT.matcher(each.text()).lookingAt()
+                                && version.source().declarations().stream().anyMatch(each::redefines));
     }
 
     /**
-     * Defines the whole program anew, as a grader would. Replacing single methods could compile one against the old version of another.
+     * Defines the whole program anew, as a grader would.
      *
      * @param obsolete selects further definitions to remove from the session
      * @return the evaluations that failed
      */
-    List<Evaluation> load(
-            LessonId lesson,
-            AttemptSession attempt,
-            List<ParsedInput> declarations,
-            List<ParsedInput> helpers,
-            Predicate<ParsedInput> obsolete) {
-        unload(lesson, declarations, helpers, obsolete);
+    List<Evaluation> load(LessonId lesson, Version version, Predicate<ParsedInput> obsolete) {
+        List<ParsedInput> declarations = version.source().declarations();
+        List<String> members = declare(lesson, version, obsolete);
         List<ParsedInput> present = inSession();
         List<Evaluation> failed = new ArrayList<>();
-        for (String each : SealedOrder.parentsFirst(ParsedInput.texts(
-                declarations.stream().filter(one -> !present.contains(one)).toList()))) {
-            Optional.of(java.define(each))
-                    .filter(evaluation -> !evaluation.succeeded())
-                    .ifPresent(failed::add);
+        for (String each : SealedOrder.parentsFirst(ParsedInput.texts(declarations))) {
+            ParsedInput input = parse(each);
+            boolean isMember = members.contains(each);
+            if (isMember || !(present.contains(input) || trialLines.contains(input))) {
+                Optional.of(java.define(each))
+                        .filter(evaluation -> !evaluation.succeeded())
+                        .ifPresent(failed::add);
+            }
+            if (input.isVariable() && !isMember && !members.isEmpty()) {
+                trialLines.add(input);
+            }
         }
         noteDefined(lesson, declarations);
-        storeHelpers(lesson, "", helpers);
-        if (failed.isEmpty()) {
-            loaded = Optional.of(new Loaded(attempt, declarations));
+        storeHelpers(lesson, "", version.helpers());
+        // A trial line that throws has run, and the program is usable.
+        if (failed.stream().allMatch(ProgramLoader::hasOnlyThrown)) {
+            loaded = Optional.of(version);
         }
         return failed;
     }
 
-    /** Removes what came from the file, and what the next declarations replace. Imports that stay are kept, because each one recompiles all snippets. */
-    void unload(LessonId lesson, List<ParsedInput> next, List<ParsedInput> helpers, Predicate<ParsedInput> obsolete) {
+    static boolean hasOnlyThrown(Evaluation evaluation) {
+        return evaluation.results().stream().allMatch(each -> each.succeeded() || each instanceof Result.Thrown);
+    }
+
+    /** Replaces the program's class in the session, defines the helpers, and returns the members of the class. */
+    private List<String> declare(LessonId lesson, Version version, Predicate<ParsedInput> obsolete) {
+        if (!lastAttempt.equals(Optional.of(version.attempt()))) {
+            trialLines.clear();
+        }
+        trialLines.retainAll(version.source().declarations());
+        lastAttempt = Optional.of(version.attempt());
+        wasUsed = false;
+        unload(lesson, version.source().declarations(), obsolete);
+        String helpers = InputReader.write(ParsedInput.texts(version.helpers()));
+        List<String> members = java.declareProgram(
+                version.attempt().lab(),
+                version.fileName(),
+                new SubmittedProgram(version.source().text(), helpers, "").code());
+        // Dropping a name drops all of its overloads.
+        List<ParsedInput> present = inSession();
+        version.helpers().stream()
+                .filter(each -> members.contains(each.text()) || !present.contains(each))
+                .forEach(each -> java.define(each.text()));
+        return members;
+    }
+
+    /**
+     * Removes what came from the file, and what the next declarations replace. Imports that stay are kept, because each one recompiles all
+     * snippets. So are the trial lines that have run.
+     */
+    private void unload(LessonId lesson, List<ParsedInput> next, Predicate<ParsedInput> obsolete) {
         loaded = Optional.empty();
         pending.clear();
         List<String> predefined = Predefined.allImports();
@@ -120,6 +194,7 @@ final class ProgramLoader {
                         fromFile(lesson).stream(),
                         inSession().stream().filter(obsolete.or(each -> each.isHiddenBy(next))))
                 .filter(each -> !(each.isImport() && (next.contains(each) || predefined.contains(each.text()))))
+                .filter(each -> trialLines.stream().noneMatch(each::redefines))
                 .toList();
         // JShell can crash when it recompiles a method whose parameter's type is gone, so such methods go first.
         Stream<ParsedInput> dependent = inSession().stream()
@@ -134,19 +209,17 @@ final class ProgramLoader {
                 .distinct()
                 .forEach(java::drop);
         fromFile(lesson).clear();
-        // Dropping a name drops all of its overloads.
-        List<ParsedInput> present = inSession();
-        helpers.stream().filter(each -> !present.contains(each)).forEach(each -> java.define(each.text()));
     }
 
-    /** These declarations of the file have been evaluated. */
-    private void noteDefined(LessonId lesson, List<ParsedInput> declarations) {
+    /** These declarations are in the file, so the session's versions of them are no helpers. */
+    void noteDefined(LessonId lesson, List<ParsedInput> declarations) {
         Predicate<ParsedInput> isAmong = each -> declarations.stream().anyMatch(each::redefines);
         fromFile(lesson).removeIf(isAmong);
         inSession().stream().filter(isAmong).forEach(fromFile(lesson)::add);
         // The session also remembers a declaration that did not compile, until its name is dropped.
         declarations.stream()
-                .filter(each -> fromFile(lesson).stream().noneMatch(each::redefines))
+                .filter(each ->
+                        each.isDeclaration() && fromFile(lesson).stream().noneMatch(each::redefines))
                 .toList()
                 .forEach(fromFile(lesson)::add);
     }
@@ -158,37 +231,19 @@ final class ProgramLoader {
         }
     }
 
-    void noteDropped() {
-        loaded = Optional.empty();
-    }
-
-    /** The session refuses to check a name whose last declaration it has rejected, until that is defined again or the next load drops it. */
+    /** The session refuses to check a name whose last declaration it has rejected, until the next load. */
     void noteRejected(LessonId lesson, ParsedInput input) {
-        helpers(lesson).stream()
-                .filter(each -> !each.isVariable() && input.redefines(each))
-                .findFirst()
-                .ifPresentOrElse(
-                        helper -> java.define(helper.text()),
-                        () -> fromFile(lesson).add(input));
+        boolean mayBeChecked = Stream.concat(
+                        fromFile(lesson).stream(), loaded.stream().flatMap(each -> each.helpers().stream()))
+                .anyMatch(input::redefines);
+        loaded = loaded.filter(any -> !mayBeChecked);
     }
 
-    /**
-     * The prompt has evaluated a declaration, which the file now has. If that was the only difference, the file counts as loaded:
-     * loading it again would reset the variables that the learner is working with.
-     */
-    void noteTyped(LessonId lesson, ParsedInput typed, List<ParsedInput> declarations) {
-        noteDefined(lesson, List.of(typed));
-        Predicate<ParsedInput> isOther = each -> !each.declarations().stream().allMatch(typed::replaces);
-        List<ParsedInput> others = declarations.stream().filter(isOther).toList();
-        loaded = loaded.filter(last ->
-                        last.declarations().stream().filter(isOther).toList().equals(others))
-                .map(last -> new Loaded(last.attempt(), declarations));
-    }
-
-    /** For an unloaded session, in which the prompt is about to run these declarations. */
-    void beginOpening(AttemptSession attempt, List<ParsedInput> declarations) {
-        pending.addAll(declarations);
-        loaded = Optional.of(new Loaded(attempt, declarations));
+    /** Replaces the program's class, for a prompt that is about to run the declarations one by one. */
+    void beginOpening(LessonId lesson, Version version, Predicate<ParsedInput> obsolete) {
+        declare(lesson, version, obsolete);
+        pending.addAll(version.source().declarations());
+        loaded = Optional.of(version);
     }
 
     boolean isOpening() {

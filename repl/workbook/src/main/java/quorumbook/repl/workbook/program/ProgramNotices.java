@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.CompileErrors;
 import quorumbook.repl.engine.result.CompileProblem;
@@ -72,7 +73,8 @@ public final class ProgramNotices {
                 .filter(each -> saved.declarations().stream().anyMatch(each::needs))
                 .map(each -> "\n" + each.text() + "\n;")
                 .collect(Collectors.joining());
-        List<CompileProblem> warnings = program.warnings(saved.text() + typed).stream()
+        List<CompileProblem> warnings = Stream.concat(
+                        program.warnings(saved.text() + typed).stream(), program.snippetWarnings(saved.text()).stream())
                 .filter(each -> !warnedLines.contains(each.lineText()))
                 .map(each -> each.from() < saved.text().length() ? each : each.in(""))
                 .toList();

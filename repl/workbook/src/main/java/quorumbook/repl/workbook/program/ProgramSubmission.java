@@ -41,12 +41,26 @@ public record ProgramSubmission(
         // A hand-in that was opened again has an outdated header.
         String body = Submission.withoutHeader(
                 program.starter().lesson().toString(),
-                code.map(each -> written(each, code.actions().contains(each) && !warned.contains(each)))
+                code.map(each -> written(
+                                each,
+                                code.actions().contains(each) && !warned.contains(each) && !isInitializer(each, code)))
                         .text());
         String all = new SubmittedProgram(body, InputReader.write(general(helpers)), InputReader.write(general(typed)))
                 .text();
         String free = "//\n//\n";
         return all.startsWith(free) ? header + all.substring(free.length()) : all + "\n" + header;
+    }
+
+    /** Such a block stays in its place, where the grader's compiler decides whether it is a member or a statement, as ours has. */
+    private boolean isInitializer(ParsedInput input, ProgramSource code) {
+        if (!input.isInitializerBlock()) {
+            return false;
+        }
+        boolean triesProgram =
+                code.declarations().stream().anyMatch(each -> program.hasRequiredName(each) && input.needs(each));
+        return input.text().startsWith("static")
+                || input.usesThis()
+                || (code.inputs().contains(input) && !triesProgram);
     }
 
     /** An action that has run becomes a comment. It is among the typed inputs, in the order in which it ran. */
@@ -83,7 +97,7 @@ public record ProgramSubmission(
                         || Language.of(each) == Language.COMMAND
                         || !(examples.contain(each) || ONLY_READS.matcher(each).lookingAt()))
                 .map(ParsedInput::of)
-                .filter(each -> !each.isDeclaration() || each.isVariable())
+                .filter(each -> each.isDeclaration() ? each.isVariable() : !isInitializer(each, code))
                 .filter(each -> implementations.stream().noneMatch(each::needs))
                 .filter(each -> Stream.concat(code.declarations().stream(), helpers.stream())
                         .noneMatch(each::redefines))

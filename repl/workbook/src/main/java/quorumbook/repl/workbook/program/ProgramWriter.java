@@ -25,6 +25,9 @@ record ProgramWriter(ProgramFile file, Supplier<ProgramSource> saved, Screen scr
         Predicate<ParsedInput> isReplaced = superseded.or(typed::redefines);
 
         return write(before -> SourceEdits.with(before, typed, comments, superseded), before -> {
+            if (!typed.isDeclaration()) {
+                return Texts.of("Wrote the initializer block to {0}. To undo: {1}", file.name(), undo(before));
+            }
             if (before.inputs().stream().anyMatch(isReplaced)) {
                 String replaced = names(
                         before,

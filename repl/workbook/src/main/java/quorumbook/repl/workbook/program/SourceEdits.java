@@ -67,7 +67,8 @@ public final class SourceEdits {
                         .strip();
     }
 
-    /** Imports go to the top, a variable before its first use, and the rest after the last declaration. */
+    /** Imports go to the top, and the rest after the last member. A variable goes before its first use, but need not pass other
+     * variables for the sake of a method. */
     private static int usualPlace(ProgramSource program, ParsedInput typed) {
         if (typed.isImport() && !program.placed().isEmpty()) {
             return program.placed().stream()
@@ -76,29 +77,31 @@ public final class SourceEdits {
                     .max()
                     .orElse(program.startOfComments(program.placed().get(0)));
         }
-        int end = matching(program, program.declarations()::contains)
+        int end = matching(program, each -> program.declarations().contains(each) || each.isInitializerBlock())
                 .mapToInt(Placed::end)
                 .max()
                 .orElse((int) program.text().lines().count());
-        return matching(program, each -> typed.isVariable() && each.needs(typed))
+        boolean usesVariables =
+                program.declarations().stream().anyMatch(each -> each.isVariable() && typed.needs(each));
+        return matching(program, each -> typed.isVariable() && each.needs(typed) && !(usesVariables && each.isMethod()))
                 .map(program::startOfComments)
                 .findFirst()
                 .orElse(end);
     }
 
-    /** Moves up what the typed code needs, also for the initializers that run it. Nothing moves down, so no use loses its declaration. */
+    /**
+     * Members may stand in any order, except that fields are initialized from the top down. So this moves up the variables that an
+     * initializer now needs. Nothing moves down, so no use loses its declaration.
+     */
     private static ProgramSource inOrder(ProgramSource program, ParsedInput typed) {
         List<ParsedInput> all = program.declarations();
-        Stream<ParsedInput> initializers = all.stream().filter(each -> each.isVariable() && reaches(each, typed, all));
         ProgramSource result = program;
-        for (ParsedInput user : Stream.concat(all.stream().filter(typed::redefines), initializers)
-                .toList()) {
-            for (ParsedInput needed : prerequisites(user, all)) {
+        for (ParsedInput user : all) {
+            boolean isAffected = typed.redefines(user) || (user.isVariable() && reaches(user, typed, all));
+            for (ParsedInput needed : isAffected ? prerequisites(user, all) : List.<ParsedInput>of()) {
                 Optional<Placed> upper = matching(result, user::equals).findFirst();
                 Optional<Placed> lower = matching(result, needed::equals).findFirst();
-                if (upper.isPresent()
-                        && lower.isPresent()
-                        && upper.get().start() < lower.get().start()) {
+                if (upper.isPresent() && lower.isPresent() && canMoveAbove(result, lower.get(), upper.get())) {
                     result = result.moveAbove(lower.get(), upper.get());
                 }
             }
@@ -106,20 +109,26 @@ public final class SourceEdits {
         return result;
     }
 
-    /** What must stand above it. JShell accepts few forward references, except from a body to a method without overloads. */
-    private static List<ParsedInput> prerequisites(ParsedInput user, List<ParsedInput> all) {
-        Predicate<ParsedInput> mayComeLater =
-                each -> !user.isVariable() && each.isMethod() && all.stream().noneMatch(each::overloads);
-        // If two need each other, the variable comes last, because its initializer runs at once.
-        Predicate<ParsedInput> mustComeLater =
-                each -> (each.isVariable() || !user.isVariable()) && reaches(each, user, all);
-        List<ParsedInput> direct = all.stream()
-                .filter(each -> (user.needs(each) && !mayComeLater.test(each)) || areRivals(user, each, all))
-                .filter(mustComeLater.negate())
+    /** A variable stays below a statement or a block that may prepare what its initializer uses. */
+    private static boolean canMoveAbove(ProgramSource program, Placed lower, Placed upper) {
+        List<ParsedInput> used = program.declarations().stream()
+                .filter(each -> each.isVariable()
+                        && lower.input().isVariable()
+                        && lower.input().needs(each))
                 .toList();
-        List<ParsedInput> indirect = ParsedInput.neededBy(direct, all);
+        return upper.start() < lower.start()
+                && matching(
+                                program,
+                                each -> !each.isDeclaration() && used.stream().anyMatch(each::needs))
+                        .noneMatch(each -> upper.start() < each.start() && each.start() < lower.start());
+    }
+
+    /** What must stand above it. If two variables need each other, no order helps. */
+    private static List<ParsedInput> prerequisites(ParsedInput user, List<ParsedInput> all) {
+        List<ParsedInput> needed = user.isVariable() ? ParsedInput.neededBy(List.of(user), all) : List.of();
         return all.stream()
-                .filter(each -> direct.contains(each) || (indirect.contains(each) && !mustComeLater.test(each)))
+                .filter(each -> areRivals(user, each, all)
+                        || (each.isVariable() && needed.contains(each) && !reaches(each, user, all)))
                 .toList();
     }
 

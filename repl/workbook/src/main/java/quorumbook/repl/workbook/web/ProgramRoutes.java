@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.engine.result.CompileProblem;
@@ -124,15 +125,16 @@ record ProgramRoutes(Workbook workbook, PageFiles files, PagePrompt prompt) {
     private static Object errors(LearnerProgram program, String text) {
         Translator translator = Translator.current();
         List<CompileProblem> errors = program.errors(text);
-        return (errors.isEmpty() ? program.warnings(text) : errors)
-                .stream()
-                        .map(problem -> new Problem(
-                                problem.from(),
-                                problem.to(),
-                                translator.value(problem.summary()),
-                                translator.value(problem.advice()),
-                                problem.isError() ? "error" : "warning"))
-                        .toList();
+        Stream<CompileProblem> problems = errors.isEmpty()
+                ? Stream.concat(program.warnings(text).stream(), program.snippetWarnings(text).stream())
+                : errors.stream();
+        return problems.map(problem -> new Problem(
+                        problem.from(),
+                        problem.to(),
+                        translator.value(problem.summary()),
+                        translator.value(problem.advice()),
+                        problem.isError() ? "error" : "warning"))
+                .toList();
     }
 
     private static String text(Context request) throws IOException, Refusal {

@@ -101,7 +101,9 @@ class RandomEditsTest {
         }
 
         String text = saved(file).text();
-        assertThat(COMPILERS.of(Connections.ofShape(lab.cluster()), List.of()).errors("", text, List.of()))
+        assertThat(COMPILERS
+                        .of(Connections.ofShape(lab.cluster()), List.of(), List.of())
+                        .errors("", text, List.of()))
                 .as(text)
                 .isEmpty();
     }

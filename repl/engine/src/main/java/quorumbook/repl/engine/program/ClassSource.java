@@ -1,0 +1,183 @@
+package quorumbook.repl.engine.program;
+
+import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import javax.tools.SimpleJavaFileObject;
+import quorumbook.agent.SolutionObjects;
+import quorumbook.repl.engine.source.SourceCompiler;
+
+/** The source file of a program's class. It remembers which part each of its characters has come from. */
+final class ClassSource extends SimpleJavaFileObject {
+    /** In the source that infers types, this method has the {@code var} fields as its local variables. */
+    static final String INFERENCE_METHOD = "$inferTypes";
+
+    private final StringBuilder text = new StringBuilder();
+
+    /** By their offsets in this source. Generated text has no origin. */
+    private final NavigableMap<Integer, Optional<Origin>> origins = new TreeMap<>();
+
+    private final NavigableMap<Integer, Part> partsByFirstLine = new TreeMap<>();
+    private final Map<String, String> inferredTypes;
+    private final int bodyStart;
+    private int lines = 1;
+
+    /** @param offset in the text of the part */
+    record Origin(Part part, int offset) {}
+
+    /** @param index counted from 0 in the text of the part */
+    record PartLine(Part part, int index) {}
+
+    /**
+     * What the class consists of.
+     *
+     * @param ownImports those of the learner, in which an error is reported like any other
+     * @param madeStatic the members that get that modifier
+     * @param initializersMayThrow whether the initializers of instance fields may throw checked exceptions
+     */
+    record Layout(
+            String simpleName,
+            List<String> imports,
+            List<Part> ownImports,
+            List<Part> members,
+            Set<Part> madeStatic,
+            boolean initializersMayThrow) {}
+
+    private ClassSource(Layout layout, Map<String, String> inferredTypes) {
+        super(URI.create("memory:///Program.java"), Kind.SOURCE);
+        this.inferredTypes = inferredTypes;
+        generate("package " + SourceCompiler.SNIPPET_PACKAGE + ";" + String.join("", layout.imports()) + "\n");
+        layout.ownImports().forEach(each -> addPart(each, new TreeMap<>()));
+        generate("public final class " + layout.simpleName() + " {");
+        // An initializer may make a library create an inner class, which needs the instance before that is complete.
+        generate("{ " + SolutionObjects.class.getName() + ".begin(this); }");
+        if (layout.initializersMayThrow()) {
+            generate(layout.simpleName() + "() throws Throwable {}");
+        }
+        generate("\n");
+        bodyStart = text.length();
+    }
+
+    /** @param types those of the fields that are declared with {@code var}, by their names */
+    static ClassSource of(Layout layout, Map<String, String> types) {
+        ClassSource source = new ClassSource(layout, types);
+        for (Part part : layout.members()) {
+            NavigableMap<Integer, Edit> edits = staticModifiers(layout, part);
+            part.variables()
+                    .filter(part::isDeclaredWithVar)
+                    .forEach(field -> edits.merge(
+                            part.parsed().start(field.getType()),
+                            new Edit("var".length(), source.typeOf(part, field)),
+                            Edit::then));
+            source.addPart(part, edits);
+        }
+        source.generate("}");
+        return source;
+    }
+
+    /** Java allows {@code var} only for local variables, so this source declares such fields in a method. */
+    static ClassSource forInference(Layout layout) {
+        ClassSource source = new ClassSource(layout, Map.of());
+        StringBuilder locals = new StringBuilder();
+        for (Part part : layout.members()) {
+            NavigableMap<Integer, Edit> edits = new TreeMap<>();
+            for (VariableTree field :
+                    part.variables().filter(part::isDeclaredWithVar).toList()) {
+                int start = part.parsed().start(field);
+                int end = part.parsed().end(field.getInitializer());
+                locals.append(part.text(), part.parsed().start(field.getType()), end)
+                        .append(";\n");
+                edits.put(start, new Edit(end - start, ""));
+            }
+            source.addPart(part, edits);
+        }
+        source.generate("void " + INFERENCE_METHOD + "() throws Throwable {\n" + locals + "}}");
+        return source;
+    }
+
+    private record Edit(int length, String replacement) {
+        Edit then(Edit next) {
+            return new Edit(length + next.length, replacement + next.replacement);
+        }
+    }
+
+    private static NavigableMap<Integer, Edit> staticModifiers(Layout layout, Part part) {
+        NavigableMap<Integer, Edit> edits = new TreeMap<>();
+        for (Tree member : part.parsed().members()) {
+            if (layout.madeStatic().contains(part) && !Part.isStatic(member)) {
+                edits.put(part.parsed().start(member), new Edit(0, "static "));
+            }
+        }
+        return edits;
+    }
+
+    private void addPart(Part part, NavigableMap<Integer, Edit> edits) {
+        partsByFirstLine.put(lines, part);
+        int next = 0;
+        for (Map.Entry<Integer, Edit> edit : edits.entrySet()) {
+            copy(part, next, edit.getKey());
+            generate(edit.getValue().replacement());
+            next = edit.getKey() + edit.getValue().length();
+        }
+        copy(part, next, part.text().length());
+        // The prompt needs no semicolon after a variable or an import. The line break ends a comment.
+        generate(part.code().endsWith(";") ? "\n" : "\n;");
+    }
+
+    private void copy(Part part, int from, int to) {
+        append(part.text().substring(from, to), Optional.of(new Origin(part, from)));
+    }
+
+    private void generate(String code) {
+        append(code, Optional.empty());
+    }
+
+    private void append(String code, Optional<Origin> origin) {
+        if (!code.isEmpty()) {
+            origins.put(text.length(), origin);
+            text.append(code);
+            lines += (int) code.chars().filter(each -> each == '\n').count();
+        }
+    }
+
+    String typeOf(Part part, VariableTree field) {
+        return part.isDeclaredWithVar(field)
+                ? inferredTypes.getOrDefault(field.getName().toString(), "Object")
+                : field.getType().toString();
+    }
+
+    /** Empty for generated text. */
+    Optional<Origin> originOf(long offset) {
+        return Optional.ofNullable(origins.floorEntry((int) offset))
+                .flatMap(from -> from.getValue()
+                        .map(origin -> new Origin(origin.part(), origin.offset() + (int) offset - from.getKey())));
+    }
+
+    /** Empty for a generated line. The first line is 1. */
+    Optional<PartLine> lineAt(long line) {
+        return Optional.ofNullable(partsByFirstLine.floorEntry((int) line))
+                .map(first -> new PartLine(first.getValue(), (int) line - first.getKey()))
+                .filter(each -> each.index() < each.part().text().lines().count());
+    }
+
+    /** The members, without the braces around them. */
+    String body() {
+        return text.substring(bodyStart, text.length() - 1);
+    }
+
+    @Override
+    public CharSequence getCharContent(boolean ignoreEncodingErrors) {
+        return text;
+    }
+
+    @Override
+    public boolean isNameCompatible(String name, Kind wanted) {
+        return wanted == Kind.SOURCE && !name.endsWith("-info");
+    }
+}

@@ -1,0 +1,120 @@
+package quorumbook.repl.engine.program;
+
+import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.StatementTree;
+import com.sun.source.tree.VariableTree;
+import com.sun.source.util.JavacTask;
+import com.sun.source.util.TreePathScanner;
+import com.sun.source.util.Trees;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import javax.lang.model.element.NestingKind;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.ArrayType;
+import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.IntersectionType;
+import javax.lang.model.type.TypeKind;
+import javax.lang.model.type.TypeMirror;
+import javax.lang.model.type.WildcardType;
+import org.jspecify.annotations.Nullable;
+import quorumbook.agent.protocol.GeneratedNames;
+import quorumbook.repl.engine.source.SourceCompiler;
+
+/** Asks javac for the types of the fields that are declared with {@code var}, and writes them as source code. */
+final class InferredTypes {
+    private final Map<String, String> byField = new HashMap<>();
+    private boolean areExact = true;
+
+    private InferredTypes() {}
+
+    static InferredTypes of(ClassSource.Layout layout, SourceCompiler compiler) {
+        InferredTypes types = new InferredTypes();
+        if (layout.members().stream().anyMatch(part -> part.variables().anyMatch(part::isDeclaredWithVar))) {
+            try {
+                types.read(compiler.task(List.of(ClassSource.forInference(layout))));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return types;
+    }
+
+    /** A field is missing if its initializer has an error. */
+    Map<String, String> byField() {
+        return byField;
+    }
+
+    /** False if a supertype stands for a type that has no name, such as an anonymous class. */
+    boolean areExact() {
+        return areExact;
+    }
+
+    private void read(JavacTask task) throws IOException {
+        CompilationUnitTree unit = task.parse().iterator().next();
+        var unused = task.analyze();
+        Trees trees = Trees.instance(task);
+        new TreePathScanner<@Nullable Void, @Nullable Void>() {
+            @Override
+            public @Nullable Void visitMethod(MethodTree method, @Nullable Void nothing) {
+                if (method.getName().contentEquals(ClassSource.INFERENCE_METHOD)) {
+                    for (StatementTree local : method.getBody().getStatements()) {
+                        TypeMirror type = trees.getTypeMirror(trees.getPath(unit, local));
+                        if (local instanceof VariableTree variable && isKnown(type)) {
+                            byField.put(variable.getName().toString(), written(type));
+                        }
+                    }
+                }
+                return null;
+            }
+        }.scan(unit, null);
+    }
+
+    private static boolean isKnown(@Nullable TypeMirror type) {
+        return type != null && type.getKind() != TypeKind.ERROR && type.getKind() != TypeKind.NONE;
+    }
+
+    private String written(TypeMirror type) {
+        return switch (type.getKind()) {
+            case DECLARED -> written((DeclaredType) type);
+            case ARRAY -> written(((ArrayType) type).getComponentType()) + "[]";
+            case WILDCARD -> written((WildcardType) type);
+            case INTERSECTION -> approximate(((IntersectionType) type).getBounds());
+            default -> type.getKind().isPrimitive() ? type.toString() : approximate(List.of());
+        };
+    }
+
+    private String written(WildcardType wildcard) {
+        TypeMirror upper = wildcard.getExtendsBound();
+        TypeMirror lower = wildcard.getSuperBound();
+        if (upper != null) {
+            return "? extends " + written(upper);
+        }
+        return lower == null ? "?" : "? super " + written(lower);
+    }
+
+    private String written(DeclaredType type) {
+        TypeElement element = (TypeElement) type.asElement();
+        if (element.getNestingKind() == NestingKind.ANONYMOUS) {
+            return approximate(
+                    element.getInterfaces().isEmpty() ? List.of(element.getSuperclass()) : element.getInterfaces());
+        }
+        String name = GeneratedNames.removedFrom(element.getQualifiedName().toString());
+        return type.getTypeArguments().isEmpty()
+                ? name
+                : type.getTypeArguments().stream().map(this::written).collect(Collectors.joining(",", name + "<", ">"));
+    }
+
+    private String approximate(List<? extends TypeMirror> supertypes) {
+        areExact = false;
+        return supertypes.stream()
+                .filter(each -> !each.toString().equals(Object.class.getName()))
+                .findFirst()
+                .map(this::written)
+                .orElse(Object.class.getName());
+    }
+}

@@ -1,0 +1,131 @@
+package quorumbook.repl.engine.program;
+
+import com.sun.source.tree.BlockTree;
+import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Stream;
+import javax.lang.model.element.Modifier;
+import quorumbook.repl.input.JavaWords;
+import quorumbook.repl.input.ParsedInput;
+import quorumbook.repl.input.ParsedMembers;
+
+/** One snippet of a program or of its helpers, parsed as members of a class. Two parts with the same text are not equal. */
+public final class Part {
+    private final ParsedInput input;
+    private final OptionalInt line;
+    private final ParsedMembers parsed;
+    private final String code;
+
+    /** @param line the index of its first line in the program's file; empty for a helper */
+    Part(ParsedInput input, OptionalInt line) {
+        this.input = input;
+        this.line = line;
+        this.parsed = ParsedMembers.ofSnippets(input.text());
+        this.code = new JavaWords(input.text()).code();
+    }
+
+    public ParsedInput input() {
+        return input;
+    }
+
+    public String text() {
+        return input.text();
+    }
+
+    /** Whether the snippet is this part. JShell adds a missing semicolon. */
+    public boolean is(String snippet) {
+        String stripped = snippet.strip();
+        return stripped.equals(text()) || stripped.equals(text() + ";");
+    }
+
+    OptionalInt line() {
+        return line;
+    }
+
+    boolean isHelper() {
+        return line.isEmpty();
+    }
+
+    ParsedMembers parsed() {
+        return parsed;
+    }
+
+    /** The text without comments, and without the contents of literals. */
+    String code() {
+        return code;
+    }
+
+    /** Whether a class could have this text between its braces. */
+    boolean canBeInAClass() {
+        return !parsed.hasErrors() && !parsed.members().isEmpty();
+    }
+
+    boolean isStatic() {
+        return parsed.members().stream().allMatch(Part::isStatic);
+    }
+
+    /** Records, enums and interfaces are static without saying so. */
+    static boolean isStatic(Tree member) {
+        if (member instanceof BlockTree block) {
+            return block.isStatic();
+        }
+        return modifiers(member).contains(Modifier.STATIC)
+                || (member instanceof ClassTree && member.getKind() != Tree.Kind.CLASS);
+    }
+
+    static Set<Modifier> modifiers(Tree member) {
+        if (member instanceof ClassTree type) {
+            return type.getModifiers().getFlags();
+        }
+        if (member instanceof MethodTree method) {
+            return method.getModifiers().getFlags();
+        }
+        return member instanceof VariableTree variable ? variable.getModifiers().getFlags() : Set.of();
+    }
+
+    Stream<VariableTree> variables() {
+        return parsed.members().stream().filter(VariableTree.class::isInstance).map(VariableTree.class::cast);
+    }
+
+    boolean isDeclaredWithVar(VariableTree variable) {
+        Tree type = variable.getType();
+        return type != null
+                && variable.getInitializer() != null
+                && text().substring(parsed.start(type), parsed.end(type)).equals("var");
+    }
+
+    /** The roots, and the candidates that they use directly or through other candidates. It compares names. */
+    static Set<Part> reachedFrom(Collection<Part> roots, Collection<Part> candidates) {
+        Set<Part> reached = new LinkedHashSet<>(roots);
+        List<Part> queue = new ArrayList<>(reached);
+        for (int next = 0; next < queue.size(); next++) {
+            for (Part each : candidates) {
+                if (!reached.contains(each) && queue.get(next).input.needs(each.input)) {
+                    reached.add(each);
+                    queue.add(each);
+                }
+            }
+        }
+        return reached;
+    }
+
+    /** The used parts, and the candidates that use them directly or through other candidates. */
+    static Set<Part> withUsers(Collection<Part> used, Collection<Part> candidates) {
+        Set<Part> found = new LinkedHashSet<>(used);
+        boolean hasGrown = true;
+        while (hasGrown) {
+            hasGrown = found.addAll(candidates.stream()
+                    .filter(user -> found.stream().anyMatch(each -> user.input.needs(each.input)))
+                    .toList());
+        }
+        return found;
+    }
+}

@@ -1,0 +1,75 @@
+package quorumbook.repl.engine.program;
+
+import com.sun.source.tree.BlockTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import javax.tools.Diagnostic;
+import quorumbook.agent.protocol.GeneratedNames;
+import quorumbook.repl.engine.advice.Advice;
+import quorumbook.repl.engine.result.CompileProblem;
+import quorumbook.repl.engine.result.Result;
+
+/**
+ * An error of javac's in a program's class.
+ *
+ * @param problem with its position in the text of the part
+ * @param isInLearnersText false if javac has marked generated text, in which case the position is only the nearest one
+ */
+record PartError(Part part, CompileProblem problem, boolean isInLearnersText) {
+    private static final Pattern STATIC_CONTEXT = Pattern.compile("non-static|enclosing instance");
+
+    /** @param first takes an error that belongs to no part */
+    static PartError of(Diagnostic<?> error, ClassSource source, Part first) {
+        Optional<ClassSource.Origin> marked = source.originOf(error.getPosition());
+        Part part = marked.map(ClassSource.Origin::part)
+                .or(() -> source.lineAt(error.getLineNumber()).map(ClassSource.PartLine::part))
+                .orElse(first);
+        int from = source.originOf(error.getStartPosition())
+                .or(() -> marked)
+                .map(ClassSource.Origin::offset)
+                .orElse(0);
+        int to = source.originOf(error.getEndPosition() - 1)
+                .map(last -> last.offset() + 1)
+                .orElse(from);
+        String message = GeneratedNames.removedFrom(error.getMessage(Locale.ROOT));
+        CompileProblem problem = CompileProblem.at(part.text(), from, to, message, true);
+        return new PartError(part, Advice.explain(problem, error.getCode(), part.text()), marked.isPresent());
+    }
+
+    /** One rejection for each part that has errors. */
+    static Map<Part, Result.Rejected> rejections(List<PartError> errors) {
+        Map<Part, Result.Rejected> rejections = new LinkedHashMap<>();
+        errors.stream()
+                .collect(Collectors.groupingBy(
+                        PartError::part,
+                        LinkedHashMap::new,
+                        Collectors.mapping(PartError::problem, Collectors.toList())))
+                .forEach((part, problems) -> rejections.put(
+                        part, new Result.Rejected(part.text(), Advice.causes(problems, List.of()), Optional.empty())));
+        return rejections;
+    }
+
+    boolean isUncaughtException() {
+        return problem.code().startsWith("unreported.exception");
+    }
+
+    /** Whether static code uses a member that is not static. */
+    boolean needsAnInstance() {
+        return STATIC_CONTEXT.matcher(problem.message()).find();
+    }
+
+    /** Whether it is among the statements of a method or an initializer block. */
+    boolean isInABody() {
+        List<Tree> around = part.parsed().around(problem.from());
+        return isInLearnersText
+                && around.stream().anyMatch(BlockTree.class::isInstance)
+                && !(around.get(around.size() - 1) instanceof VariableTree);
+    }
+}

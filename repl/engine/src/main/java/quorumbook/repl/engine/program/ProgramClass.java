@@ -1,0 +1,149 @@
+package quorumbook.repl.engine.program;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.engine.source.ClassFile;
+import quorumbook.repl.engine.source.SnippetLine;
+import quorumbook.repl.engine.source.SourceCompiler;
+import quorumbook.repl.input.JavaWords;
+
+/** A program's compiled class, and the declarations that had to be left out of it. */
+public final class ProgramClass {
+    private final String name;
+    private final ProgramParts parts;
+    private final List<Part> members;
+    private final List<Part> excluded;
+    private final Map<Part, Result.Rejected> rejections;
+    private final Optional<ClassSource> source;
+    private final List<ClassFile> classes;
+
+    /** The lines of helpers get numbers above this one. */
+    private final int lastLineOfFile;
+
+    /**
+     * @param excluded the parts that have an error, and those that use them
+     * @param source empty if no member is left
+     */
+    ProgramClass(
+            String name,
+            ProgramParts parts,
+            List<Part> members,
+            List<Part> excluded,
+            Map<Part, Result.Rejected> rejections,
+            Optional<ClassSource> source,
+            List<ClassFile> classes) {
+        this.name = name;
+        this.parts = parts;
+        this.members = members;
+        this.excluded = excluded;
+        this.rejections = rejections;
+        this.source = source;
+        this.classes = classes;
+        this.lastLineOfFile = (int) parts.draft().text().lines().count();
+    }
+
+    /** The qualified name. */
+    public String name() {
+        return name;
+    }
+
+    public List<Part> members() {
+        return members;
+    }
+
+    public Map<Part, Result.Rejected> rejections() {
+        return rejections;
+    }
+
+    /** The types of the fields that this member declares, without packages, by the names of the fields. */
+    public Map<String, String> fieldsOf(Part member) {
+        Map<String, String> types = new LinkedHashMap<>();
+        member.variables()
+                .forEach(field -> types.put(
+                        field.getName().toString(),
+                        source.orElseThrow().typeOf(member, field).replaceAll("\\b\\p{Ll}\\w*\\.", "")));
+        return types;
+    }
+
+    /** The parts that are neither members nor snippets, and have no error of their own. */
+    public List<Part> skipped() {
+        List<Part> skipped = new ArrayList<>(excluded);
+        skipped.removeIf(
+                each -> rejections.containsKey(each) || parts.unparsable().contains(each));
+        skipped.addAll(parts.replaced());
+        return skipped;
+    }
+
+    /** The parts whose errors keep that call from being made; none if the class has the methods that it calls. */
+    public List<Part> brokenPartsBehind(String call) {
+        Set<String> missing = new JavaWords(call).names().collect(Collectors.toSet());
+        members.forEach(each -> missing.removeAll(each.input().methods()));
+        List<Part> called = excluded.stream()
+                .filter(each -> !Collections.disjoint(each.input().methods(), missing))
+                .toList();
+        List<Part> broken = excluded.stream()
+                .filter(each ->
+                        rejections.containsKey(each) || parts.unparsable().contains(each))
+                .toList();
+        List<Part> reached = Part.reachedFrom(called, excluded).stream()
+                .filter(broken::contains)
+                .toList();
+        // No name leads to an initializer block.
+        return reached.isEmpty() && !called.isEmpty() ? broken : reached;
+    }
+
+    /**
+     * The class files to load, with the {@link PromptFacade}.
+     *
+     * @param clients for {@code zk} and {@code admin}, the name of the class in which the prompt has that variable
+     */
+    public List<ClassFile> classFiles(Map<String, String> clients) {
+        String fileName = parts.draft().fileName();
+        return new PromptFacade(name, fileName.isEmpty() ? "program" : fileName, this::reportedLine, clients)
+                .addTo(classes);
+    }
+
+    /** The line number that stack traces show for this line of the source. */
+    private OptionalInt reportedLine(int line) {
+        return source.flatMap(each -> each.lineAt(line))
+                .map(found -> OptionalInt.of(
+                        found.part().isHelper()
+                                ? lastLineOfFile + line
+                                : found.part().line().getAsInt() + found.index() + 1))
+                .orElse(OptionalInt.empty());
+    }
+
+    /** The learner's line that has this number in a stack trace of that class. */
+    public Optional<SnippetLine> line(String className, int line) {
+        if (!(className + "$").startsWith(name + "$")) {
+            return Optional.empty();
+        }
+        if (line > lastLineOfFile) {
+            return source.flatMap(each -> each.lineAt(line - lastLineOfFile))
+                    .map(found -> new SnippetLine(found.part().text(), found.index()));
+        }
+        return members.stream()
+                .filter(each -> each.line().orElse(line) < line)
+                .reduce((upper, lower) -> lower)
+                .map(part -> new SnippetLine(part.text(), line - 1 - part.line().getAsInt()));
+    }
+
+    /** The errors that the members have in another release of Java. */
+    public List<Result.Rejected> errorsIn(SourceCompiler release) {
+        return source.map(text ->
+                        List.copyOf(PartError.rejections(release.javac(List.of(text), new ArrayList<>()).stream()
+                                        .map(each -> PartError.of(each, text, members.get(0)))
+                                        .filter(PartError::isInLearnersText)
+                                        .toList())
+                                .values()))
+                .orElse(List.of());
+    }
+}

@@ -1,0 +1,243 @@
+package quorumbook.repl.engine.program;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.labs.io.Unexpected;
+import quorumbook.repl.engine.Predefined;
+import quorumbook.repl.engine.advice.Advice;
+import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.engine.source.ClassFile;
+import quorumbook.repl.engine.source.SourceCompiler;
+import quorumbook.repl.input.JavaFile;
+import quorumbook.repl.input.ParsedInput;
+
+/**
+ * Compiles a program as the body of one class. If javac accepts the members as they are written, that is the class. Otherwise its
+ * errors decide what is tried next; see {@link #adapt}. An instance compiles one program, once.
+ */
+public final class ProgramJavac {
+    /** Each round repairs or removes something, but a submission must not be able to ask for any number of them. */
+    private static final int MAX_ROUNDS = 12;
+
+    private final ProgramParts parts;
+    private final String simpleName;
+    private final SourceCompiler compiler;
+    private final Set<String> imports = new LinkedHashSet<>();
+    private final List<Part> ownImports;
+    private final List<Part> members;
+    private final List<PartError> errors = new ArrayList<>();
+    private final List<Part> excluded = new ArrayList<>();
+    private boolean isAllStatic;
+    private boolean initializersMayThrow;
+
+    /**
+     * @param compiled empty if the program has to run as snippets, or has no members
+     * @param refusals why it has to run as snippets: javac's errors for its class
+     */
+    public record Outcome(Optional<ProgramClass> compiled, List<Result.Rejected> refusals) {
+        public static final Outcome NO_CLASS = new Outcome(Optional.empty(), List.of());
+    }
+
+    /** @param sourceImports those of the classes in the learner's source files */
+    public ProgramJavac(ProgramParts parts, String simpleName, SourceCompiler compiler, List<String> sourceImports) {
+        this.parts = parts;
+        this.simpleName = simpleName;
+        this.compiler = compiler;
+        this.ownImports = new ArrayList<>(parts.imports());
+        this.members = new ArrayList<>(parts.members());
+        Stream.concat(Predefined.importsFor(parts.draft().cluster()).stream(), sourceImports.stream())
+                .filter(each -> ownImports.stream().noneMatch(own -> importsSameName(own, each)))
+                .forEach(imports::add);
+        Predefined.namesFor(parts.draft().cluster())
+                .forEach(name -> imports.add("import static %s.%s;".formatted(JavaFile.WORKBOOK, name)));
+    }
+
+    private static boolean importsSameName(Part own, String otherImport) {
+        return own.input().names().stream().anyMatch(name -> otherImport.endsWith("." + name + ";"));
+    }
+
+    public static boolean hasMembers(ProgramParts parts) {
+        return !parts.members().isEmpty();
+    }
+
+    public Outcome compile() {
+        try {
+            exclude(parts.unparsable());
+            for (int round = 0; round < MAX_ROUNDS && !members.isEmpty(); round++) {
+                Optional<Outcome> outcome = tryOnce();
+                if (outcome.isPresent()) {
+                    return outcome.get();
+                }
+            }
+            return members.isEmpty() ? withClass(Optional.empty(), List.of()) : asSnippets();
+        } catch (IllegalStateException | StackOverflowError e) {
+            // JShell meets the same code in smaller pieces, and can say which of them is too much for the compiler.
+            Unexpected.log("javac failed on the class of a program.", e);
+            return Outcome.NO_CLASS;
+        }
+    }
+
+    /** Empty if something was changed for another round. */
+    private Optional<Outcome> tryOnce() {
+        ClassSource.Layout layout = layout(members);
+        InferredTypes types = InferredTypes.of(layout, compiler);
+        ClassSource source = ClassSource.of(layout, types.byField());
+        List<ClassFile> classes = new ArrayList<>();
+        List<PartError> found = compiler.javac(List.of(source), classes).stream()
+                .map(each -> PartError.of(each, source, members.get(0)))
+                .toList();
+        if (found.isEmpty()) {
+            return Optional.of(withClass(Optional.of(source), classes));
+        }
+        if (adapt(found)) {
+            return Optional.empty();
+        }
+        List<PartError> causes = withoutUsesOfUntypedFields(found, types);
+        errors.addAll(causes);
+        if (!types.areExact() || causes.stream().anyMatch(this::snippetsMayAccept)) {
+            return Optional.of(asSnippets());
+        }
+        ownImports.removeAll(causes.stream().map(PartError::part).toList());
+        exclude(causes.stream().map(PartError::part).filter(members::contains).toList());
+        return Optional.empty();
+    }
+
+    /** Makes the first change that these errors call for, and tells whether there was one. Each allows what JShell allows. */
+    private boolean adapt(List<PartError> found) {
+        List<String> written = ownImports.stream().map(Part::text).toList();
+        if (imports.addAll(found.stream()
+                .flatMap(each -> Advice.importFor(each.problem(), written).stream())
+                .toList())) {
+            return true;
+        }
+        // A record or a static method may use the other members only if they are static too.
+        if (!isAllStatic
+                && found.stream().anyMatch(PartError::needsAnInstance)
+                && members.stream().noneMatch(each -> each.input().usesThis())) {
+            isAllStatic = true;
+            return true;
+        }
+        List<Part> throwing = found.stream()
+                .filter(PartError::isUncaughtException)
+                .map(PartError::part)
+                .filter(each -> !each.isStatic()
+                        && (each.input().isVariable() || each.input().isInitializerBlock()))
+                .toList();
+        // No class can have such a block, so it is a statement.
+        if (members.removeIf(each -> throwing.contains(each)
+                && each.input().isInitializerBlock()
+                && !parts.givesANeededFieldItsValue(each))) {
+            return true;
+        }
+        boolean mayThrowNow = !initializersMayThrow && !throwing.isEmpty();
+        initializersMayThrow |= mayThrowNow;
+        return mayThrowNow;
+    }
+
+    /**
+     * The one decision for snippets. JShell ignores modifiers, has no rules for the order of variables, and sees what statements declare.
+     * So a program with such an error may be one that runs. Any other error is one in JShell too.
+     */
+    private boolean snippetsMayAccept(PartError error) {
+        if (error.part().input().isImport()) {
+            return false;
+        }
+        Optional<String> unknown = error.problem().unresolvedName();
+        if (unknown.isPresent()) {
+            boolean isMemberOfAnother = error.problem().marked().contains(".");
+            return !isMemberOfAnother && parts.mayBeDeclaredOutside(unknown.get());
+        }
+        return !error.isInABody() || error.problem().code().startsWith("cant.assign.val.to");
+    }
+
+    /** A {@code var} field whose initializer has an error is compiled as an Object, which causes errors wherever it is used. */
+    private List<PartError> withoutUsesOfUntypedFields(List<PartError> found, InferredTypes types) {
+        List<PartError> inUntyped = found.stream()
+                .filter(error -> error.part()
+                        .variables()
+                        .filter(error.part()::isDeclaredWithVar)
+                        .anyMatch(field ->
+                                !types.byField().containsKey(field.getName().toString())))
+                .toList();
+        return inUntyped.isEmpty() ? found : inUntyped;
+    }
+
+    /** Takes these parts out of the class, with all that use them, so that the remaining methods can earn their points. */
+    private void exclude(List<Part> broken) {
+        List<Part> unusable = new ArrayList<>(broken);
+        for (Part block : broken) {
+            if (block.input().isInitializerBlock() && block.isStatic()) {
+                members.stream()
+                        .filter(each ->
+                                each.input().isVariable() && block.input().needs(each.input()))
+                        .forEach(unusable::add);
+            }
+        }
+        Set<Part> all = Part.withUsers(unusable, members);
+        members.removeAll(all);
+        excluded.addAll(all);
+    }
+
+    private ClassSource.Layout layout(List<Part> included) {
+        Set<Part> madeStatic = included.stream()
+                .filter(each -> isAllStatic || needsNoInstance(each, included))
+                .collect(Collectors.toSet());
+        return new ClassSource.Layout(
+                simpleName,
+                List.copyOf(imports),
+                List.copyOf(ownImports),
+                List.copyOf(included),
+                madeStatic,
+                initializersMayThrow);
+    }
+
+    /** Static code may call a helper, and serializing an inner class would also serialize the program. */
+    private static boolean needsNoInstance(Part part, List<Part> included) {
+        return isBetterStatic(part)
+                && Part.reachedFrom(List.of(part), included).stream()
+                        .allMatch(each -> each.isStatic() || isBetterStatic(each));
+    }
+
+    private static boolean isBetterStatic(Part part) {
+        ParsedInput input = part.input();
+        boolean isSerializableType = !input.isMethod() && input.uses().contains("Serializable");
+        return input.isDeclaration()
+                && !input.isVariable()
+                && !input.usesThis()
+                && (part.isHelper() || isSerializableType);
+    }
+
+    private Outcome asSnippets() {
+        return new Outcome(
+                Optional.empty(), List.copyOf(PartError.rejections(errors).values()));
+    }
+
+    private Outcome withClass(Optional<ClassSource> source, List<ClassFile> classes) {
+        // JShell reports a failed import itself, and goes on.
+        Map<Part, Result.Rejected> rejections = PartError.rejections(
+                errors.stream().filter(each -> !each.part().input().isImport()).toList());
+        return new Outcome(
+                Optional.of(new ProgramClass(
+                        SourceCompiler.SNIPPET_PACKAGE + "." + simpleName,
+                        parts,
+                        List.copyOf(members),
+                        List.copyOf(excluded),
+                        rejections,
+                        source,
+                        classes)),
+                List.of());
+    }
+
+    /** All declarations as the members of a class, for completion. They need not compile. */
+    public String classBody() {
+        ClassSource.Layout layout = layout(parts.declarations());
+        return ClassSource.of(layout, InferredTypes.of(layout, compiler).byField())
+                .body();
+    }
+}

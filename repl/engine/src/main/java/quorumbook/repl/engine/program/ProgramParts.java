@@ -1,0 +1,201 @@
+package quorumbook.repl.engine.program;
+
+import com.sun.source.tree.VariableTree;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import quorumbook.repl.engine.Predefined;
+import quorumbook.repl.input.InputReader;
+import quorumbook.repl.input.JavaSources;
+import quorumbook.repl.input.JavaWords;
+import quorumbook.repl.input.Language;
+import quorumbook.repl.input.ParsedInput;
+import quorumbook.repl.input.ProgramSource;
+import quorumbook.repl.input.SubmittedProgram;
+
+/** Sorts the inputs of a program by what becomes of them. It only parses. */
+public final class ProgramParts {
+    private final ProgramDraft draft;
+    private final Function<String, List<String>> snippets;
+    private final List<String> sourceFiles = new ArrayList<>();
+    private final List<Part> imports = new ArrayList<>();
+    private final List<Part> declarations = new ArrayList<>();
+    private final List<Part> unparsable = new ArrayList<>();
+    private final List<Part> replaced = new ArrayList<>();
+
+    /** The declarations that a statement has used so far. */
+    private final List<Part> tried = new ArrayList<>();
+
+    /** The text that stays outside the class. */
+    private final List<String> outside = new ArrayList<>();
+
+    private final TrialLines trialLines;
+
+    /** @param snippets splits an input as JShell does */
+    public ProgramParts(ProgramDraft draft, InputReader reader, Function<String, List<String>> snippets) {
+        this.draft = draft;
+        this.snippets = snippets;
+        SubmittedProgram sections = SubmittedProgram.of(draft.text());
+        reader.split(sections.helpers()).forEach(each -> add(ParsedInput.of(each), OptionalInt.empty()));
+        ProgramSource program = new ProgramSource(sections.program(), reader);
+        for (ProgramSource.Placed each : program.placed()) {
+            boolean isVariableOfStatements =
+                    each.input().isVariable() && !program.declarations().contains(each.input());
+            if (isVariableOfStatements) {
+                addStatement(each.input());
+            } else {
+                add(each.input(), OptionalInt.of(each.start()));
+            }
+        }
+        outside.add(sections.typed());
+        addHiddenOverloads();
+        this.trialLines = new TrialLines(declarations, draft.taskMethods());
+    }
+
+    private void add(ParsedInput input, OptionalInt line) {
+        if (Language.of(input.text()) != Language.JAVA) {
+            outside.add(Language.of(input.text()) == Language.SHELL ? input.text() : "");
+        } else if (JavaSources.of(input.text()).isPresent()) {
+            sourceFiles.add(input.text());
+        } else {
+            split(new Part(input, line)).forEach(this::add);
+        }
+    }
+
+    /** A line may mix declarations with imports or statements, and only some of its variables may be trial lines. */
+    private List<Part> split(Part whole) {
+        boolean hasSeveralVariables = whole.input().isVariable()
+                && whole.variables().map(whole.parsed()::start).distinct().count() > 1;
+        if (whole.canBeInAClass() && !hasSeveralVariables) {
+            return List.of(whole);
+        }
+        List<Part> parts = new ArrayList<>();
+        int offset = 0;
+        for (String snippet : snippets.apply(whole.text())) {
+            ParsedInput input = ParsedInput.of(snippet);
+            offset = Math.max(offset, whole.text().indexOf(input.text().replaceFirst(";\\z", ""), offset));
+            int linesBefore = whole.text().substring(0, offset).split("\n", -1).length - 1;
+            parts.add(new Part(
+                    input,
+                    whole.isHelper()
+                            ? whole.line()
+                            : OptionalInt.of(whole.line().getAsInt() + linesBefore)));
+        }
+        return parts;
+    }
+
+    private void add(Part part) {
+        ParsedInput input = part.input();
+        if (input.isImport()) {
+            imports.removeIf(each -> input.redefines(each.input()));
+            imports.add(part);
+        } else if (part.canBeInAClass() || input.isDeclaration()) {
+            removeVersionsBefore(input, declarations);
+            removeVersionsBefore(input, unparsable);
+            (part.canBeInAClass() ? declarations : unparsable).add(part);
+        } else {
+            addStatement(input);
+        }
+    }
+
+    /** An earlier version stays a snippet if it has an effect: a variable's initializer runs, and so does a method that is tried. */
+    private void removeVersionsBefore(ParsedInput latest, List<Part> parts) {
+        List<Part> earlier = parts.stream()
+                .filter(each -> each.input().isDeclaration()
+                        && each.input().declarations().stream().allMatch(latest::replaces))
+                .toList();
+        parts.removeAll(earlier);
+        earlier.stream()
+                .filter(each -> each.canBeInAClass() && !each.input().isVariable() && !tried.contains(each))
+                .forEach(replaced::add);
+    }
+
+    private void addStatement(ParsedInput statement) {
+        outside.add(statement.text());
+        tried.addAll(declarations.stream()
+                .filter(each -> statement.needs(each.input()))
+                .toList());
+    }
+
+    /** In a class, a method hides all imported methods of its name. The predefined ones are added, so that they stay overloads. */
+    private void addHiddenOverloads() {
+        List<ParsedInput> own = declarations.stream()
+                .map(Part::input)
+                .filter(each -> each.isMethod() && each.names().stream().anyMatch(Predefined.NAMES::contains))
+                .toList();
+        if (!own.isEmpty()) {
+            Predefined.declarations(draft.cluster()).stream()
+                    .filter(each -> !each.startsWith("import "))
+                    .map(each -> ParsedInput.of("static " + each))
+                    .filter(each -> own.stream().anyMatch(each::overloads)
+                            && own.stream().noneMatch(each::redefines))
+                    .forEach(each -> declarations.add(new Part(each, OptionalInt.empty())));
+        }
+    }
+
+    ProgramDraft draft() {
+        return draft;
+    }
+
+    /** The inputs that are whole source files. The class may use their classes. */
+    public List<String> sourceFiles() {
+        return List.copyOf(sourceFiles);
+    }
+
+    List<Part> imports() {
+        return List.copyOf(imports);
+    }
+
+    /** The latest version of each declaration and all initializer blocks, the helpers first. */
+    List<Part> declarations() {
+        return List.copyOf(declarations);
+    }
+
+    /** The declarations without trial lines, and without the helpers that only statements use. */
+    List<Part> members() {
+        List<Part> rest =
+                declarations.stream().filter(each -> !trialLines.contains(each)).toList();
+        Set<Part> used =
+                Part.reachedFrom(rest.stream().filter(each -> !each.isHelper()).toList(), rest);
+        return rest.stream()
+                .filter(each -> used.contains(each) || isPredefined(each))
+                .toList();
+    }
+
+    private static boolean isPredefined(Part part) {
+        return part.isHelper() && part.input().names().stream().anyMatch(Predefined.NAMES::contains);
+    }
+
+    /** The declarations with a syntax error. JShell reports that. */
+    List<Part> unparsable() {
+        return List.copyOf(unparsable);
+    }
+
+    /** The earlier versions of methods and types that nothing has run. */
+    List<Part> replaced() {
+        return List.copyOf(replaced);
+    }
+
+    boolean givesANeededFieldItsValue(Part part) {
+        return trialLines.assignsNeededField(part);
+    }
+
+    /** The names of the variables that the task's methods need. */
+    public List<String> neededVariables() {
+        return trialLines.needed().stream()
+                .flatMap(Part::variables)
+                .map(VariableTree::getName)
+                .map(String::valueOf)
+                .toList();
+    }
+
+    /** Whether text outside the class could declare that name, as {@code TOPIC=pears} does. JShell itself declares {@code $1}. */
+    boolean mayBeDeclaredOutside(String name) {
+        return name.matches("\\$\\d+")
+                || Stream.concat(outside.stream(), sourceFiles.stream())
+                        .anyMatch(each -> new JavaWords(each).contain(name));
+    }
+}

@@ -1,0 +1,270 @@
+package quorumbook.repl.engine.program;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.function.IntFunction;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.FieldVisitor;
+import org.objectweb.asm.Label;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import quorumbook.agent.SolutionObjects;
+import quorumbook.agent.protocol.GeneratedNames;
+import quorumbook.repl.engine.source.ClassFile;
+import quorumbook.repl.input.JavaFile;
+
+/**
+ * Lets snippets use the members of a program's class by their plain names. A snippet is static code, and can import only static members.
+ *
+ * <p>So a second class, the facade, has a static method for each method, which calls that on the program's one instance. It also has a
+ * static field for each field. Those are only for javac: {@link #link} replaces each use of them by a call that reaches the real field.
+ * An inner class gets constructors that need no enclosing instance, and is described to javac as static.
+ */
+public final class PromptFacade {
+    private static final String SUFFIX = "A";
+    private static final String GETTER = "get$";
+    private static final String SETTER = "set$";
+    private static final String CONSTRUCTOR = "<init>";
+    private static final int ACCESS = Opcodes.ACC_PRIVATE | Opcodes.ACC_PROTECTED | Opcodes.ACC_PUBLIC;
+    private static final int PUBLIC_STATIC = Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC;
+    private static final String PROGRAM_PREFIX = internal(GeneratedNames.PROGRAM_PREFIX);
+
+    private final String program;
+    private final String fileName;
+    private final IntFunction<OptionalInt> lines;
+    private final Map<String, String> clients;
+    private final ClassWriter facade = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+
+    /**
+     * @param lines gives the number that stack traces show for a line of the class's source
+     * @param clients see {@link ProgramClass#classFiles}
+     */
+    PromptFacade(String className, String fileName, IntFunction<OptionalInt> lines, Map<String, String> clients) {
+        this.program = internal(className);
+        this.fileName = fileName;
+        this.lines = lines;
+        this.clients = clients;
+    }
+
+    /** The name of the facade of that class. */
+    public static String of(String className) {
+        return className + SUFFIX;
+    }
+
+    /** The name of the facade's method that returns the value of that field. */
+    public static String getter(String field) {
+        return GETTER + field;
+    }
+
+    private static String internal(String className) {
+        return className.replace('.', '/');
+    }
+
+    /** Makes a snippet's class use the real fields of a program. */
+    public static byte[] link(byte[] snippetClass) {
+        if (!new String(snippetClass, StandardCharsets.ISO_8859_1).contains(PROGRAM_PREFIX)) {
+            return snippetClass;
+        }
+        ClassWriter writer = new ClassWriter(0);
+        new ClassReader(snippetClass).accept(new Linker(writer), 0);
+        return writer.toByteArray();
+    }
+
+    /** The program's classes as snippets need them, followed by the facade. */
+    List<ClassFile> addTo(List<ClassFile> compiled) {
+        List<ClassFile> classes = new ArrayList<>();
+        for (ClassFile each : compiled) {
+            ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+            new ClassReader(each.bytes()).accept(new Adapter(writer), 0);
+            classes.add(ClassFile.of(each.binaryName(), writer.toByteArray()));
+        }
+        if (!classes.isEmpty()) {
+            classes.add(ClassFile.of(of(program).replace('/', '.'), facade.toByteArray()));
+        }
+        return classes;
+    }
+
+    private void loadInstance(MethodVisitor code) {
+        code.visitLdcInsn(Type.getObjectType(program));
+        code.visitMethodInsn(
+                Opcodes.INVOKESTATIC,
+                Type.getInternalName(SolutionObjects.class),
+                "of",
+                "(Ljava/lang/Class;)Ljava/lang/Object;",
+                false);
+        code.visitTypeInsn(Opcodes.CHECKCAST, program);
+    }
+
+    /**
+     * Writes a method that passes its arguments on.
+     *
+     * @param firstSlot that of the first argument
+     * @param action uses them, with the program's instance below them on the stack unless the member is static
+     */
+    private void forward(MethodVisitor code, String descriptor, int firstSlot, boolean isStatic, Runnable action) {
+        code.visitCode();
+        if (firstSlot > 0) {
+            code.visitVarInsn(Opcodes.ALOAD, 0);
+        }
+        if (!isStatic) {
+            loadInstance(code);
+        }
+        int slot = firstSlot;
+        for (Type argument : Type.getArgumentTypes(descriptor)) {
+            code.visitVarInsn(argument.getOpcode(Opcodes.ILOAD), slot);
+            slot += argument.getSize();
+        }
+        action.run();
+        code.visitInsn(Type.getReturnType(descriptor).getOpcode(Opcodes.IRETURN));
+        code.visitMaxs(0, 0);
+        code.visitEnd();
+    }
+
+    private void addAccessor(
+            String method, String descriptor, boolean isStatic, int opcode, String field, String type) {
+        MethodVisitor code = facade.visitMethod(PUBLIC_STATIC | Opcodes.ACC_SYNTHETIC, method, descriptor, null, null);
+        forward(code, descriptor, 0, isStatic, () -> code.visitFieldInsn(opcode, program, field, type));
+    }
+
+    private static boolean has(int access, int flag) {
+        return (access & flag) != 0;
+    }
+
+    private final class Adapter extends ClassVisitor {
+        private String name = "";
+        private boolean isMemberType;
+        private boolean isInner;
+
+        Adapter(ClassVisitor next) {
+            super(Opcodes.ASM9, next);
+        }
+
+        @Override
+        public void visit(
+                int version, int access, String className, String signature, String parent, String[] interfaces) {
+            name = className;
+            super.visit(version, access | Opcodes.ACC_PUBLIC, className, signature, parent, interfaces);
+            if (name.equals(program)) {
+                facade.visit(version, Opcodes.ACC_PUBLIC | Opcodes.ACC_SUPER, of(program), null, parent, null);
+                // A nestmate may use private members, which so keep their modifiers.
+                facade.visitNestHost(program);
+                super.visitNestMember(of(program));
+            }
+        }
+
+        @Override
+        public void visitSource(String source, String debug) {
+            super.visitSource(fileName, debug);
+        }
+
+        @Override
+        public void visitInnerClass(String inner, String outer, String simpleName, int access) {
+            boolean isMember = program.equals(outer);
+            if (isMember && inner.equals(name)) {
+                isMemberType = true;
+                isInner = !has(access, Opcodes.ACC_STATIC);
+            }
+            int opened = isMember ? (access & ~ACCESS) | PUBLIC_STATIC : access;
+            super.visitInnerClass(inner, outer, simpleName, opened);
+            if (name.equals(program)) {
+                facade.visitInnerClass(inner, outer, simpleName, opened);
+            }
+        }
+
+        @Override
+        public FieldVisitor visitField(int access, String field, String type, String signature, Object constant) {
+            if (name.equals(program) && !has(access, Opcodes.ACC_SYNTHETIC)) {
+                boolean isStatic = has(access, Opcodes.ACC_STATIC);
+                facade.visitField(PUBLIC_STATIC | (access & Opcodes.ACC_FINAL), field, type, signature, constant)
+                        .visitEnd();
+                int read = isStatic ? Opcodes.GETSTATIC : Opcodes.GETFIELD;
+                addAccessor(GETTER + field, "()" + type, isStatic, read, field, type);
+                int write = isStatic ? Opcodes.PUTSTATIC : Opcodes.PUTFIELD;
+                addAccessor(SETTER + field, "(" + type + ")V", isStatic, write, field, type);
+            }
+            return super.visitField(access, field, type, signature, constant);
+        }
+
+        @Override
+        public MethodVisitor visitMethod(
+                int access, String method, String descriptor, String signature, String[] thrown) {
+            int varargs = access & Opcodes.ACC_VARARGS;
+            int written = access;
+            if (name.equals(program) && !method.startsWith("<") && !has(access, Opcodes.ACC_SYNTHETIC)) {
+                boolean isStatic = has(access, Opcodes.ACC_STATIC);
+                int invoke = isStatic ? Opcodes.INVOKESTATIC : Opcodes.INVOKEVIRTUAL;
+                MethodVisitor code = facade.visitMethod(PUBLIC_STATIC | varargs, method, descriptor, signature, thrown);
+                forward(
+                        code,
+                        descriptor,
+                        0,
+                        isStatic,
+                        () -> code.visitMethodInsn(invoke, program, method, descriptor, false));
+            } else if (isMemberType && method.equals(CONSTRUCTOR)) {
+                // Kafka creates a partitioner or a serializer only through a public constructor.
+                written = (access & ~ACCESS) | Opcodes.ACC_PUBLIC;
+                if (isInner) {
+                    String shorter = descriptor.replace("(L" + program + ";", "(");
+                    MethodVisitor code = super.visitMethod(written, method, shorter, signature, thrown);
+                    forward(
+                            code,
+                            shorter,
+                            1,
+                            false,
+                            () -> code.visitMethodInsn(Opcodes.INVOKESPECIAL, name, method, descriptor, false));
+                    written |= Opcodes.ACC_SYNTHETIC;
+                }
+            }
+            return new CodeAdapter(super.visitMethod(written, method, descriptor, signature, thrown));
+        }
+    }
+
+    private final class CodeAdapter extends MethodVisitor {
+        CodeAdapter(MethodVisitor next) {
+            super(Opcodes.ASM9, next);
+        }
+
+        @Override
+        public void visitLineNumber(int line, Label start) {
+            lines.apply(line).ifPresent(reported -> super.visitLineNumber(reported, start));
+        }
+
+        /** Both the program and a typed line may assign a new client to {@code zk}, so they must share the variable. */
+        @Override
+        public void visitFieldInsn(int opcode, String owner, String field, String type) {
+            String atPrompt = owner.equals(internal(JavaFile.WORKBOOK)) ? clients.get(field) : null;
+            super.visitFieldInsn(opcode, atPrompt == null ? owner : internal(atPrompt), field, type);
+        }
+    }
+
+    private static final class Linker extends ClassVisitor {
+        Linker(ClassVisitor next) {
+            super(Opcodes.ASM9, next);
+        }
+
+        @Override
+        public MethodVisitor visitMethod(
+                int access, String method, String descriptor, String signature, String[] thrown) {
+            return new MethodVisitor(Opcodes.ASM9, super.visitMethod(access, method, descriptor, signature, thrown)) {
+                @Override
+                public void visitFieldInsn(int opcode, String owner, String field, String type) {
+                    boolean isFacade = owner.startsWith(PROGRAM_PREFIX)
+                            && owner.substring(PROGRAM_PREFIX.length()).matches("\\d+" + SUFFIX);
+                    if (!isFacade) {
+                        super.visitFieldInsn(opcode, owner, field, type);
+                    } else if (opcode == Opcodes.GETSTATIC) {
+                        super.visitMethodInsn(Opcodes.INVOKESTATIC, owner, GETTER + field, "()" + type, false);
+                    } else {
+                        super.visitMethodInsn(Opcodes.INVOKESTATIC, owner, SETTER + field, "(" + type + ")V", false);
+                    }
+                }
+            };
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package quorumbook.repl.engine.program;
+
+import com.sun.source.tree.ClassTree;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.engine.advice.Advice;
+import quorumbook.repl.engine.result.CompileProblem;
+import quorumbook.repl.engine.result.Evaluation;
+import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.input.Declaration;
+import quorumbook.repl.input.ParsedInput;
+import quorumbook.repl.input.ParsedMembers;
+
+/** What the prompt says about a member of a program, in the words that JShell has for a snippet. */
+public final class TypedMember {
+    private static final Pattern SYMBOL = Pattern.compile("symbol:\\s+(.*)");
+
+    private TypedMember() {}
+
+    /**
+     * The member is rejected unless declarations that may still come would correct all of its errors.
+     *
+     * @param change created or modified
+     * @param errors those that javac has found in the member, with their positions in its text
+     */
+    public static Evaluation evaluation(ParsedInput member, String change, List<CompileProblem> errors) {
+        List<CompileProblem> causes = Advice.causes(errors, List.of());
+        if (!causes.stream().allMatch(TypedMember::mayBeDeclaredLater)) {
+            return new Evaluation(List.of(new Result.Rejected(member.text(), causes, Optional.empty())));
+        }
+        List<String> missing =
+                causes.stream().map(TypedMember::missing).distinct().toList();
+        List<Result> results = new ArrayList<>(List.of(declared(member, change, missing)));
+        Advice.aboutMissing(missing).map(Result.Note::new).ifPresent(results::add);
+        return new Evaluation(results);
+    }
+
+    /** A name after a dot belongs to another class, which no later declaration of the program changes. */
+    private static boolean mayBeDeclaredLater(CompileProblem error) {
+        String name = error.marked().replaceFirst("^this(?:\\.|::)", "");
+        boolean isUnknown =
+                error.unresolvedName().isPresent() || error.message().contains("cannot find symbol");
+        boolean fitsNoOverload = error.code().startsWith("cant.apply.symbol") && !name.startsWith("new ");
+        return error.code().equals("doesnt.exist") || ((isUnknown || fitsNoOverload) && !name.matches("(?s).*[.:].*"));
+    }
+
+    private static String missing(CompileProblem error) {
+        return SYMBOL.matcher(error.message())
+                .results()
+                .map(symbol -> symbol.group(1).strip())
+                .findFirst()
+                .or(() -> error.unresolvedName().map(name -> "class " + name))
+                .or(() -> Advice.wantedOverload(error.message()))
+                .orElse(error.marked());
+    }
+
+    public static Result declared(ParsedInput member, String change, List<String> missing) {
+        if (!member.isDeclaration()) {
+            return new Result.Done(member.text());
+        }
+        String names = member.declarations().stream().map(Declaration::label).collect(Collectors.joining(", "));
+        return new Result.Declared(member.text(), Texts.of(kind(member)), names, change, missing);
+    }
+
+    private static String kind(ParsedInput member) {
+        return ParsedMembers.ofSnippets(member.text())
+                .first(ClassTree.class)
+                .map(type -> switch (type.getKind()) {
+                    case ANNOTATION_TYPE -> "annotation interface";
+                    default -> type.getKind().name().toLowerCase(Locale.ROOT);
+                })
+                .orElse(member.isMethod() ? "method" : "variable");
+    }
+}

@@ -1,0 +1,163 @@
+package quorumbook.repl.engine.shell;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import jdk.jshell.ImportSnippet;
+import jdk.jshell.JShell;
+import jdk.jshell.MethodSnippet;
+import jdk.jshell.PersistentSnippet;
+import jdk.jshell.Snippet;
+import jdk.jshell.TypeDeclSnippet;
+import jdk.jshell.VarSnippet;
+import quorumbook.agent.protocol.GeneratedNames;
+import quorumbook.repl.engine.program.Part;
+import quorumbook.repl.engine.program.ProgramClass;
+import quorumbook.repl.engine.program.PromptFacade;
+import quorumbook.repl.input.Declaration;
+import quorumbook.repl.input.JavaWords;
+import quorumbook.repl.input.ParsedInput;
+
+/**
+ * The members of programs' classes that count as definitions of a session, like its snippets. Of two definitions with one signature,
+ * the later one holds. JShell sees a member through an import, which is made when a snippet first mentions the name.
+ */
+final class ProgramMembers {
+    private final JShell shell;
+    private final Consumer<String> preload;
+
+    /** The oldest first. Those of other exercises stay, as helpers. */
+    private final Map<Part, ProgramClass> members = new LinkedHashMap<>();
+
+    /** Whether the learner's snippets may use a name that is not imported from its latest class. */
+    private boolean hasChanged;
+
+    /** @param preload evaluates a snippet of ours */
+    ProgramMembers(JShell shell, Consumer<String> preload) {
+        this.shell = shell;
+        this.preload = preload;
+    }
+
+    Stream<ParsedInput> inputs() {
+        return members.keySet().stream().map(Part::input);
+    }
+
+    boolean contains(Part part) {
+        return members.containsKey(part);
+    }
+
+    /** Makes these parts definitions, in place of the snippets and members that they declare again. */
+    void add(List<Part> parts, ProgramClass owner) {
+        List<Declaration> declared = parts.stream()
+                .flatMap(each -> each.input().declarations().stream())
+                .toList();
+        shell.snippets()
+                .filter(each -> shell.status(each).isActive() && !isOwnImport(each))
+                .filter(each -> declared.stream().anyMatch(declaration -> replaces(declaration, each)))
+                // JShell can crash when it recompiles a method whose parameter's type is gone.
+                .sorted(Comparator.comparing(each -> !(each instanceof MethodSnippet)))
+                .toList()
+                .forEach(each -> LearnerCode.drop(shell, each));
+        members.entrySet()
+                .removeIf(old -> old.getValue() != owner
+                        && (old.getKey().input().isInitializerBlock()
+                                || declared.stream().anyMatch(old.getKey().input()::replaces)));
+        parts.forEach(each -> members.put(each, owner));
+        hasChanged = true;
+    }
+
+    /** The class has its own copies of the predefined overloads of a method. */
+    private static boolean replaces(Declaration member, Snippet snippet) {
+        if (!(snippet instanceof PersistentSnippet named) || !named.name().equals(member.name())) {
+            return false;
+        }
+        return switch (member.kind()) {
+            case METHOD ->
+                snippet instanceof MethodSnippet
+                        && (LocalShell.isPreloaded(snippet)
+                                || ParsedInput.of(SnippetEdits.written(snippet.source()))
+                                        .replaces(member));
+            case VARIABLE -> snippet instanceof VarSnippet;
+            case TYPE, IMPORT -> snippet instanceof TypeDeclSnippet || snippet instanceof ImportSnippet;
+        };
+    }
+
+    /** Takes note of a snippet that JShell has accepted. One import brings all members of a name, so they all go. */
+    void removeReplacedBy(String snippet) {
+        if (!members.isEmpty()) {
+            Declaration.in(snippet).stream()
+                    .filter(declared -> inputs().anyMatch(each -> each.replaces(declared)))
+                    .forEach(declared -> remove(declared.name()));
+        }
+    }
+
+    /** Tells whether there was a member of that name. */
+    boolean remove(String name) {
+        shell.imports()
+                .filter(each -> isOwnImport(each) && each.name().equals(name))
+                .toList()
+                .forEach(each -> LearnerCode.drop(shell, each));
+        return members.keySet().removeIf(each -> each.input().names().contains(name));
+    }
+
+    void clear() {
+        members.clear();
+    }
+
+    private static boolean isOwnImport(Snippet snippet) {
+        return snippet instanceof ImportSnippet imported
+                && imported.fullname().startsWith(GeneratedNames.PROGRAM_PREFIX);
+    }
+
+    /** Imports the members that the source mentions. */
+    void importFor(String source) {
+        if (!members.isEmpty()) {
+            importAll(new JavaWords(source).names().collect(Collectors.toSet())::contains);
+        }
+    }
+
+    /** Also imports those whose name begins as the last word of the source does. */
+    void importForCompletion(String source) {
+        String lastWord = source.replaceFirst("(?s)^.*[^\\p{javaJavaIdentifierPart}]", "");
+        importFor(source);
+        importAll(name -> name.startsWith(lastWord));
+    }
+
+    /** Has the earlier snippets use the latest classes. */
+    void updateImports(Stream<Snippet> learnersSnippets) {
+        if (hasChanged) {
+            hasChanged = false;
+            String sources = learnersSnippets.map(Snippet::source).collect(Collectors.joining("\n"));
+            if (!sources.isEmpty()) {
+                importFor(sources);
+            }
+        }
+    }
+
+    /** Types are always imported, because JShell writes their plain names when it declares a variable for a value. */
+    private void importAll(Predicate<String> isMentioned) {
+        Map<String, String> byKey = new LinkedHashMap<>();
+        members.forEach((part, owner) -> {
+            for (Declaration each : part.input().declarations()) {
+                if (each.kind() == Declaration.Kind.TYPE) {
+                    byKey.put("type " + each.name(), "import %s.%s;".formatted(owner.name(), each.name()));
+                } else if (isMentioned.test(each.name())) {
+                    byKey.put(
+                            each.name(), "import static %s.%s;".formatted(PromptFacade.of(owner.name()), each.name()));
+                }
+            }
+        });
+        Set<String> present = shell.imports().map(Snippet::source).collect(Collectors.toCollection(HashSet::new));
+        List<String> missing = new ArrayList<>(byKey.values());
+        missing.removeAll(present);
+        missing.forEach(preload);
+    }
+}

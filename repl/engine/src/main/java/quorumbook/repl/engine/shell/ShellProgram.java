@@ -1,0 +1,235 @@
+package quorumbook.repl.engine.shell;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import jdk.jshell.JShell;
+import jdk.jshell.VarSnippet;
+import jdk.jshell.spi.ExecutionControl;
+import quorumbook.agent.protocol.GeneratedNames;
+import quorumbook.repl.engine.declaration.CallTarget;
+import quorumbook.repl.engine.declaration.DeclarationLog;
+import quorumbook.repl.engine.program.Part;
+import quorumbook.repl.engine.program.ProgramClass;
+import quorumbook.repl.engine.program.ProgramJavac;
+import quorumbook.repl.engine.program.ProgramParts;
+import quorumbook.repl.engine.program.PromptFacade;
+import quorumbook.repl.engine.program.TypedMember;
+import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.engine.source.ClassFile;
+import quorumbook.repl.engine.source.SnippetLine;
+import quorumbook.repl.engine.source.SourceClasses;
+import quorumbook.repl.input.JavaSources;
+
+/**
+ * The program of a shell. Its class is compiled and loaded first. Its inputs are then evaluated in their order like any others, and this
+ * class answers for those that the program's class has taken, so that JShell gets only the rest.
+ */
+final class ShellProgram {
+    private final JShell shell;
+    private final AgentExecutionControl control;
+    private final SourceClasses sources;
+    private final DeclarationLog log;
+    private final ProgramMembers members;
+
+    /** Threads may still run the code of any of them. */
+    private final List<ProgramClass> classes = new ArrayList<>();
+
+    /** The parts whose inputs have not been evaluated yet. */
+    private final Set<Part> pending = new HashSet<>();
+
+    private ProgramJavac.Outcome latest = ProgramJavac.Outcome.NO_CLASS;
+    private List<String> neededVariables = List.of();
+    private int versions;
+
+    ShellProgram(
+            JShell shell,
+            AgentExecutionControl control,
+            SourceClasses sources,
+            DeclarationLog log,
+            ProgramMembers members) {
+        this.shell = shell;
+        this.control = control;
+        this.sources = sources;
+        this.log = log;
+        this.members = members;
+    }
+
+    ProgramMembers members() {
+        return members;
+    }
+
+    /** Compiles and loads the class, and returns the texts of its members. None of the program runs. */
+    List<String> declare(ProgramParts parts) {
+        pending.clear();
+        neededVariables = parts.neededVariables();
+        latest = ProgramJavac.hasMembers(parts) ? javac(parts).compile() : ProgramJavac.Outcome.NO_CLASS;
+        latest.compiled().ifPresent(this::install);
+        return currentMembers().map(Part::text).toList();
+    }
+
+    ProgramJavac javac(ProgramParts parts) {
+        for (String input : parts.sourceFiles()) {
+            // Its errors are reported when its turn comes.
+            if (!sources.inputs().contains(input)) {
+                sources.define(input, JavaSources.of(input).orElseThrow());
+            }
+        }
+        String name = GeneratedNames.PROGRAM_PREFIX + ++versions;
+        return new ProgramJavac(
+                parts, name.substring(name.indexOf('.') + 1), sources.compilerForProgram(), sources.imports());
+    }
+
+    private void install(ProgramClass compiled) {
+        Map<String, String> clients = shell.variables()
+                .filter(LocalShell::isPreloaded)
+                .collect(Collectors.toMap(
+                        VarSnippet::name,
+                        each -> shell.sourceCodeAnalysis().wrapper(each).fullClassName()));
+        List<ClassFile> files = compiled.classFiles(clients);
+        sources.addToClassPath(files);
+        control.loadProgram(files.stream().collect(Collectors.toMap(ClassFile::binaryName, ClassFile::bytes)));
+        classes.add(compiled);
+        members.add(compiled.members(), compiled);
+        compiled.members().forEach(each -> log.add(each.text(), new Result.Done(each.text())));
+        compiled.rejections().forEach((part, rejection) -> log.add(part.text(), rejection));
+        pending.addAll(compiled.members());
+        pending.addAll(compiled.rejections().keySet());
+        pending.addAll(compiled.skipped());
+    }
+
+    private Stream<Part> currentMembers() {
+        return latest.compiled().stream().flatMap(each -> each.members().stream());
+    }
+
+    boolean isClass() {
+        return latest.compiled().isPresent();
+    }
+
+    /** Empty unless the program runs as snippets because javac has refused its class. */
+    List<Result.Rejected> refusals() {
+        return latest.refusals();
+    }
+
+    /** Whether the task's methods need the variable of that name. */
+    boolean needs(String variable) {
+        return neededVariables.contains(variable);
+    }
+
+    /** Whether {@link #take} would answer for that snippet. */
+    boolean has(String snippet) {
+        return find(snippet).isPresent();
+    }
+
+    /** A variable that is entered a second time is a new variable, whose initializer runs. */
+    private Optional<Part> find(String snippet) {
+        return currentMembers()
+                .filter(each -> each.is(snippet))
+                .filter(each -> pending.contains(each)
+                        || (members.contains(each) && !each.input().isVariable()))
+                .findFirst()
+                .or(() -> pending.stream().filter(each -> each.is(snippet)).findAny());
+    }
+
+    /**
+     * The result of a snippet that JShell must not get.
+     *
+     * @param whole all that was typed, which problems are placed in
+     * @param offset where in it the snippet begins
+     */
+    Optional<Result> take(String snippet, String whole, int offset) {
+        return find(snippet).map(part -> {
+            ProgramClass compiled = latest.compiled().orElseThrow();
+            pending.remove(part);
+            Result.Rejected rejection = compiled.rejections().get(part);
+            if (rejection != null) {
+                int start = offset + snippet.length() - snippet.stripLeading().length();
+                return new Result.Rejected(
+                        part.text(),
+                        rejection.problems().stream()
+                                .map(each -> each.movedTo(whole, start + each.from()))
+                                .toList(),
+                        Optional.empty());
+            }
+            if (!compiled.members().contains(part)) {
+                return new Result.Done(part.text());
+            }
+            // An earlier version may have been evaluated as a snippet since the class was loaded.
+            members.add(List.of(part), compiled);
+            return TypedMember.declared(part.input(), "created", List.of());
+        });
+    }
+
+    /**
+     * The error that has taken a method of that call out of the class.
+     *
+     * @param declarations JShell's errors for those that could not be parsed are among them
+     */
+    Optional<Result> errorBehind(String call, List<CallTarget> declarations) {
+        return latest.compiled().stream()
+                .flatMap(compiled -> compiled.brokenPartsBehind(call).stream()
+                        .flatMap(part -> Optional.<Result>ofNullable(
+                                compiled.rejections().get(part))
+                                .or(() -> syntaxError(part, declarations))
+                                .stream()))
+                .findFirst();
+    }
+
+    private static Optional<Result> syntaxError(Part part, List<CallTarget> declarations) {
+        return declarations.stream()
+                .filter(each -> !each.errors().isEmpty() && part.input().names().contains(each.name()))
+                .findFirst()
+                .map(each -> new Result.Rejected(each.input(), each.errors(), Optional.empty()));
+    }
+
+    /** Reading them creates the program's instance in the snippets' JVM. If that fails, they have no values. */
+    List<Variable> fields() {
+        List<Variable> fields = new ArrayList<>();
+        boolean hasFailed = false;
+        for (Part part : currentMembers().filter(members::contains).toList()) {
+            ProgramClass compiled = latest.compiled().orElseThrow();
+            for (Map.Entry<String, String> field : compiled.fieldsOf(part).entrySet()) {
+                Optional<String> value = hasFailed ? Optional.empty() : valueOf(compiled, field.getKey());
+                hasFailed = value.isEmpty();
+                fields.add(new Variable(field.getValue(), field.getKey(), value.orElse("?")));
+            }
+        }
+        return fields;
+    }
+
+    private Optional<String> valueOf(ProgramClass compiled, String field) {
+        try {
+            return Optional.of(GeneratedNames.removedFrom(
+                    control.invoke(PromptFacade.of(compiled.name()), PromptFacade.getter(field))));
+        } catch (ExecutionControl.ExecutionControlException e) {
+            // The learner sees the exception at the first use of the program.
+            return Optional.empty();
+        }
+    }
+
+    Optional<SnippetLine> line(String className, int line) {
+        return classes.stream()
+                .flatMap(each -> each.line(className, line).stream())
+                .findFirst();
+    }
+
+    List<Result.Rejected> errorsIn(int release) {
+        return latest.compiled()
+                .map(each -> each.errorsIn(sources.compilerForProgram().checking(release)))
+                .orElse(List.of());
+    }
+
+    /** Only for a shell that has run nothing. */
+    void clear() {
+        latest = ProgramJavac.Outcome.NO_CLASS;
+        pending.clear();
+        classes.clear();
+        members.clear();
+        sources.clearProgramClasses();
+    }
+}

@@ -1,0 +1,147 @@
+package quorumbook.repl.workbook.program;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import quorumbook.repl.engine.program.TypedMember;
+import quorumbook.repl.engine.result.CompileProblem;
+import quorumbook.repl.engine.result.Evaluation;
+import quorumbook.repl.input.JavaWords;
+import quorumbook.repl.input.ParsedInput;
+import quorumbook.repl.input.ParsedMembers;
+import quorumbook.repl.input.ProgramSource;
+
+/**
+ * The members of the program's class in one text that was typed or pasted. JShell does not get them, because it would refuse valid
+ * Java. They are compiled where they will stand: in the program.
+ */
+final class TypedMembers {
+    /** Nobody types these for an experiment. */
+    private static final Pattern FIELD_MODIFIER =
+            Pattern.compile("[^=]*\\b(?:private|protected|public|volatile|transient)\\b");
+
+    private static final Pattern ANY_MODIFIER = Pattern.compile("[^=]*\\b(?:static|final)\\b");
+
+    private final LearnerProgram program;
+    private final Examples examples;
+    private final String text;
+    private @Nullable List<ParsedInput> inputs;
+
+    /** The program with all members of the text. One compilation then judges them all. */
+    private @Nullable Compiled together;
+
+    private record Compiled(String text, List<CompileProblem> errors) {
+        /** With their positions in the member. Empty if a later version has replaced it. */
+        Optional<List<CompileProblem>> errorsOf(ParsedInput member) {
+            String code = member.terminated();
+            int start = text.lastIndexOf(code);
+            return start < 0
+                    ? Optional.empty()
+                    : Optional.of(errors.stream()
+                            .filter(each -> start <= each.from() && each.from() < start + code.length())
+                            .map(each -> each.movedTo(code, each.from() - start))
+                            .toList());
+        }
+    }
+
+    TypedMembers(LearnerProgram program, Examples examples, String text) {
+        this.program = program;
+        this.examples = examples;
+        this.text = text;
+    }
+
+    /** It has the comments between the inputs. */
+    String text() {
+        return text;
+    }
+
+    private List<ParsedInput> inputs() {
+        if (inputs == null) {
+            inputs = new ProgramSource(text, program.reader()).inputs();
+        }
+        return inputs;
+    }
+
+    /** A variable or a block may also be an experiment, which JShell runs at once. */
+    boolean contains(ParsedInput input) {
+        boolean isCandidate = input.isDeclaration() || input.isInitializerBlock();
+        if (!isCandidate
+                || examples.contain(input.text())
+                || ParsedMembers.ofSnippets(input.text()).hasErrors()) {
+            return false;
+        }
+        if (isMethodOrType(input) || input.usesThis()) {
+            return true;
+        }
+        String code = new JavaWords(input.text()).code();
+        List<ParsedInput> methodsAndTypes =
+                inputs().stream().filter(TypedMembers::isMethodOrType).toList();
+        if (input.isInitializerBlock()) {
+            return code.startsWith("static") || (!methodsAndTypes.isEmpty() && !callsTask(input));
+        }
+        List<ParsedInput> users = Stream.concat(
+                        methodsAndTypes.stream(), inputs().stream().filter(ParsedInput::isInitializerBlock))
+                .toList();
+        return FIELD_MODIFIER.matcher(code).lookingAt()
+                || (!methodsAndTypes.isEmpty()
+                        && (ANY_MODIFIER.matcher(code).lookingAt()
+                                || ParsedInput.neededBy(users, inputs()).contains(input)));
+    }
+
+    private static boolean isMethodOrType(ParsedInput input) {
+        return input.isDeclaration() && !input.isVariable() && !input.isImport();
+    }
+
+    private boolean callsTask(ParsedInput block) {
+        return program.requiredNames().stream().anyMatch(name -> block.uses().contains(name + "("));
+    }
+
+    /** Whether no other member follows it in the text. */
+    boolean isLast(ParsedInput member) {
+        return inputs().subList(inputs().lastIndexOf(member) + 1, inputs().size()).stream()
+                .noneMatch(this::contains);
+    }
+
+    /** Judges a member. Nothing runs, and the file stays as it is. */
+    Evaluation compile(ParsedInput member) {
+        if (together == null) {
+            together = compileWith(inputs().stream()
+                    .filter(each -> each.isImport() || contains(each))
+                    .toList());
+        }
+        List<CompileProblem> errors = together.errorsOf(member)
+                .or(() -> compileWith(List.of(member)).errorsOf(member))
+                .orElse(List.of());
+        boolean isNew = program.saved().declarations().stream().noneMatch(member::redefines);
+        return TypedMember.evaluation(member, isNew ? "created" : "modified", errors);
+    }
+
+    private Compiled compileWith(List<ParsedInput> added) {
+        ProgramSource edited = program.saved();
+        for (ParsedInput each : added) {
+            edited = SourceEdits.with(edited, each, List.of(), earlierVersionsOfBlock(each));
+        }
+        List<String> helpers = ParsedInput.texts(program.helpersOf(edited.inputs()));
+        return new Compiled(edited.text(), program.compiler().allErrors(edited.text(), helpers));
+    }
+
+    /** A block has no name. It replaces the same block, and one from another text that sets up one of the same fields. */
+    Predicate<ParsedInput> earlierVersionsOfBlock(ParsedInput typed) {
+        if (!typed.isInitializerBlock()) {
+            return any -> false;
+        }
+        List<ParsedInput> variables = new ArrayList<>(program.saved().declarations());
+        variables.removeIf(each -> !each.isVariable());
+        List<ParsedInput> fields = variables.stream().filter(typed::needs).toList();
+        return old -> old.equals(typed)
+                || (old.isInitializerBlock()
+                        && !inputs().contains(old)
+                        && !Collections.disjoint(
+                                fields, variables.stream().filter(old::needs).toList()));
+    }
+}
