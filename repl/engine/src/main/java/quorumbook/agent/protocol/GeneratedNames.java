@@ -27,4 +27,8 @@ public final class GeneratedNames {
         return className.startsWith(PROGRAM_PREFIX)
                 && className.substring(PROGRAM_PREFIX.length()).matches("\\d+");
     }
+
+public static String simpleNameOfProgram(int version) {
+ return PROGRAM_PREFIX.substring(PROGRAM_PREFIX.indexOf('.') + 1) + version;
+}
 }

@@ -39,7 +39,10 @@ record CommonMistakes(CompileProblem problem, String source) {
         if (problem.isSyntaxError()) {
             return syntax();
         }
-        if (code.startsWith("unreported.exception")) {
+        if (found("\\s(Program)\\scannot\\sbe\\sconverted").isPresent()) {
+ return say("Here \"this\" is your whole program, which implements no interface. Pass one of its methods instead, as in this::process.");
+}
+if (code.startsWith("unreported.exception")) {
             return Optional.of(checkedException());
         }
         return switch (code) {
@@ -199,7 +202,7 @@ record CommonMistakes(CompileProblem problem, String source) {
     }
 
     private Optional<String> thisOutsideAClass() {
-        if (around().stream().anyMatch(ClassTree.class::isInstance)) {
+        if (around().stream().anyMatch(each -> each instanceof ClassTree || (each instanceof MethodTree method && method.getModifiers().getFlags().contains(Modifier.STATIC)))) {
             return say("A static method has no \"this\". Remove static from the method, or use another object.");
         }
         return problem.lineText().matches(".*synchronized\\s*\\(\\s*this.*")
@@ -238,9 +241,6 @@ record CommonMistakes(CompileProblem problem, String source) {
                     case "byte[]>int" -> convert("Integer.parseInt(new String(bytes))");
                     case "String>int" -> convert("Integer.parseInt(text)");
                     case "int>String", "long>String" -> convert("String.valueOf(number)");
-                    case "Program>Watcher" ->
-                        say(
-                                "Here \"this\" is your whole program, which implements no interface. Pass one of its methods instead, as in this::process.");
                     case "Stat>int" -> convert("stat.getVersion()");
                     case "ConsumerRecord>String" -> convert("record.value()");
                     case "Stat>boolean" -> say(STAT_IS_NO_BOOLEAN);

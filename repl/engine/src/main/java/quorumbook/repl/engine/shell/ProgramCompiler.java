@@ -1,5 +1,6 @@
 package quorumbook.repl.engine.shell;
 
+import quorumbook.agent.protocol.GeneratedNames;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -185,7 +186,7 @@ public final class ProgramCompiler {
                     boolean isMember = edited.map(input -> ParsedInput.of(input.text()))
                             .filter(input -> input.isDeclaration() || input.isInitializerBlock())
                             .isPresent();
-                    String opening = "class Program {" + shell.classBody(draft(others, used))
+                    String opening = "class " + GeneratedNames.simpleNameOfProgram(0) + " {" + shell.classBody(draft(others, used))
                             + (isMember ? "\n" : "\nvoid $statements() throws Throwable {\n");
                     return question.apply(
                             shell.shell(),

@@ -1,5 +1,6 @@
 package quorumbook.repl.engine.shell;
 
+import java.util.Optional;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -31,7 +32,10 @@ import quorumbook.repl.input.ParsedInput;
  * the later one holds. JShell sees a member through an import, which is made when a snippet first mentions the name.
  */
 final class ProgramMembers {
-    private final JShell shell;
+    /** A type and a method or field may have the same name, and have separate imports. */
+ private static final String TYPE = "type ";
+
+private final JShell shell;
     private final Consumer<String> preload;
 
     /** The oldest first. Those of other exercises stay, as helpers. */
@@ -148,16 +152,24 @@ final class ProgramMembers {
         members.forEach((part, owner) -> {
             for (Declaration each : part.input().declarations()) {
                 if (each.kind() == Declaration.Kind.TYPE) {
-                    byKey.put("type " + each.name(), "import %s.%s;".formatted(owner.name(), each.name()));
+                    byKey.put(TYPE + each.name(), "import %s.%s;".formatted(owner.name(), each.name()));
                 } else if (isMentioned.test(each.name())) {
                     byKey.put(
                             each.name(), "import static %s.%s;".formatted(PromptFacade.of(owner.name()), each.name()));
                 }
             }
         });
-        Set<String> present = shell.imports().map(Snippet::source).collect(Collectors.toCollection(HashSet::new));
-        List<String> missing = new ArrayList<>(byKey.values());
-        missing.removeAll(present);
-        missing.forEach(preload);
+        Map<String, ImportSnippet> present = shell.imports()
+ .filter(ProgramMembers::isOwnImport)
+ .collect(Collectors.toMap(each -> (each.isStatic() ? "" : TYPE) + each.name(), each -> each));
+ byKey.forEach((key, wanted) -> {
+  Optional<ImportSnippet> old = Optional.ofNullable(present.get(key));
+  if (old.filter(each -> each.source().equals(wanted)).isEmpty()) {
+   // JShell compiles the users of a name again when its import is dropped, but not when that is replaced.
+   old.ifPresent(each -> LearnerCode.drop(shell, each));
+   preload.accept(wanted);
+  }
+ });
+
     }
 }

@@ -80,10 +80,8 @@ final class ShellProgram {
                 sources.define(input, JavaSources.of(input).orElseThrow());
             }
         }
-        String name = GeneratedNames.PROGRAM_PREFIX + ++versions;
-        return new ProgramJavac(
-                parts, name.substring(name.indexOf('.') + 1), sources.compilerForProgram(), sources.imports());
-    }
+        return new ProgramJavac(parts, GeneratedNames.simpleNameOfProgram(++versions), sources.compilerForProgram(), sources.imports());
+}
 
     private void install(ProgramClass compiled) {
         Map<String, String> clients = shell.variables()

@@ -21,7 +21,7 @@ class ProgramWarningsTest {
             2 | changes s       | var s = new Properties()~s.put("a", "b")~void run() { use(s); }
             1 | changes s       | var s = new Properties(); s.put("a", "b");~void run() { use(s); }
             3 | changes n       | int n;~void run() { use(n); }~if (true) { n += 2; }
-            2 | changes n       | int[] n = {0};~static { n[0] = 1; }~void run() { use(n); }
+            2 | changes n | int[] n = {0};~n[0] = 1;~void run() { use(n); }
             4 | changes n       | int n;~void init() { n = 1; }~void run() { use(n); }~init();
             3 | changes s       | List s;~void fill(List to) { to.add(1); }~fill(s);~void run() { use(s); }
             2 | changes n       | class A { static int n; void run() { use(n); } }~A.n = 1;
@@ -43,6 +43,7 @@ class ProgramWarningsTest {
             strings = {
                 "int n;~void run() { n++; }~run();~System.out.println(n);",
                 "int n;~n = 1;~void run(int n) { use(n); }",
+"int[] n = {0};~static { n[0] = 1; }~{ n[0]++; }~void run() { use(n); }",
                 "void run(int a) {}~void run(long a) {}",
                 "class A { void run() {} }~void run() { new A().run(); }",
                 "class A { C c; void open() { c = new C(); } void run() { open(); c.a(); } void main() { open(); } }",

@@ -20,7 +20,7 @@ import quorumbook.repl.engine.tools.LiveCluster;
 @Tag("slow")
 class JavaLevelTest {
     private static List<String> refusedLines(String submission, int level) {
-        return JavaLevel.refusals(submission, level, List.of(), Connections.none()).stream()
+        return JavaLevel.refusals(submission, level, LiveCluster.learnersJars(), Connections.none()).stream()
                 .map(JavaLevel.Refusal::text)
                 .toList();
     }
@@ -50,7 +50,7 @@ class JavaLevelTest {
                 void greet() { IO.println("hello"); }
                 """;
 
-        assertThat(JavaLevel.refusals(submission, 17, List.of(), Connections.none()))
+        assertThat(JavaLevel.refusals(submission, 17, LiveCluster.learnersJars(), Connections.none()))
                 .extracting(each -> each.line() + " needs " + each.needs())
                 .containsExactly("2 needs 21", "4 needs 25");
     }

@@ -203,7 +203,7 @@ public final class ProgramEdits {
                 typed,
                 ProgramSource.commentsAbove(typed, typedMembers.text()),
                 typedMembers.earlierVersionsOfBlock(typed).or(supersededBy(typed)::contains));
-        program.loader().noteDefined(lesson, List.of(typed));
+        program.loader().noteTyped(lesson, typed);
         notices.noteChanged();
     }
 

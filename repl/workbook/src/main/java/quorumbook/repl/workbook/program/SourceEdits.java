@@ -67,8 +67,7 @@ public final class SourceEdits {
                         .strip();
     }
 
-    /** Imports go to the top, and the rest after the last member. A variable goes before its first use, but need not pass other
-     * variables for the sake of a method. */
+    /** Imports go to the top. Fields and initializer blocks go below the earlier ones, but above what runs with them. The rest goes last. */
     private static int usualPlace(ProgramSource program, ParsedInput typed) {
         if (typed.isImport() && !program.placed().isEmpty()) {
             return program.placed().stream()
@@ -77,19 +76,27 @@ public final class SourceEdits {
                     .max()
                     .orElse(program.startOfComments(program.placed().get(0)));
         }
-        int end = matching(program, each -> program.declarations().contains(each) || each.isInitializerBlock())
-                .mapToInt(Placed::end)
-                .max()
-                .orElse((int) program.text().lines().count());
-        boolean usesVariables =
-                program.declarations().stream().anyMatch(each -> each.isVariable() && typed.needs(each));
-        return matching(program, each -> typed.isVariable() && each.needs(typed) && !(usesVariables && each.isMethod()))
-                .map(program::startOfComments)
-                .findFirst()
-                .orElse(end);
-    }
+        Predicate<ParsedInput> isMember = each -> program.declarations().contains(each) || each.isInitializerBlock();
+ int end = matching(program, isMember).mapToInt(Placed::end).max().orElse((int) program.text().lines().count());
+ if (!isInitializer(typed)) {
+  return end;
+ }
+ int firstMember = matching(program, isMember.and(each -> !each.isImport())).map(program::startOfComments).findFirst().orElse(end);
+ // A statement may prepare a variable that the typed code uses.
+ boolean usesPreparedVariable = program.declarations().stream()
+  .filter(each -> each.isVariable() && typed.needs(each))
+  .anyMatch(variable -> program.inputs().stream().anyMatch(each -> !isMember.test(each) && each.needs(variable)));
+ int usual = usesPreparedVariable ? (int) program.text().lines().count()
+  : matching(program, isMember.and(SourceEdits::isInitializer)).mapToInt(Placed::end).max().orElse(firstMember);
+ return matching(program, each -> each.needs(typed) && (isInitializer(each) || !isMember.test(each)))
+  .mapToInt(program::startOfComments).reduce(usual, Math::min);
+}
 
-    /**
+private static boolean isInitializer(ParsedInput input) {
+ return input.isVariable() || input.isInitializerBlock();
+}
+
+/**
      * Members may stand in any order, except that fields are initialized from the top down. So this moves up the variables that an
      * initializer now needs. Nothing moves down, so no use loses its declaration.
      */

@@ -37,12 +37,11 @@ class SourceEditsTest {
     }
 
     @Test
-    void aVariableStandsBeforeItsUseButAfterWhatItsInitializerNeeds() {
-        assertThat(with("// uses n\nint f() { return n; }\n", "int n = 1"))
+    void aVariableStandsBeforeItsUseButAfterTheVariablesThatItNeeds() {
+assertThat(with("// uses n\nint f() { return n; }\n", "int n = 1"))
                 .isEqualTo("int n = 1;\n\n// uses n\nint f() { return n; }\n");
-        assertThat(with("int n = 1;\nint f() { return 2; }\n", "int n = f();"))
-                .isEqualTo("int f() { return 2; }\n\nint n = f();\n");
-    }
+        assertThat(with("int n = 1;\nint k = 2;\n", "int n = k;")).isEqualTo("int k = 2;\n\nint n = k;\n");
+}
 
     @Test
     void theImplementationThatWasTypedLastComesLast() {
@@ -78,12 +77,6 @@ class SourceEditsTest {
     }
 
     @Test
-    void aCallerMovesBelowAllOverloadsOfWhatItCalls() {
-        assertThat(with("void g() {}\nvoid f() {}\nvoid g(int n) {}\n", "void f() { g(1); }"))
-                .endsWith("void g(int n) {}\n\nvoid f() { g(1); }\n");
-    }
-
-    @Test
     void aProgramHidesAnOverloadFromElsewhereUnlessItCallsIt() {
         List<ParsedInput> program = List.of(ParsedInput.of("void lead(Term term) { lead(); lead(term); }"));
 
@@ -97,12 +90,13 @@ class SourceEditsTest {
     }
 
     @Test
-    void aMethodMovesBelowAVariableThatItNowUsesAndKeepsItsComment() {
-        assertThat(with("// task\n\n// about f\nvoid f() {}\n\nint n;\n", "void f() { n++; }"))
-                .isEqualTo("// task\n\nint n;\n\n// about f\nvoid f() { n++; }\n");
-    }
+    void noMemberMovesForTheSakeOfAMethodOrAType() {
+ String rest = "\nvoid g(int n) {}\nint n;\nenum State { NEW }\n";
 
-    @Test
+ assertThat(with("// about f\nvoid f() {}" + rest, "void f() { g(n + State.NEW.ordinal()); }")).isEqualTo("// about f\nvoid f() { g(n + State.NEW.ordinal()); }" + rest);
+}
+
+@Test
     void localVariablesAndMembersAreNotNeededFromOutside() {
         assertThat(ParsedInput.of("void f(int path) { { int a = path; } var stat = a; map.put(stat, read()); }")
                         .uses())
@@ -124,20 +118,24 @@ class SourceEditsTest {
     }
 
     @Test
-    void aRetypedRecordStaysAboveItsUse() {
-        String program = with("record Job(String id) {}\nList<Job> jobs = null;\n", "enum State { NEW }");
+    void aVariableMovesAboveTheInitializerThatNowNeedsIt() {
+ assertThat(with("int f() { return 1; }\nint n = f();\nint k = 2;\n", "int f() { return k; }")).containsSubsequence("int f()", "int k", "int n");
+}
 
-        assertThat(with(program, "record Job(State s) {}"))
-                .isEqualTo("enum State { NEW }\n\nrecord Job(State s) {}\nList<Job> jobs = null;\n");
-    }
+@Test
+void aVariableStaysBelowTheStatementThatPreparesIt() {
+ String rest = "Properties p = new Properties();\np.put(\"a\", \"b\");\nvar out = new Out(p);\n";
 
-    @Test
-    void aLaterHelperGoesAboveTheInitializerThatRunsIt() {
-        assertThat(with("int f() { return g(); }\nint n = f();\n", "int g() { return 1; }"))
-                .containsSubsequence("int f()", "int g()", "int n");
-    }
+ assertThat(with("void send() {}\n" + rest, "void send() { out.flush(); }")).isEqualTo("void send() { out.flush(); }\n" + rest);
+ assertThat(with("int n = size();\nint size() { return 0; }\n" + rest, "int size() { return out.size(); }")).containsSubsequence("p.put", "var out");
+}
 
-    @Test
+@Test
+void aMethodThatSharesItsLineWithAnImportIsReplaced() {
+ assertThat(with("import java.io.*; int f() { return 1; }\n", "int f() { return 2; }")).isEqualTo("import java.io.*; int f() { return 2; }\n");
+}
+
+@Test
     void aCorrectedImportReplacesTheWrongOne() {
         assertThat(with("import java.awt.List;\nimport java.sql.*;\n", "import java.util.List"))
                 .isEqualTo("import java.util.List;\nimport java.sql.*;\n");

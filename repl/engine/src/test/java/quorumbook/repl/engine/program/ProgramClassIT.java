@@ -1,0 +1,199 @@
+package quorumbook.repl.engine.program;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import quorumbook.labs.program.Program;
+import quorumbook.repl.input.ParsedInput;
+
+/** A program is the body of one class, in the workers and at the prompt. In the programs, a tilde stands for a line break. */
+@Tag("ci")
+final class ProgramClassIT {
+    private final ProgramSession session = new ProgramSession();
+
+    ProgramClassIT() throws Exception {}
+
+    @AfterEach
+    void close() {
+        session.close();
+    }
+
+    /** Each program first removes the one before, as the workbook does. */
+    private String load(String program) {
+        session.java().snippets().stream()
+                .flatMap(each -> ParsedInput.of(each).names().stream())
+                .forEach(session.java()::drop);
+        return session.load(program.replace('~', '\n'));
+    }
+
+    private void assertClassReturns(String expected, String program) throws Exception {
+        assertThat(load(program)).as(program).doesNotContain("Error", "Exception", "however");
+        assertThat(session.members()).as(program).isNotEmpty();
+        assertThat(session.resultOf("run()")).as(program).isEqualTo(expected);
+    }
+
+    @Test
+    void whatJavacAcceptsInAClassWorks() throws Exception {
+        assertClassReturns("0", "Map<String, Written> all = new HashMap<>();~int run() { return all.size(); }~record Written() {}");
+        assertClassReturns("7", "static final int A = 1;~private int run() { switch (1) { case A: return 7; default: return 0; } }");
+        assertClassReturns("3", "static final List<Integer> L = new ArrayList<>();~static~{ L.add(1); }~{ L.add(2); }~int run() { return L.get(0) + L.get(1); }");
+        assertClassReturns("4", "IntSupplier s = this::four;~int four() { return 4; }~int run() { return this.s.getAsInt(); }");
+        assertClassReturns("true", "synchronized boolean run() throws Exception { wait(1); notifyAll(); return Thread.holdsLock(this); }");
+        assertClassReturns("5", "class A { private int n = 5; }~class B { int f() { return new A().n; } }~int run() { return new B().f(); }");
+        assertClassReturns("2", "record Duration(int n) {}~record Path(int n) {}~String given(String name) { return \"x\"; }~int run() { return new Duration(1).n() + given(\"\").length(); }");
+        assertClassReturns("true", "volatile int n;~boolean run() throws Exception { return java.lang.reflect.Modifier.isVolatile(getClass().getDeclaredField(\"n\").getModifiers()); }");
+        assertClassReturns("1", "String~name~= \"a\";~Integer~run~()~{ return name.length(); }");
+        assertClassReturns("3", "final Store store = new Store();~int run() { return store.run() + 1; }~class Store { int run() { return 2; } }");
+    }
+
+    @Test
+    void whatThePromptWritesIntoAFileIsPartOfTheClass() throws Exception {
+        assertClassReturns("3", """
+                import java.util.concurrent.atomic.AtomicInteger
+                var counter = new AtomicInteger(1)
+                final var settings = Map.of("a", 1, "b", "x"); // of an intersection type
+                var copy = List.of(new Box(counter));
+                var task = new Runnable() { public void run() { counter.incrementAndGet(); } }
+                int run() { return this.missing; }
+                record Box(AtomicInteger inside) {}
+                int run() { this.task.run(); return copy.get(0).inside().get() + settings.size() - 1; }
+                run()
+                """);
+        assertClassReturns("2", "import java.io.*; int n = 1; int run() { return this.n + one(); }~//// used by the program~int one() { return 1; }");
+        assertClassReturns("2", "static int two() { return one() + 1; }~int run() { return this.hashCode() * 0 + two(); }~//// used by the program~int one() { return 1; }");
+    }
+
+    @Test
+    void whatOnlyJShellAllowedStillWorks() throws Exception {
+        assertClassReturns("2", "int n = 2;~int helper() { return n; }~record R() { int f() { return helper(); } }~static int run() { return new R().f(); }");
+        assertClassReturns("1", "int risky() throws IOException { return 1; }~int n = risky();~int run() { return n; }");
+        assertClassReturns("1", "void report(String what, int a, int b) { report(what, a + b); }~int run() { report(\"sum\", 1, 2); return 1; }");
+        assertClassReturns("6", "public class Solution { int n = 6; public int run() { return n; } }");
+        assertClassReturns("true", """
+                class Message implements Serializable { int n = 1; }
+                boolean run() throws IOException {
+                    new ObjectOutputStream(new ByteArrayOutputStream()).writeObject(new Message());
+                    return true;
+                }""");
+        assertClassReturns("8", """
+                int n = 8;
+                class Plugin { int n() { return n; } }
+                Object early = org.apache.kafka.common.utils.Utils.newInstance(Plugin.class);
+                int run() throws Exception {
+                    return early == null ? 0 : org.apache.kafka.common.utils.Utils.newInstance("Plugin", Plugin.class).n();
+                }""");
+    }
+
+    @Test
+    void aProgramThatOnlyJShellAcceptsRunsAsSnippetsAndHasItsNeededVariables() throws Exception {
+        load("final int calls = 0;~String ask() { report(\"asked\"); return \"ab\"; }~String s = ask();~int run() { return ++calls + s.length(); }");
+        assertThat(session.members()).isEmpty();
+        assertThat(session.resultOf("run()")).isEqualTo("3");
+
+        load("IntUnaryOperator down = n -> n == 0 ? 9 : down.applyAsInt(n - 1);~int run() { return down.applyAsInt(2); }");
+        assertThat(session.resultOf("run()")).isEqualTo("9");
+
+        load("var box = new Object() { int n = 4; };~int run() { return box.n; }");
+        assertThat(session.resultOf("run()")).isEqualTo("4");
+    }
+
+    @Test
+    void eachWorkerHasItsOwnInstanceAndStaticState() throws Exception {
+        assertClassReturns("101", "static int shared;~int own;~int run() { return ++shared * 100 + ++own; }");
+        assertThat(session.resultOf("run() + run()")).isEqualTo("303");
+    }
+
+    @Test
+    void aTrialLineRunsOnceAndAFieldInEveryWorker() throws Exception {
+        load("""
+                List<String> prepared = new ArrayList<>();
+                boolean ready = prepared.add("x");
+                private final String own = createOnce("field");
+                String createOnce(String name) { System.out.println("creates " + name); return name; }
+                String made = createOnce("trial");
+                int broken = Integer.parseInt(made);
+                { System.out.println("creates block"); Thread.sleep(0); }
+                int run() { return prepared.size(); }
+                """);
+
+        assertThat(session.printedAtThePrompt()).containsOnlyOnce("creates trial").containsOnlyOnce("creates block");
+        try (Program worker = session.finishedWorker("run()")) {
+            assertThat(worker.end()).contains(new Program.End.Returned("1"));
+            assertThat(worker.printed()).isEqualTo("creates field\n");
+        }
+    }
+
+    @Test
+    void aTriedVersionOfAMethodRunsBeforeItIsReplaced() throws Exception {
+        assertThat(load("int run() { return 1; }~run()~int run() { return 2 + 0 * this.hashCode(); }~run()"))
+                .containsSubsequence("==> 1", "==> 2");
+        assertThat(session.resultOf("run()")).isEqualTo("2");
+    }
+
+    @Test
+    void anInitializerThatThrowsIsReportedWithItsLineAndTheLearnersNames() throws Exception {
+        for (String modifier : new String[] {"", "static "}) {
+            load("%sBox box;~// a comment~%<sint size = box.size();~int run() { return size; }~static class Box { int size() { return 1; } }".formatted(modifier));
+
+            try (Program worker = session.finishedWorker("run()")) {
+                assertThat(worker.end().orElseThrow().toString())
+                        .contains("NullPointerException", "\"Box.size()\"")
+                        .doesNotContain("REPL", "$");
+                assertThat(worker.log().output().get(0).entry().exception().get(0).frames())
+                        .extracting(each -> each.method() + " " + each.file() + ":" + each.line())
+                        .containsExactly(" mine.jsh:3");
+            }
+            assertThat(session.type("run()")).endsWith("at (mine.jsh:3)").doesNotContain("REPL", "$");
+        }
+    }
+
+    @Test
+    void aCompileErrorLeavesTheOtherMethodsUsable() throws Exception {
+        assertThat(load("""
+                IntSupplier one = this::one;
+                int one() { return 1; }
+                int run() { return one.getAsInt(); }
+                int second() { return helper(); }
+                int helper() { return "text"; }
+                int third() { return 3 }
+                int fourth() { return third(); }
+                """)).contains("incompatible types", "';' expected");
+
+        assertThat(session.resultOf("run()")).isEqualTo("1");
+        assertThatThrownBy(() -> session.resultOf("second()")).hasMessageStartingWith("mine.jsh:5 does not compile");
+        assertThatThrownBy(() -> session.resultOf("third()")).hasMessageStartingWith("mine.jsh:6 does not compile");
+        assertThatThrownBy(() -> session.resultOf("fourth()")).hasMessageStartingWith("mine.jsh:6 does not compile");
+    }
+
+    @Test
+    void thePromptUsesTheMembersByTheirPlainNames() {
+        String program = """
+                private long count = %d;
+                static final int LIMIT = 3;
+                private record Box(long n) {}
+                class Inner { long get() { return count; } }
+                private <T extends Number> Box run(T... more) { count += more.length; return new Box(count); }
+                void fail() { throw new IllegalStateException(); }
+                """;
+        load(program.formatted(10));
+
+        assertThat(session.type("run(1, 2)")).endsWith("==> Box[n=12]");
+        assertThat(session.type("count *= 2")).endsWith("==> 24");
+        assertThat(session.type("var inner = new Inner();\ninner.get() + new Box(1).n()")).endsWith("==> 25");
+        assertThat(session.type("switch (3) { case LIMIT -> count++; }\ncount")).isEqualTo("count ==> 25");
+        assertThat(session.type("LIMIT = 4")).contains("final variable LIMIT");
+        assertThat(session.type("fail()")).contains("at fail (mine.jsh:6)").doesNotContain("JShell");
+        assertThat(session.java().variables()).extracting(each -> each.type() + " " + each.name() + " " + each.value())
+                .contains("long count 25");
+        assertThat(session.java().complete("cou", 3)).extracting(each -> each.text()).contains("count");
+
+        session.type("long doubled() { return 2 * count; }\nRunnable kept = () -> {};");
+        session.load(program.formatted(1));
+
+        assertThat(session.type("kept.run()\ndoubled() + run().n()")).endsWith("==> 3");
+        assertThat(session.type("int count = 7\ncount")).endsWith("count ==> 7");
+    }
+}

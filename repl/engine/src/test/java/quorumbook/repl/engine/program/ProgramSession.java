@@ -1,0 +1,83 @@
+package quorumbook.repl.engine.program;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import quorumbook.labs.program.Program;
+import quorumbook.labs.program.Reach;
+import quorumbook.labs.program.SharedJvm;
+import quorumbook.repl.engine.Connections;
+import quorumbook.repl.engine.Heard;
+import quorumbook.repl.engine.shell.Completeness;
+import quorumbook.repl.engine.snippet.LearnerJava;
+import quorumbook.repl.engine.snippet.LearnerSettings;
+import quorumbook.repl.engine.tools.LiveCluster;
+import quorumbook.repl.engine.worker.LearnerPrograms;
+import quorumbook.repl.engine.worker.WorkerJvmPool;
+import quorumbook.repl.input.InputReader;
+
+/** Runs programs as a grader does, without servers. Their task is the method {@code run}. */
+final class ProgramSession implements AutoCloseable {
+    private final LearnerSettings settings = LearnerSettings.of(LiveCluster.learnersJars());
+    private final Heard heard = new Heard();
+    private final LearnerJava java = LearnerJava.open(settings, heard);
+    private final WorkerJvmPool pool = WorkerJvmPool.of(settings);
+    private final LearnerPrograms programs = new LearnerPrograms(pool, () -> java);
+    private final InputReader reader = new InputReader(text -> java.completeness(text) == Completeness.INCOMPLETE);
+    private final SharedJvm shared;
+    private List<String> members = List.of();
+
+    ProgramSession() throws Exception {
+        shared = programs.of(Map.of(), Clock.systemUTC()).share();
+    }
+
+    /** Returns what the prompt shows for the program's inputs. */
+    String load(String text) {
+        programs.files().add("mine.jsh", text);
+        members = java.declareProgram(new ProgramDraft("mine.jsh", text, List.of("run"), Connections.none()));
+        return type(text);
+    }
+
+    String type(String text) {
+        return reader.inputsOfProgram(text).stream()
+                .flatMap(input -> java.evaluate(input).shown().stream())
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** Those of the class that was loaded last; none if the program runs as snippets. */
+    List<String> members() {
+        return members;
+    }
+
+    LearnerJava java() {
+        return java;
+    }
+
+    String printedAtThePrompt() {
+        return heard.out();
+    }
+
+    /** The caller closes it. */
+    Program finishedWorker(String call) throws Exception {
+        Program worker = shared.start("worker", new Reach("", ""), call, report -> {});
+        worker.awaitEnd(Duration.ofMinutes(2));
+        return worker;
+    }
+
+    /** The value that a new worker returns. If it does not return, how it has ended. */
+    String resultOf(String call) throws Exception {
+        try (Program worker = finishedWorker(call)) {
+            Program.End end = worker.end().orElseThrow();
+            return end instanceof Program.End.Returned returned ? returned.value() : end.toString();
+        }
+    }
+
+    @Override
+    public void close() {
+        programs.close();
+        pool.close();
+        java.close();
+    }
+}
