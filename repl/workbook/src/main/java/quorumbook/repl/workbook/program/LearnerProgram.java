@@ -314,7 +314,7 @@ public final class LearnerProgram {
         if (loader.wouldResetFields(lesson, next)) {
             host.screen()
                     .show(Page.of(
-                            Span.faint("Your program has changed, so its fields have their initial values again.")));
+                            Span.faint("Your program was loaded again, so its fields have their initial values.")));
         }
     }
 
