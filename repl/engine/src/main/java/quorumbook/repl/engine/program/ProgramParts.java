@@ -56,9 +56,13 @@ public final class ProgramParts {
     }
 
     private void add(ParsedInput input, OptionalInt line) {
-        if (Language.of(input.text()) != Language.JAVA) {
-            outside.add(Language.of(input.text()) == Language.SHELL ? input.text() : "");
-        } else if (JavaSources.of(input.text()).isPresent()) {
+        Language language = Language.of(input.text());
+ if (language != Language.JAVA) {
+  // Of the commands, only a shell's "export NAME=value" declares a variable.
+  if (language == Language.SHELL) {
+   outside.add(input.text());
+  }
+} else if (JavaSources.of(input.text()).isPresent()) {
             sourceFiles.add(input.text());
         } else {
             split(new Part(input, line)).forEach(this::add);
