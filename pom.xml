@@ -88,9 +88,6 @@
         <errorprone.version>2.42.0</errorprone.version>
         <nullaway.version>0.14.3</nullaway.version>
 
-        <!-- Whether a file, a method or a name that is too long fails the build. -->
-        <checkstyle.fail>false</checkstyle.fail>
-
         <!-- The second-tier compiler would take processor time from the servers. Without it, the default code cache has only
              48 MB, which the tests fill. Linking a lambda then fails with a NoSuchMethodException. -->
         <tests.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC</tests.jvm>
@@ -538,63 +535,6 @@
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
-                    <artifactId>maven-checkstyle-plugin</artifactId>
-                    <version>3.6.0</version>
-                    <dependencies>
-                        <dependency>
-                            <groupId>com.puppycrawl.tools</groupId>
-                            <artifactId>checkstyle</artifactId>
-                            <version>12.3.1</version>
-                        </dependency>
-                    </dependencies>
-                    <configuration>
-                        <excludeGeneratedSources>true</excludeGeneratedSources>
-                        <includeTestSourceDirectory>true</includeTestSourceDirectory>
-                        <consoleOutput>true</consoleOutput>
-                        <violationSeverity>warning</violationSeverity>
-                        <failOnViolation>${checkstyle.fail}</failOnViolation>
-                        <!-- Sizes alone; the look is the formatter's, the directions are ArchitectureTest's. -->
-                        <checkstyleRules>
-                            <module name="Checker">
-                                <property name="severity" value="warning"/>
-                                <module name="FileLength">
-                                    <property name="max" value="400"/>
-                                </module>
-                                <module name="TreeWalker">
-                                    <module name="MethodLength">
-                                        <property name="max" value="40"/>
-                                    </module>
-                                    <module name="ParameterNumber">
-                                        <property name="max" value="7"/>
-                                        <property name="ignoreOverriddenMethods" value="true"/>
-                                    </module>
-                                    <module name="CyclomaticComplexity">
-                                        <property name="max" value="10"/>
-                                        <property name="switchBlockAsSingleDecisionPoint" value="true"/>
-                                    </module>
-                                    <module name="AvoidStarImport"/>
-                                    <module name="AbbreviationAsWordInName">
-                                        <property name="allowedAbbreviationLength" value="1"/>
-                                        <!-- Test classes that need servers end in IT, which failsafe looks for. -->
-                                        <property name="allowedAbbreviations" value="IT"/>
-                                        <property name="ignoreFinal" value="false"/>
-                                    </module>
-                                </module>
-                            </module>
-                        </checkstyleRules>
-                    </configuration>
-                    <executions>
-                        <execution>
-                            <id>sizes</id>
-                            <phase>test-compile</phase>
-                            <goals>
-                                <goal>check</goal>
-                            </goals>
-                        </execution>
-                    </executions>
-                </plugin>
-                <plugin>
-                    <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-compiler-plugin</artifactId>
                     <version>3.14.1</version>
                     <configuration>
@@ -951,7 +891,6 @@
         </profile>
         <profile>
             <!-- mvn -Pstrict clean test-compile: Error Prone on source and tests, NullAway on the source. Every warning fails.
-                 Checkstyle reports what is too long.
                  The checks that are off are about style, or have only reported correct code here.
                  The compiler is forked, so that no other build needs its exports. -->
             <id>strict</id>
@@ -960,10 +899,6 @@
             </properties>
             <build>
                 <plugins>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-checkstyle-plugin</artifactId>
-                    </plugin>
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-compiler-plugin</artifactId>

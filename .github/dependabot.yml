@@ -20,11 +20,9 @@ updates:
       - dependency-name: 'ch.qos.logback:*'
       - dependency-name: 'io.dropwizard.metrics:*'
       - dependency-name: commons-cli:commons-cli
-      # These need Java 21.
+      # These versions need Java 21.
       - dependency-name: com.google.errorprone:error_prone_core
         versions: ['>= 2.43']
-      - dependency-name: com.puppycrawl.tools:checkstyle
-        versions: ['>= 13']
   - package-ecosystem: github-actions
     directory: /
     schedule:

@@ -55,4 +55,4 @@ jobs:
         run: .ci/lint
       - name: Error Prone, NullAway and package dependencies
         if: ${{ !cancelled() }}
-        run: ./mvnw -B -ntp -Pstrict -Dcheckstyle.skip -Dtest=ArchitectureTest package
+        run: ./mvnw -B -ntp -Pstrict -Dtest=ArchitectureTest package
