@@ -38,19 +38,23 @@
         <kafka-zk.version>3.9.2</kafka-zk.version>
 
         <!-- Newer than what the servers and Curator ask for, because of known vulnerabilities: see docs/security.md.
-             labs/servers/kafka-3 has more of these. -->
-        <snappy.version>1.1.10.9</snappy.version>
-        <lz4.version>1.11.4</lz4.version>
-        <zstd.version>1.5.7-17</zstd.version>
+             The modules in labs/servers have more of these. -->
+        <snappy.version>1.1.10.12</snappy.version>
+        <lz4.version>1.14.1</lz4.version>
+        <zstd.version>1.5.7-28</zstd.version>
+        <logback.version>1.6.5</logback.version>
+        <netty.version>4.1.141.Final</netty.version>
         <guava.version>33.7.2-jre</guava.version>
 
         <testcontainers.version>2.0.5</testcontainers.version>
+        <!-- Pauses processes on Windows; Testcontainers brings the same. -->
+        <jna.version>5.18.1</jna.version>
         <curator.version>5.9.0</curator.version>
         <h2.version>2.5.252</h2.version>
         <jline.version>4.5.0</jline.version>
         <commonmark.version>0.32.0</commonmark.version>
         <snakeyaml.version>3.0.1</snakeyaml.version>
-        <jackson.version>3.2.3</jackson.version>
+        <jackson.version>3.2.4</jackson.version>
         <picocli.version>4.7.7</picocli.version>
         <slf4j.version>2.0.20</slf4j.version>
         <!-- The server and the templates of the live pages; loaded only when a page is opened. -->
@@ -61,13 +65,12 @@
         <log4j.version>2.25.5</log4j.version>
         <!-- What ZooKeeper's server needs beside its own jar, as its POM of that version says. -->
         <dropwizard-metrics.version>4.1.12.1</dropwizard-metrics.version>
-        <logback.version>1.3.15</logback.version>
         <!-- What zkCli's commands parse their options with; ZooKeeper's own POM leaves it out. -->
         <commons-cli.version>1.5.0</commons-cli.version>
         <!-- What submissions that are zips are read with; Testcontainers brings the same. -->
         <commons-compress.version>1.28.0</commons-compress.version>
         <!-- Rosters, and gradebooks for course sites and spreadsheets. -->
-        <fastcsv.version>4.1.0</fastcsv.version>
+        <fastcsv.version>4.4.0</fastcsv.version>
         <fastexcel.version>0.20.2</fastexcel.version>
         <!-- Reads and writes gettext catalogues; loaded only for a language other than English. -->
         <jgettext.version>0.15.1</jgettext.version>
@@ -76,7 +79,7 @@
         <!-- Tells legacy text encodings apart; loaded only for files that are not UTF-8 or UTF-16. -->
         <juniversalchardet.version>2.5.2</juniversalchardet.version>
         <!-- Instruments the learner's classes for the fault search. -->
-        <asm.version>9.10.1</asm.version>
+        <asm.version>9.11.1</asm.version>
         <jspecify.version>1.0.1</jspecify.version>
         <junit.version>6.1.3</junit.version>
         <assertj.version>3.27.7</assertj.version>
@@ -108,6 +111,13 @@
                 <groupId>org.junit</groupId>
                 <artifactId>junit-bom</artifactId>
                 <version>${junit.version}</version>
+                <type>pom</type>
+                <scope>import</scope>
+            </dependency>
+            <dependency>
+                <groupId>io.netty</groupId>
+                <artifactId>netty-bom</artifactId>
+                <version>${netty.version}</version>
                 <type>pom</type>
                 <scope>import</scope>
             </dependency>
@@ -252,6 +262,11 @@
                 <groupId>org.testcontainers</groupId>
                 <artifactId>testcontainers</artifactId>
                 <version>${testcontainers.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>net.java.dev.jna</groupId>
+                <artifactId>jna</artifactId>
+                <version>${jna.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.slf4j</groupId>

@@ -17,7 +17,6 @@ updates:
         update-types: [minor, patch]
     ignore:
       # These stay at the versions that ZooKeeper's own POM names.
-      - dependency-name: 'ch.qos.logback:*'
       - dependency-name: 'io.dropwizard.metrics:*'
       - dependency-name: commons-cli:commons-cli
       # These versions need Java 21.

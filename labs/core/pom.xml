@@ -30,6 +30,10 @@
             <artifactId>testcontainers</artifactId>
         </dependency>
         <dependency>
+            <groupId>net.java.dev.jna</groupId>
+            <artifactId>jna</artifactId>
+        </dependency>
+        <dependency>
             <!-- Histories are kept as JSON lines; it knows records, Optional and Instant by itself. -->
             <groupId>tools.jackson.core</groupId>
             <artifactId>jackson-databind</artifactId>

@@ -19,23 +19,16 @@
                 <artifactId>kafka-clients</artifactId>
                 <version>${kafka-zk.version}</version>
             </dependency>
-            <!-- These four are newer than what this Kafka asks for, because of known vulnerabilities. -->
+            <!-- These three are newer than what this Kafka asks for, because of known vulnerabilities. -->
             <dependency>
                 <groupId>org.apache.zookeeper</groupId>
                 <artifactId>zookeeper</artifactId>
                 <version>3.8.6</version>
             </dependency>
             <dependency>
-                <groupId>io.netty</groupId>
-                <artifactId>netty-bom</artifactId>
-                <version>4.1.138.Final</version>
-                <type>pom</type>
-                <scope>import</scope>
-            </dependency>
-            <dependency>
                 <groupId>com.fasterxml.jackson</groupId>
                 <artifactId>jackson-bom</artifactId>
-                <version>2.18.11</version>
+                <version>2.18.12</version>
                 <type>pom</type>
                 <scope>import</scope>
             </dependency>

@@ -15,6 +15,14 @@
     <dependencyManagement>
         <dependencies>
             <dependency>
+                <!-- Newer than what this Kafka asks for, because of a known vulnerability. -->
+                <groupId>com.fasterxml.jackson</groupId>
+                <artifactId>jackson-bom</artifactId>
+                <version>2.21.9</version>
+                <type>pom</type>
+                <scope>import</scope>
+            </dependency>
+            <dependency>
                 <groupId>org.slf4j</groupId>
                 <artifactId>slf4j-api</artifactId>
                 <version>${kafka-slf4j.version}</version>

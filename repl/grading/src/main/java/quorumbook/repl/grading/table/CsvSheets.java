@@ -2,6 +2,7 @@ package quorumbook.repl.grading.table;
 
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
+import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -34,6 +35,7 @@ final class CsvSheets {
                         .findFirst());
     }
 
+    @SuppressWarnings("removal") // The library has no other way to accept text after a closing quotation mark.
     static List<Row> rows(String text, String separator) {
         try {
             return rows(text, reader(separator).trimWhitespacesAroundQuotes(true));
@@ -70,7 +72,7 @@ final class CsvSheets {
     private static CsvReader.CsvReaderBuilder reader(String separator) {
         return CsvReader.builder()
                 .fieldSeparator(separator)
-                .allowExtraFields(true)
-                .allowMissingFields(true);
+                .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
+                .missingFieldStrategy(FieldMismatchStrategy.IGNORE);
     }
 }
