@@ -43,6 +43,12 @@ class ReleasedHistoriesTest {
         return tests("bc2cf47a");
     }
 
+    /** This archive has only the histories that differ from those of the earlier releases. */
+    @TestFactory
+    Stream<DynamicTest> everyCheckJudgesAHistoryOfTheSeventhReleaseAsItDid() throws IOException {
+        return tests("23eb7738");
+    }
+
     private static Stream<DynamicTest> tests(String release) throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
         try (ZipFile zip = new ZipFile(Answers.FOLDER

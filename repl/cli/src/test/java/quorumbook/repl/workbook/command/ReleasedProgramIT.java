@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
@@ -20,12 +22,13 @@ import quorumbook.repl.workbook.Standing;
 import quorumbook.repl.workbook.Workbook;
 
 /**
- * Commit bc2cf47a wrote this data folder and this hand-in. Never regenerate them: users have such files. The program needs the
- * helper {@code utf8}, which was defined in another lesson.
+ * Commits bc2cf47a and 23eb7738 wrote these data folders and hand-ins. Never regenerate them: users have such files. Each program
+ * needs the helper {@code utf8}, which was defined in another lesson.
  */
 @Tag("ci")
 class ReleasedProgramIT extends AtThePrompt {
     private static final Path RELEASED = HOME.resolve("repl/cli/src/test/resources/released/bc2cf47a");
+    private static final Path SEVENTH = RELEASED.resolveSibling("23eb7738");
     private static final LessonId CLIENT = LessonId.of("zookeeper/java-client");
 
     @Test
@@ -46,6 +49,35 @@ class ReleasedProgramIT extends AtThePrompt {
         for (String name : List.of("java-client.jsh", "java-client.1.jsh")) {
             String file = "data/programs/zookeeper/" + name;
             assertThat(folder.resolve(file)).hasSameBinaryContentAs(RELEASED.resolve(file));
+        }
+    }
+
+    @Test
+    void aProgramThatWasTypedInPartsOpensUnchanged() throws Exception {
+        Folders.copy(SEVENTH.resolve("data"), folder.resolve("data"));
+        // The workbook would try to reach the class.
+        Files.delete(folder.resolve("data/classes.json"));
+        Journal journal = Journal.at(folder.resolve("data/progress.journal"));
+        workbook.close();
+        workbook = new Workbook(program, Book.in(HOME), screen, Optional.of(journal), () -> 1, program::clusters);
+        workbook.navigator().open(LessonId.of("zookeeper/sync"));
+
+        new PromptConversation(workbook).submitAll("/check");
+
+        assertThat(screen.text()).contains("Your program passed all");
+        String file = "data/programs/zookeeper/sync.jsh";
+        assertThat(folder.resolve(file)).hasSameBinaryContentAs(SEVENTH.resolve(file));
+    }
+
+    /** The hand-in of {@code tree} has a typo and Java, and that of {@code on-disk} fits only its draw. */
+    @ParameterizedTest
+    @CsvSource({"zookeeper/tree, 332399681", "zookeeper/on-disk, 1215891546"})
+    void aTypedHandInStillPasses(String exercise, long draw) throws Exception {
+        String handIn = Files.readString(SEVENTH.resolve("classroom/submissions/Ana/" + exercise + ".jsh"));
+        try (SubmissionRunner runner = SubmissionRunner.trusting(program, workbook.book())) {
+            Examined examined = runner.runOnce(Paper.of("ana", LessonId.of(exercise), handIn, draw));
+
+            assertThat(examined.report().isSolved()).as(examined.transcript()).isTrue();
         }
     }
 

@@ -1,0 +1,31 @@
+package quorumbook.repl.classroom.learner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import quorumbook.repl.classroom.protocol.DueDate;
+import quorumbook.repl.file.Sha256;
+import quorumbook.repl.page.CapturingScreen;
+
+/** Commit 23eb7738 wrote this data folder. Never regenerate it: users have such files. */
+class ReleasedMembershipTest {
+    private static final Path DATA =
+            Path.of(System.getProperty("quorumbook.home"), "repl/cli/src/test/resources/released/23eb7738/data");
+
+    @Test
+    void theWorkbookKnowsWhatTheClassHasStoredAndWhatItIsWorth() throws IOException {
+        Membership ana = new MembershipFile(Optional.of(DATA.resolve("classes.json")), new CapturingScreen())
+                .all()
+                .get(0);
+
+        assertThat(ana.stored().orElseThrow())
+                .containsEntry(
+                        "zookeeper/tree", Sha256.of(Files.readString(DATA.resolve("solutions/zookeeper/tree.jsh"))));
+        assertThat(ana.dueDates().orElseThrow().get(0).worthOf("zookeeper/tree"))
+                .contains(new DueDate.Worth("5", false));
+    }
+}

@@ -1,0 +1,5 @@
+/predict in-snapshot 7
+zkTxnLogToolkit.sh --chop --zxid 0x14 zk1/version-2/log.d
+/await
+/start zk1
+/await

@@ -1,0 +1,2 @@
+exercises:
+  zookeeper/tree: 5
