@@ -27,9 +27,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
+import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
@@ -73,13 +75,16 @@ final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
         }
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
-            JavacTask task = (JavacTask) compiler.getTask(
-                    null, files, null, List.of("-proc:none"), null, files.getJavaFileObjectsFromPaths(sources));
+            // javac resolves symbolic links in a path, and the caller looks for the path that it gave.
+            Map<JavaFileObject, Path> given = new LinkedHashMap<>();
+            sources.forEach(source -> files.getJavaFileObjects(source).forEach(file -> given.put(file, source)));
+            JavacTask task =
+                    (JavacTask) compiler.getTask(null, files, null, List.of("-proc:none"), null, given.keySet());
             Iterable<? extends CompilationUnitTree> units = task.parse();
             Map<String, String> constants = new HashMap<>();
             units.forEach(unit -> addConstants(unit, constants));
             for (CompilationUnitTree unit : units) {
-                Path path = files.asPath(unit.getSourceFile());
+                Path path = Objects.requireNonNull(given.get(unit.getSourceFile()));
                 JavaTexts scanner = new JavaTexts(path.getFileName().toString(), constants);
                 scanner.scan(unit, null);
                 found.put(path, scanner.texts);

@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.text.Texts;
@@ -21,5 +23,14 @@ class JavaTextsTest {
         assertThat(JavaTexts.in(List.of(source)).get(source))
                 .extracting(SourceText::english)
                 .containsExactly(Texts.sourceOf(name).orElseThrow().template());
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "only an administrator can create a symbolic link")
+    void aSourceBehindASymbolicLinkKeepsItsPath(@TempDir Path folder) throws IOException {
+        Path link = Files.createSymbolicLink(folder.resolve("link"), Files.createDirectory(folder.resolve("course")));
+        Path source = Files.writeString(link.resolve("A.java"), "class A {}");
+
+        assertThat(JavaTexts.in(List.of(source))).containsOnlyKeys(source);
     }
 }
