@@ -18,7 +18,9 @@ class OnLoopbackTest {
 
     @Test
     void testcontainersFindsIt() {
-        assertThat(ServiceLoader.load(CreateContainerCmdModifier.class)).hasOnlyElementsOfType(OnLoopback.class);
+        assertThat(ServiceLoader.load(CreateContainerCmdModifier.class))
+                .singleElement()
+                .isInstanceOf(OnLoopback.class);
     }
 
     @Test
