@@ -21,7 +21,7 @@ final class Runtimes {
     /** Why the runtime cannot be used here; empty if it can. */
     static Optional<String> missing(String runtime) {
         return Backends.named(runtime).orElseThrow().availabilityOffline() instanceof Availability.Unavailable no
-                ? Optional.of(no.why() + " " + no.remedy())
+                ? Optional.of(no.why() + ". " + no.remedy())
                 : Optional.empty();
     }
 
@@ -31,7 +31,9 @@ final class Runtimes {
             assertThat(System.getenv().getOrDefault("QUORUMBOOK_REQUIRE", "").split(","))
                     .as("%s are required, but: %s", runtime, why)
                     .doesNotContain(runtime);
-            Assumptions.abort("SKIPPED, servers as " + runtime + ": " + why);
+            // Failsafe does not print the reason of a skipped test.
+            System.err.println("SKIPPED, servers as " + runtime + ": " + why);
+            Assumptions.abort(why);
         });
     }
 }

@@ -11,11 +11,11 @@ import quorumbook.labs.sandbox.SandboxProvider;
 final class Sandboxes {
     private Sandboxes() {}
 
-    /** Why there is none here, if there is none. */
+    /** Why there is none here, if there is none. Tests pull no images, so a missing image is a reason too. */
     static Optional<String> missing() {
         try {
             SandboxProvider.need();
-            return Optional.empty();
+            return Runtimes.missing(Runtimes.CONTAINERS);
         } catch (ClusterException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }

@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
-import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.Availability;
+import quorumbook.labs.cluster.Backends;
 import quorumbook.labs.sandbox.SandboxProvider;
 import quorumbook.repl.testing.Checkout;
 import quorumbook.repl.testing.Required;
@@ -53,16 +55,22 @@ public final class GradeProcess {
         return new GradeProcess(state, log, builder.start());
     }
 
-    /** Skips the test where there is no sandbox, unless containers are required. */
+    /** Skips the test where there is no sandbox or its image would have to be pulled, unless containers are required. */
     public static void assumeSandbox() {
-        try {
-            SandboxProvider.need();
-        } catch (ClusterException e) {
+        SandboxProvider.installed().missing().or(GradeProcess::missingImages).ifPresent(why -> {
             if (Required.is("containers")) {
-                fail("containers are required", e);
+                fail("containers are required, but: " + why);
             }
-            Assumptions.abort("SKIPPED, the sandbox: " + e.getMessage());
-        }
+            // Failsafe does not print the reason of a skipped test.
+            System.err.println("SKIPPED, the sandbox: " + why);
+            Assumptions.abort(why);
+        });
+    }
+
+    private static Optional<String> missingImages() {
+        return Backends.named("containers").orElseThrow().availabilityOffline() instanceof Availability.Unavailable no
+                ? Optional.of(no.why() + ". " + no.remedy())
+                : Optional.empty();
     }
 
     public Process process() {
