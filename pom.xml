@@ -95,6 +95,15 @@
              48 MB, which the tests fill. Linking a lambda then fails with a NoSuchMethodException. -->
         <tests.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC</tests.jvm>
 
+        <!-- Tests call the program without its launcher and its main class, which choose the encoding and the locale. So the
+             build does that. Java encodes file names by LC_ALL alone. -->
+        <tests.jvm.locale>-Dfile.encoding=UTF-8 -Duser.language=en -Duser.country=US</tests.jvm.locale>
+        <tests.locale>C.UTF-8</tests.locale>
+        <!-- Tests, and the programs that they start, have this in place of the user's own folders. -->
+        <tests.home>${maven.multiModuleProjectDirectory}/target/test-home</tests.home>
+        <!-- The user's preferences and desktop, which tests do not see. -->
+        <tests.unset>QUORUMBOOK_ASCII,QUORUMBOOK_DAYS_AHEAD,QUORUMBOOK_JAVA_OPTS,QUORUMBOOK_LANG,QUORUMBOOK_LOG,QUORUMBOOK_RUNTIME,LANGUAGE,NO_COLOR,EDITOR,VISUAL,BROWSER,DISPLAY,WAYLAND_DISPLAY,WSL_DISTRO_NAME,XDG_CACHE_HOME,XDG_CONFIG_HOME,XDG_DATA_HOME,XDG_STATE_HOME,JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</tests.unset>
+
         <!-- mvn verify -Dlab=zookeeper/tree proves one exercise; empty: all. -->
         <lab></lab>
         <!-- The JUnit tag of the integration tests that run; empty: all. See docs/testing.md. -->
@@ -103,6 +112,8 @@
         <test.without>slow</test.without>
         <!-- Whether unit tests with hundreds of similar inputs take only some of them. -->
         <sample>true</sample>
+        <!-- The profiles of -Donly, -Dtest and -Dit.test set the phase in which those names are checked. -->
+        <test-names.phase>none</test-names.phase>
     </properties>
 
     <dependencyManagement>
@@ -501,6 +512,40 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-enforcer-plugin</artifactId>
             </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-antrun-plugin</artifactId>
+                <inherited>false</inherited>
+                <executions>
+                    <execution>
+                        <id>check-test-names</id>
+                        <phase>${test-names.phase}</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <target>
+                                <!-- Defaults: Ant does not change a property that has a value. -->
+                                <property name="only" value=""/>
+                                <property name="test" value=""/>
+                                <property name="it.test" value=""/>
+                                <java sourcefile=".ci/TestNames.java" fork="true" dir="${project.basedir}"
+                                    outputproperty="mistakes" resultproperty="status">
+                                    <jvmarg value="-XX:TieredStopAtLevel=1"/>
+                                    <arg value="only=${only}"/>
+                                    <arg value="test=${test}"/>
+                                    <arg value="it.test=${it.test}"/>
+                                </java>
+                                <fail message="${mistakes}">
+                                    <condition>
+                                        <isfailure code="${status}"/>
+                                    </condition>
+                                </fail>
+                            </target>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
         </plugins>
         <pluginManagement>
             <plugins>
@@ -651,7 +696,16 @@
                     <version>3.5.4</version>
                     <configuration>
                         <trimStackTrace>false</trimStackTrace>
-                        <argLine>${tests.jvm}</argLine>
+                        <argLine>${tests.jvm} ${tests.jvm.locale}</argLine>
+                        <environmentVariables>
+                            <HOME>${tests.home}</HOME>
+                            <QUORUMBOOK_DATA>${tests.home}/data</QUORUMBOOK_DATA>
+                            <QUORUMBOOK_STATE>${tests.home}/state</QUORUMBOOK_STATE>
+                            <LC_ALL>${tests.locale}</LC_ALL>
+                            <!-- On macOS, this means that there is no desktop on which to open a browser. -->
+                            <SSH_CONNECTION>tests</SSH_CONNECTION>
+                        </environmentVariables>
+                        <excludedEnvironmentVariables>${tests.unset}</excludedEnvironmentVariables>
                         <excludedGroups>${test.without}</excludedGroups>
                         <!-- Many of them wait: a program that hangs, a process that ends. -->
                         <properties>
@@ -677,7 +731,16 @@
                     <configuration>
                         <groups>${it.tag}</groups>
                         <trimStackTrace>false</trimStackTrace>
-                        <argLine>${tests.jvm}</argLine>
+                        <argLine>${tests.jvm} ${tests.jvm.locale}</argLine>
+                        <environmentVariables>
+                            <HOME>${tests.home}</HOME>
+                            <QUORUMBOOK_DATA>${tests.home}/data</QUORUMBOOK_DATA>
+                            <QUORUMBOOK_STATE>${tests.home}/state</QUORUMBOOK_STATE>
+                            <LC_ALL>${tests.locale}</LC_ALL>
+                            <!-- On macOS, this means that there is no desktop on which to open a browser. -->
+                            <SSH_CONNECTION>tests</SSH_CONNECTION>
+                        </environmentVariables>
+                        <excludedEnvironmentVariables>${tests.unset}</excludedEnvironmentVariables>
                         <systemPropertyVariables>
                             <quorumbook.home>${maven.multiModuleProjectDirectory}</quorumbook.home>
                             <lab>${lab}</lab>
@@ -697,6 +760,18 @@
     </build>
 
     <profiles>
+        <profile>
+            <!-- Older versions of macOS have no C.UTF-8. -->
+            <id>macos</id>
+            <activation>
+                <os>
+                    <family>mac</family>
+                </os>
+            </activation>
+            <properties>
+                <tests.locale>en_US.UTF-8</tests.locale>
+            </properties>
+        </profile>
         <!-- Whoever gives the workbook to learners leaves this folder out. -->
         <profile>
             <id>with-answers</id>
@@ -811,7 +886,7 @@
                         <artifactId>maven-surefire-plugin</artifactId>
                         <configuration>
                             <!-- Read when the tests start: JaCoCo has added its agent by then. -->
-                            <argLine>@{tests.jvm}</argLine>
+                            <argLine>@{tests.jvm} ${tests.jvm.locale}</argLine>
                         </configuration>
                     </plugin>
                 </plugins>
@@ -837,6 +912,7 @@
             <properties>
                 <test.without></test.without>
                 <sample>false</sample>
+                <test-names.phase>validate</test-names.phase>
                 <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
             </properties>
         </profile>
@@ -859,6 +935,7 @@
             </activation>
             <properties>
                 <skipTests>true</skipTests>
+                <test-names.phase>validate</test-names.phase>
             </properties>
         </profile>
         <profile>
@@ -883,6 +960,7 @@
             </activation>
             <properties>
                 <it.tag></it.tag>
+                <test-names.phase>validate</test-names.phase>
                 <!-- It is in one module only. -->
                 <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
             </properties>

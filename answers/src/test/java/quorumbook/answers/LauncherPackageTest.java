@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The shell script in the layout of a package, with a JDK that only says how it was called. {@code .ci/package} runs a real one. */
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no /bin/sh")
 @ResourceLock(LaunchedProject.FORKS)
 class LauncherPackageTest {
     private static final String JAR = "lib/quorumbook-cli-1.jar";

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The shell script in a project of its own, with a JDK and a Maven that only say how they were called. */
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no /bin/sh")
 @ResourceLock(LaunchedProject.FORKS)
 class LauncherTest {
     @TempDir

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import quorumbook.labs.await.Eventually;
 
 /** How the shell script has the class-data archive made, with a JDK that only writes the file. */
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no /bin/sh")
 @ResourceLock(LaunchedProject.FORKS)
 class LauncherTrainingTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);

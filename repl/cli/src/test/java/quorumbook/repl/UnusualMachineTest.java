@@ -20,7 +20,7 @@ import quorumbook.labs.machine.NativeCodecs;
 import quorumbook.repl.engine.launch.JvmSpec;
 
 /** Starts one JVM with a Turkish locale, Arabic digits, a name that does not resolve and a temporary folder that cannot be used. */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux has /proc")
 class UnusualMachineTest {
     public static void main(String[] arguments) throws Exception {
         FixedLocale.applyToThisJvm();

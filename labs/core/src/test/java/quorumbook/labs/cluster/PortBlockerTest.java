@@ -18,7 +18,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("A process that another test is starting can hold a closed port for a moment.")
 class PortBlockerTest {
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "other systems let a connection to a bound port time out")
     void clientsAreRefusedWhereTheSystemDoesThatForABoundPort() throws IOException {
         try (PortClaim claim = PortClaim.onFreePort(new Random());
                 Closeable blocked = PortBlocker.block(claim.port())) {

@@ -16,10 +16,12 @@ class PortClaimTest {
 
     @Test
     void aPortIsClaimedOnceAlsoWithoutASecondLoopbackAddress() {
-        try (PortClaim free = PortClaim.onFreePort(new Random())) {
-            try (PortClaim first = PortClaim.on(free.port(), ABSENT_ADDRESS).orElseThrow()) {
-                assertThat(PortClaim.on(first.port(), ABSENT_ADDRESS)).isEmpty();
-            }
+        // Without a second address, the claim that finds the port would be in the way.
+        PortClaim free = PortClaim.onFreePort(new Random());
+        free.close();
+
+        try (PortClaim first = PortClaim.on(free.port(), ABSENT_ADDRESS).orElseThrow()) {
+            assertThat(PortClaim.on(first.port(), ABSENT_ADDRESS)).isEmpty();
         }
     }
 

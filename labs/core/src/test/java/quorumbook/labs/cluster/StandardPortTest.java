@@ -9,8 +9,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.SocketTimeoutException;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
@@ -52,7 +50,6 @@ class StandardPortTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
     void aFreePortIsClaimedByOneClusterOnly() throws IOException {
         StandardPort port = free();
         try (PortClaim first = port.claim().orElseThrow()) {

@@ -28,7 +28,7 @@ class AtomicFilesTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no POSIX permissions")
     void permissionsAreTheDefaultUnlessOwnerOnly() throws IOException {
         Path file = Files.createFile(folder.resolve("file"));
         var usual = Files.getPosixFilePermissions(file);

@@ -15,7 +15,7 @@ class LockFileTest {
     Path folder;
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux has /proc")
     void aRefusedAttemptInTheSameProcessLeavesTheLockInPlace() throws IOException {
         try (LockFile held = LockFile.tryAcquire(folder, "lock").orElseThrow()) {
             assertThat(LockFile.tryAcquire(folder.resolve("."), "lock")).isEmpty();

@@ -74,7 +74,7 @@ class ResourcesTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux has /proc")
     void theKernelsFilesAreReadWhole() {
         assertThat(SystemFiles.number(SystemFiles.OF_THIS_MACHINE.text("proc/self/limits"), "Max open files"))
                 .isPresent();

@@ -255,7 +255,7 @@ class LearnerEndpointTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no POSIX permissions")
     void otherUsersCanReadNeitherSecretsNorWork() throws Exception {
         teacher.join("Ana").handIn(TREE, "work");
 

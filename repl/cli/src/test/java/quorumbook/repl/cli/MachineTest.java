@@ -13,7 +13,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.parallel.Isolated;
 import quorumbook.labs.cluster.Finding;
 
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "other systems let a connection to a bound port time out")
 @Isolated("A process that another test is starting can hold a closed port for a moment.")
 class MachineTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();

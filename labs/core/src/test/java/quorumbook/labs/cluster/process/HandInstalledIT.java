@@ -2,7 +2,6 @@ package quorumbook.labs.cluster.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -109,7 +108,6 @@ class HandInstalledIT {
 
     @Test
     void keepsItsPortsFromOthersUntilTheLastClusterIsClosed() {
-        assumeTrue(System.getProperty("os.name").startsWith("Linux"), "only Linux has 127.0.0.2 from the start");
         int port = shape.doors(ZK1).client();
         Cluster another = new ProcessBackend().launch(shape, run, Progress.silent());
         cluster.close();

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.Random;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import quorumbook.labs.cluster.PortRange;
 
@@ -31,7 +31,7 @@ class PortsTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no program named true")
     void aPortThatWasGivenUpCanBeClaimedAgainWhileProcessesAreStarted() throws Exception {
         Ports.Reserved port = new Ports(new Random()).reserve();
         FutureTask<Boolean> starting = new FutureTask<>(() -> {
@@ -53,7 +53,6 @@ class PortsTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
     void aPortThatAnotherClusterKeepsIsRefused() {
         Ports.Reserved theirs = new Ports(new Random()).reserve();
         try {

@@ -13,7 +13,7 @@ import quorumbook.repl.file.SavedText;
 import quorumbook.repl.input.Pipeline;
 import quorumbook.repl.input.ShellLines;
 
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "a backslash in a path is no escape there")
 class DraggedPathTest {
     @ParameterizedTest
     @ValueSource(

@@ -17,7 +17,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The exported autograder, run as Classroom 50's runner runs it. */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(
+        value = OS.LINUX,
+        disabledReason = "the exported scripts are for the graders' Linux images, and use GNU tools")
 class Classroom50Test {
     @TempDir
     private Path root = Path.of("");

@@ -23,7 +23,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The steps of GitHub Classroom and of a CI, with their scripts as they are exported. */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(
+        value = OS.LINUX,
+        disabledReason = "the exported scripts are for the graders' Linux images, and use GNU tools")
 class ClassroomStepTest {
     @TempDir
     private Path root = Path.of("");

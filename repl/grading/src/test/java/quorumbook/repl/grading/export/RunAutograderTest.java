@@ -17,7 +17,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Gradescope's machine is a Linux; so is where its script is tried. */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(
+        value = OS.LINUX,
+        disabledReason = "the exported scripts are for the graders' Linux images, and use GNU tools")
 class RunAutograderTest {
     @TempDir
     private Path root = Path.of("");

@@ -83,6 +83,7 @@ class IntakeTest {
 
         write("zookeeper/tree.jsh", "2");
         assumeThat(Files.isSameFile(folder.resolve("ZooKeeper"), folder.resolve("zookeeper")))
+                .as("this file system ignores letter case")
                 .isFalse();
         assertThat(refusal(opened(folder, BOTH), TREE)).contains("more than one");
     }
@@ -452,7 +453,7 @@ class IntakeTest {
         Process mkfifo = new ProcessBuilder(
                         "mkfifo", folder.resolve("zookeeper/tree.jsh").toString())
                 .start();
-        assumeThat(mkfifo.waitFor()).isZero();
+        assumeThat(mkfifo.waitFor()).as("this file system has no named pipes").isZero();
 
         assertThat(refusal(opened(folder, BOTH), TREE))
                 .isEqualTo("zookeeper/tree.jsh is neither a file nor a folder, where a file should be.");
@@ -462,12 +463,14 @@ class IntakeTest {
     void doesNotChargeTheLearnerForAFileThatItMayNotRead() throws IOException {
         write("zookeeper/tree.jsh", "1");
         Path file = folder.resolve("zookeeper/tree.jsh");
-        assumeThat(Files.getFileStore(file).supportsFileAttributeView("posix")).isTrue();
+        assumeThat(Files.getFileStore(file).supportsFileAttributeView("posix"))
+                .as("this file system has no POSIX permissions")
+                .isTrue();
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("---------"));
-        assumeThat(Files.isReadable(file)).isFalse();
+        assumeThat(Files.isReadable(file)).as("root can read every file").isFalse();
 
         assertThat(opened(folder, BOTH).exercises().get(TREE))
-                .isEqualTo(new Handed.Unread("zookeeper/tree cannot be read here (permission denied)."));
+                .isEqualTo(new Handed.Unread("zookeeper/tree.jsh cannot be read here (permission denied)."));
     }
 
     @Test

@@ -2,6 +2,7 @@ package quorumbook.repl.grading.intake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -452,11 +453,22 @@ class IntakesTest {
     }
 
     @Test
-    void oddNamesAreMadeHarmlessAndToldApart() throws IOException {
+    void twoUnicodeFormsOfOneNameAreToldApart() throws IOException {
         String composed = Normalizer.normalize("José", Normalizer.Form.NFC);
         String decomposed = Normalizer.normalize("José", Normalizer.Form.NFD);
-        for (String each : List.of(
-                composed, decomposed, "..x", "-rf", "=cmd()", "a\tb\u001b[2J", "李 雷", "nul", " ", "\u202egnp")) {
+        answer(group.resolve(composed));
+        assumeFalse(Files.exists(group.resolve(decomposed)), "both forms are one folder in this file system");
+        answer(group.resolve(decomposed));
+
+        assertThat(learners(group))
+                .containsExactlyInAnyOrder(
+                        composed + "~" + Sha256.of(composed).substring(0, 4),
+                        composed + "~" + Sha256.of(decomposed).substring(0, 4));
+    }
+
+    @Test
+    void oddNamesAreMadeHarmless() throws IOException {
+        for (String each : List.of("..x", "-rf", "=cmd()", "a\tb\u001b[2J", "李 雷", "nul", " ", "\u202egnp")) {
             answer(group.resolve(each));
         }
 
@@ -464,16 +476,7 @@ class IntakesTest {
 
         assertThat(intakes.learners())
                 .extracting(Intake::learner)
-                .containsExactlyInAnyOrder(
-                        composed + "~" + Sha256.of(composed).substring(0, 4),
-                        composed + "~" + Sha256.of(decomposed).substring(0, 4),
-                        "rf",
-                        "cmd",
-                        "a-b-2J",
-                        "李-雷",
-                        "_nul",
-                        "learner",
-                        "gnp");
+                .containsExactlyInAnyOrder("rf", "cmd", "a-b-2J", "李-雷", "_nul", "learner", "gnp");
         assertThat(intakes.learners().stream()
                         .filter(each -> each.learner().equals("a-b-2J"))
                         .findFirst()

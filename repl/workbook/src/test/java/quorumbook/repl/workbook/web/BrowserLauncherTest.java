@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import quorumbook.labs.await.Eventually;
 
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no /bin/sh")
 class BrowserLauncherTest {
     private static final URI ADDRESS = URI.create("http://127.0.0.1:1/secret/");
     private static final Path FILE = Path.of("/home/a/open.html");

@@ -42,7 +42,7 @@ class EditedFileTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no POSIX permissions")
     void aSaveKeepsALinkAndThePermissions() throws IOException {
         Path target = Files.createFile(folder.resolve("a.jsh"));
         Files.setPosixFilePermissions(target, PosixFilePermissions.fromString("rwxr-----"));
