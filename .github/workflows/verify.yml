@@ -1,4 +1,4 @@
-# The tests and the static checks. .ci/run has the longer live tests, which need root.
+# The tests and the static checks. .ci/run has the longer live tests, and needs root to install what they use.
 name: Verify
 on:
   pull_request:
@@ -18,8 +18,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
+        os: [ubuntu-latest, macos-latest]
         java: ['17', '25']
-    runs-on: ubuntu-latest
+    runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
@@ -32,7 +33,7 @@ jobs:
           cache: maven
       - run: ./mvnw -B -ntp verify
       - name: Warn of translations to update
-        if: matrix.java == '17'
+        if: matrix.os == 'ubuntu-latest' && matrix.java == '17'
         run: sed -n -E 's#^.*/(lessons/po/[^:]+\.po):#::warning file=\1::\1:#p' answers/target/translations/*-entries.txt
 
   # They read the same source on every JDK, so one is enough. Each runs even if the one before has failed.
