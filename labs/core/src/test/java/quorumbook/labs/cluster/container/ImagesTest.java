@@ -12,14 +12,18 @@ import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.config.Versions;
 
 class ImagesTest {
+    /** The user's Testcontainers settings may put the address of a mirror before each default name. */
+    private static final String MIRROR = Images.substituted("any:1").replaceFirst("any:1$", "");
+
     @Test
     void areTheOfficialOnesInTheVersionsOfTheJars() {
         Images images = Images.configured(Map.of(), name -> Optional.empty());
 
         Versions versions = Versions.built();
-        assertThat(images.of(Software.ZOOKEEPER)).isEqualTo("zookeeper:" + versions.zookeeper());
-        assertThat(images.of(Software.KAFKA)).isEqualTo("apache/kafka:" + versions.kafka());
-        assertThat(images.of(Software.KAFKA_ON_ZOOKEEPER)).isEqualTo("apache/kafka:" + versions.kafkaOnZooKeeper());
+        assertThat(images.of(Software.ZOOKEEPER)).isEqualTo(MIRROR + "zookeeper:" + versions.zookeeper());
+        assertThat(images.of(Software.KAFKA)).isEqualTo(MIRROR + "apache/kafka:" + versions.kafka());
+        assertThat(images.of(Software.KAFKA_ON_ZOOKEEPER))
+                .isEqualTo(MIRROR + "apache/kafka:" + versions.kafkaOnZooKeeper());
     }
 
     @Test
@@ -27,6 +31,7 @@ class ImagesTest {
         String manual = Files.readString(Path.of(System.getProperty("quorumbook.home"), "docs/runtimes.md"));
 
         assertThat(Images.configured(Map.of(), name -> Optional.empty()).all())
+                .map(image -> image.substring(MIRROR.length()))
                 .allSatisfy(
                         image -> assertThat(manual).contains("`docker pull " + image.replaceFirst(":.*", ":VERSION`")));
     }
@@ -37,7 +42,7 @@ class ImagesTest {
                 Map.of("QUORUMBOOK_IMAGE_KAFKA_ZK", "mirror.example:5000/kafka:3.9.1"), name -> Optional.empty());
 
         assertThat(images.of(Software.KAFKA_ON_ZOOKEEPER)).isEqualTo("mirror.example:5000/kafka:3.9.1");
-        assertThat(images.of(Software.KAFKA)).startsWith("apache/kafka:");
+        assertThat(images.of(Software.KAFKA)).startsWith(MIRROR + "apache/kafka:");
     }
 
     @Test
