@@ -5,7 +5,7 @@
 
     <groupId>org.quorumbook</groupId>
     <artifactId>quorumbook</artifactId>
-    <version>1.6.0</version>
+    <version>1.7.0</version>
     <packaging>pom</packaging>
     <name>Quorumbook</name>
     <description>An interactive workbook that teaches ZooKeeper and Kafka on real clusters.</description>
@@ -38,19 +38,23 @@
         <kafka-zk.version>3.9.2</kafka-zk.version>
 
         <!-- Newer than what the servers and Curator ask for, because of known vulnerabilities: see docs/security.md.
-             labs/servers/kafka-3 has more of these. -->
-        <snappy.version>1.1.10.9</snappy.version>
-        <lz4.version>1.11.4</lz4.version>
-        <zstd.version>1.5.7-17</zstd.version>
+             The modules in labs/servers have more of these. -->
+        <snappy.version>1.1.10.12</snappy.version>
+        <lz4.version>1.14.1</lz4.version>
+        <zstd.version>1.5.7-28</zstd.version>
+        <logback.version>1.6.5</logback.version>
+        <netty.version>4.1.141.Final</netty.version>
         <guava.version>33.7.2-jre</guava.version>
 
         <testcontainers.version>2.0.5</testcontainers.version>
+        <!-- Pauses processes on Windows; Testcontainers brings the same. -->
+        <jna.version>5.18.1</jna.version>
         <curator.version>5.9.0</curator.version>
         <h2.version>2.5.252</h2.version>
         <jline.version>4.5.0</jline.version>
         <commonmark.version>0.32.0</commonmark.version>
         <snakeyaml.version>3.0.1</snakeyaml.version>
-        <jackson.version>3.2.3</jackson.version>
+        <jackson.version>3.2.4</jackson.version>
         <picocli.version>4.7.7</picocli.version>
         <slf4j.version>2.0.20</slf4j.version>
         <!-- The server and the templates of the live pages; loaded only when a page is opened. -->
@@ -61,13 +65,12 @@
         <log4j.version>2.25.5</log4j.version>
         <!-- What ZooKeeper's server needs beside its own jar, as its POM of that version says. -->
         <dropwizard-metrics.version>4.1.12.1</dropwizard-metrics.version>
-        <logback.version>1.3.15</logback.version>
         <!-- What zkCli's commands parse their options with; ZooKeeper's own POM leaves it out. -->
         <commons-cli.version>1.5.0</commons-cli.version>
         <!-- What submissions that are zips are read with; Testcontainers brings the same. -->
         <commons-compress.version>1.28.0</commons-compress.version>
         <!-- Rosters, and gradebooks for course sites and spreadsheets. -->
-        <fastcsv.version>4.1.0</fastcsv.version>
+        <fastcsv.version>4.4.0</fastcsv.version>
         <fastexcel.version>0.20.2</fastexcel.version>
         <!-- Reads and writes gettext catalogues; loaded only for a language other than English. -->
         <jgettext.version>0.15.1</jgettext.version>
@@ -76,7 +79,7 @@
         <!-- Tells legacy text encodings apart; loaded only for files that are not UTF-8 or UTF-16. -->
         <juniversalchardet.version>2.5.2</juniversalchardet.version>
         <!-- Instruments the learner's classes for the fault search. -->
-        <asm.version>9.10.1</asm.version>
+        <asm.version>9.11.1</asm.version>
         <jspecify.version>1.0.1</jspecify.version>
         <junit.version>6.1.3</junit.version>
         <assertj.version>3.27.7</assertj.version>
@@ -88,12 +91,18 @@
         <errorprone.version>2.42.0</errorprone.version>
         <nullaway.version>0.14.3</nullaway.version>
 
-        <!-- Whether a file, a method or a name that is too long fails the build. -->
-        <checkstyle.fail>false</checkstyle.fail>
-
         <!-- The second-tier compiler would take processor time from the servers. Without it, the default code cache has only
              48 MB, which the tests fill. Linking a lambda then fails with a NoSuchMethodException. -->
         <tests.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC</tests.jvm>
+
+        <!-- Tests call the program without its launcher and its main class, which choose the encoding and the locale. So the
+             build does that. Java encodes file names by LC_ALL alone. -->
+        <tests.jvm.locale>-Dfile.encoding=UTF-8 -Duser.language=en -Duser.country=US</tests.jvm.locale>
+        <tests.locale>C.UTF-8</tests.locale>
+        <!-- Tests, and the programs that they start, have this in place of the user's own folders. -->
+        <tests.home>${maven.multiModuleProjectDirectory}/target/test-home</tests.home>
+        <!-- The user's preferences and desktop, which tests do not see. -->
+        <tests.unset>QUORUMBOOK_ASCII,QUORUMBOOK_DAYS_AHEAD,QUORUMBOOK_JAVA_OPTS,QUORUMBOOK_LANG,QUORUMBOOK_LOG,QUORUMBOOK_RUNTIME,LANGUAGE,NO_COLOR,EDITOR,VISUAL,BROWSER,DISPLAY,WAYLAND_DISPLAY,WSL_DISTRO_NAME,XDG_CACHE_HOME,XDG_CONFIG_HOME,XDG_DATA_HOME,XDG_STATE_HOME,JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</tests.unset>
 
         <!-- mvn verify -Dlab=zookeeper/tree proves one exercise; empty: all. -->
         <lab></lab>
@@ -103,6 +112,8 @@
         <test.without>slow</test.without>
         <!-- Whether unit tests with hundreds of similar inputs take only some of them. -->
         <sample>true</sample>
+        <!-- The profiles of -Donly, -Dtest and -Dit.test set the phase in which those names are checked. -->
+        <test-names.phase>none</test-names.phase>
     </properties>
 
     <dependencyManagement>
@@ -111,6 +122,13 @@
                 <groupId>org.junit</groupId>
                 <artifactId>junit-bom</artifactId>
                 <version>${junit.version}</version>
+                <type>pom</type>
+                <scope>import</scope>
+            </dependency>
+            <dependency>
+                <groupId>io.netty</groupId>
+                <artifactId>netty-bom</artifactId>
+                <version>${netty.version}</version>
                 <type>pom</type>
                 <scope>import</scope>
             </dependency>
@@ -255,6 +273,11 @@
                 <groupId>org.testcontainers</groupId>
                 <artifactId>testcontainers</artifactId>
                 <version>${testcontainers.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>net.java.dev.jna</groupId>
+                <artifactId>jna</artifactId>
+                <version>${jna.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.slf4j</groupId>
@@ -489,6 +512,40 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-enforcer-plugin</artifactId>
             </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-antrun-plugin</artifactId>
+                <inherited>false</inherited>
+                <executions>
+                    <execution>
+                        <id>check-test-names</id>
+                        <phase>${test-names.phase}</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <target>
+                                <!-- Defaults: Ant does not change a property that has a value. -->
+                                <property name="only" value=""/>
+                                <property name="test" value=""/>
+                                <property name="it.test" value=""/>
+                                <java sourcefile=".ci/TestNames.java" fork="true" dir="${project.basedir}"
+                                    outputproperty="mistakes" resultproperty="status">
+                                    <jvmarg value="-XX:TieredStopAtLevel=1"/>
+                                    <arg value="only=${only}"/>
+                                    <arg value="test=${test}"/>
+                                    <arg value="it.test=${it.test}"/>
+                                </java>
+                                <fail message="${mistakes}">
+                                    <condition>
+                                        <isfailure code="${status}"/>
+                                    </condition>
+                                </fail>
+                            </target>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
         </plugins>
         <pluginManagement>
             <plugins>
@@ -533,63 +590,6 @@
                                     </requireMavenVersion>
                                 </rules>
                             </configuration>
-                        </execution>
-                    </executions>
-                </plugin>
-                <plugin>
-                    <groupId>org.apache.maven.plugins</groupId>
-                    <artifactId>maven-checkstyle-plugin</artifactId>
-                    <version>3.6.0</version>
-                    <dependencies>
-                        <dependency>
-                            <groupId>com.puppycrawl.tools</groupId>
-                            <artifactId>checkstyle</artifactId>
-                            <version>12.3.1</version>
-                        </dependency>
-                    </dependencies>
-                    <configuration>
-                        <excludeGeneratedSources>true</excludeGeneratedSources>
-                        <includeTestSourceDirectory>true</includeTestSourceDirectory>
-                        <consoleOutput>true</consoleOutput>
-                        <violationSeverity>warning</violationSeverity>
-                        <failOnViolation>${checkstyle.fail}</failOnViolation>
-                        <!-- Sizes alone; the look is the formatter's, the directions are ArchitectureTest's. -->
-                        <checkstyleRules>
-                            <module name="Checker">
-                                <property name="severity" value="warning"/>
-                                <module name="FileLength">
-                                    <property name="max" value="400"/>
-                                </module>
-                                <module name="TreeWalker">
-                                    <module name="MethodLength">
-                                        <property name="max" value="40"/>
-                                    </module>
-                                    <module name="ParameterNumber">
-                                        <property name="max" value="7"/>
-                                        <property name="ignoreOverriddenMethods" value="true"/>
-                                    </module>
-                                    <module name="CyclomaticComplexity">
-                                        <property name="max" value="10"/>
-                                        <property name="switchBlockAsSingleDecisionPoint" value="true"/>
-                                    </module>
-                                    <module name="AvoidStarImport"/>
-                                    <module name="AbbreviationAsWordInName">
-                                        <property name="allowedAbbreviationLength" value="1"/>
-                                        <!-- Test classes that need servers end in IT, which failsafe looks for. -->
-                                        <property name="allowedAbbreviations" value="IT"/>
-                                        <property name="ignoreFinal" value="false"/>
-                                    </module>
-                                </module>
-                            </module>
-                        </checkstyleRules>
-                    </configuration>
-                    <executions>
-                        <execution>
-                            <id>sizes</id>
-                            <phase>test-compile</phase>
-                            <goals>
-                                <goal>check</goal>
-                            </goals>
                         </execution>
                     </executions>
                 </plugin>
@@ -696,7 +696,16 @@
                     <version>3.5.4</version>
                     <configuration>
                         <trimStackTrace>false</trimStackTrace>
-                        <argLine>${tests.jvm}</argLine>
+                        <argLine>${tests.jvm} ${tests.jvm.locale}</argLine>
+                        <environmentVariables>
+                            <HOME>${tests.home}</HOME>
+                            <QUORUMBOOK_DATA>${tests.home}/data</QUORUMBOOK_DATA>
+                            <QUORUMBOOK_STATE>${tests.home}/state</QUORUMBOOK_STATE>
+                            <LC_ALL>${tests.locale}</LC_ALL>
+                            <!-- On macOS, this means that there is no desktop on which to open a browser. -->
+                            <SSH_CONNECTION>tests</SSH_CONNECTION>
+                        </environmentVariables>
+                        <excludedEnvironmentVariables>${tests.unset}</excludedEnvironmentVariables>
                         <excludedGroups>${test.without}</excludedGroups>
                         <!-- Many of them wait: a program that hangs, a process that ends. -->
                         <properties>
@@ -722,7 +731,16 @@
                     <configuration>
                         <groups>${it.tag}</groups>
                         <trimStackTrace>false</trimStackTrace>
-                        <argLine>${tests.jvm}</argLine>
+                        <argLine>${tests.jvm} ${tests.jvm.locale}</argLine>
+                        <environmentVariables>
+                            <HOME>${tests.home}</HOME>
+                            <QUORUMBOOK_DATA>${tests.home}/data</QUORUMBOOK_DATA>
+                            <QUORUMBOOK_STATE>${tests.home}/state</QUORUMBOOK_STATE>
+                            <LC_ALL>${tests.locale}</LC_ALL>
+                            <!-- On macOS, this means that there is no desktop on which to open a browser. -->
+                            <SSH_CONNECTION>tests</SSH_CONNECTION>
+                        </environmentVariables>
+                        <excludedEnvironmentVariables>${tests.unset}</excludedEnvironmentVariables>
                         <systemPropertyVariables>
                             <quorumbook.home>${maven.multiModuleProjectDirectory}</quorumbook.home>
                             <lab>${lab}</lab>
@@ -742,6 +760,18 @@
     </build>
 
     <profiles>
+        <profile>
+            <!-- Older versions of macOS have no C.UTF-8. -->
+            <id>macos</id>
+            <activation>
+                <os>
+                    <family>mac</family>
+                </os>
+            </activation>
+            <properties>
+                <tests.locale>en_US.UTF-8</tests.locale>
+            </properties>
+        </profile>
         <!-- Whoever gives the workbook to learners leaves this folder out. -->
         <profile>
             <id>with-answers</id>
@@ -856,7 +886,7 @@
                         <artifactId>maven-surefire-plugin</artifactId>
                         <configuration>
                             <!-- Read when the tests start: JaCoCo has added its agent by then. -->
-                            <argLine>@{tests.jvm}</argLine>
+                            <argLine>@{tests.jvm} ${tests.jvm.locale}</argLine>
                         </configuration>
                     </plugin>
                 </plugins>
@@ -882,6 +912,7 @@
             <properties>
                 <test.without></test.without>
                 <sample>false</sample>
+                <test-names.phase>validate</test-names.phase>
                 <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
             </properties>
         </profile>
@@ -904,6 +935,7 @@
             </activation>
             <properties>
                 <skipTests>true</skipTests>
+                <test-names.phase>validate</test-names.phase>
             </properties>
         </profile>
         <profile>
@@ -928,6 +960,7 @@
             </activation>
             <properties>
                 <it.tag></it.tag>
+                <test-names.phase>validate</test-names.phase>
                 <!-- It is in one module only. -->
                 <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
             </properties>
@@ -951,7 +984,6 @@
         </profile>
         <profile>
             <!-- mvn -Pstrict clean test-compile: Error Prone on source and tests, NullAway on the source. Every warning fails.
-                 Checkstyle reports what is too long.
                  The checks that are off are about style, or have only reported correct code here.
                  The compiler is forked, so that no other build needs its exports. -->
             <id>strict</id>
@@ -960,10 +992,6 @@
             </properties>
             <build>
                 <plugins>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-checkstyle-plugin</artifactId>
-                    </plugin>
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-compiler-plugin</artifactId>

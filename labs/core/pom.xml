@@ -5,7 +5,7 @@
     <parent>
         <groupId>org.quorumbook</groupId>
         <artifactId>quorumbook-labs</artifactId>
-        <version>1.6.0</version>
+        <version>1.7.0</version>
     </parent>
     <artifactId>quorumbook-core</artifactId>
     <name>Quorumbook: core</name>
@@ -28,6 +28,10 @@
         <dependency>
             <groupId>org.testcontainers</groupId>
             <artifactId>testcontainers</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>net.java.dev.jna</groupId>
+            <artifactId>jna</artifactId>
         </dependency>
         <dependency>
             <!-- Histories are kept as JSON lines; it knows records, Optional and Instant by itself. -->

@@ -5,7 +5,7 @@
     <parent>
         <groupId>org.quorumbook</groupId>
         <artifactId>quorumbook-servers</artifactId>
-        <version>1.6.0</version>
+        <version>1.7.0</version>
     </parent>
     <artifactId>quorumbook-server-kafka-4</artifactId>
     <packaging>pom</packaging>
@@ -14,6 +14,14 @@
     <!-- This line-up keeps its own versions where the workbook's differ. -->
     <dependencyManagement>
         <dependencies>
+            <dependency>
+                <!-- Newer than what this Kafka asks for, because of a known vulnerability. -->
+                <groupId>com.fasterxml.jackson</groupId>
+                <artifactId>jackson-bom</artifactId>
+                <version>2.21.9</version>
+                <type>pom</type>
+                <scope>import</scope>
+            </dependency>
             <dependency>
                 <groupId>org.slf4j</groupId>
                 <artifactId>slf4j-api</artifactId>
