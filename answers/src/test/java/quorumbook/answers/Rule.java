@@ -144,7 +144,7 @@ enum Rule {
                     .should(
                             new DependOnlyOnLaterPackages(
                                     "quorumbook.repl.engine",
-                                    "tools worker snippet compiler shell source advice declaration javadoc result instrument jvm tunnel launch .")),
+                                    "tools worker snippet compiler shell program source advice declaration javadoc result instrument jvm tunnel launch .")),
             "quorumbook.repl.engine.result.broken"),
 
     THE_PACKAGES_OF_THE_TOOLS_DEPEND_ONE_WAY(
@@ -241,6 +241,9 @@ enum Rule {
                     // runs quota, since the JDK tells only the free space of a whole disk
                     .and()
                     .doNotHaveFullyQualifiedName("quorumbook.labs.machine.DiskSpace")
+                    // runs sh and ps, since the JDK can neither send SIGSTOP nor tell its effect
+                    .and()
+                    .doNotHaveFullyQualifiedName("quorumbook.labs.machine.PosixSuspension")
                     // runs the editor that VISUAL or EDITOR names
                     .and()
                     .doNotHaveFullyQualifiedName("quorumbook.repl.cli.terminal.editor.ExternalEditor")
@@ -270,6 +273,9 @@ enum Rule {
             noClasses()
                     .that()
                     .doNotHaveFullyQualifiedName("quorumbook.repl.Main")
+                    // the main class of a server's JVM
+                    .and()
+                    .doNotHaveFullyQualifiedName("quorumbook.labs.cluster.process.guard.Guard")
                     .should()
                     .callMethod(System.class, "exit", int.class),
             "quorumbook.broken.reach"),

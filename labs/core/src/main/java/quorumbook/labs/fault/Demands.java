@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import quorumbook.labs.cluster.Capability;
+import quorumbook.labs.machine.Suspension;
 import quorumbook.labs.text.Texts;
 
 /** What an exercise needs done to its servers, asked before it begins: a gentler fault in its place would teach something false. */
@@ -40,14 +41,15 @@ public final class Demands {
     }
 
     /**
-     * The same for the learner's program, if it runs as a process of this machine. Windows has no SIGSTOP.
+     * The same for the learner's program, if it runs as a process of this machine. Windows needs a native library for that.
      *
      * @param system the value of {@code os.name}
      */
     public static Optional<String> refusalWithoutSandbox(Set<Capability> needed, String system) {
-        return needed.contains(Capability.PAUSE_PROGRAM) && system.startsWith("Windows")
-                ? Optional.of(Texts.of(
-                        "This exercise has to pause your program, which Windows cannot do. Run Quorumbook in WSL 2."))
+        return needed.contains(Capability.PAUSE_PROGRAM) && system.startsWith("Windows") && !Suspension.isPossible()
+                ? Optional.of(
+                        Texts.of(
+                                "This exercise has to pause your program, but the library for that (JNA) could not be loaded. Run Quorumbook in WSL 2."))
                 : Optional.empty();
     }
 }

@@ -28,16 +28,11 @@ class DemandsTest {
     }
 
     @Test
-    void aProgramCannotBePausedOnWindowsWhereverTheServersRun() {
+    void aProgramCanBePausedOnEverySystemWhereverTheServersRun() {
         Set<Capability> fencing = new LeaderFencing().demands();
 
-        assertThat(Demands.refusalWithoutSandbox(fencing, "Windows 11"))
-                .get()
-                .asString()
-                .contains("WSL 2");
+        assertThat(Demands.refusalWithoutSandbox(fencing, "Windows 11")).isEmpty();
         assertThat(Demands.refusalWithoutSandbox(fencing, "Mac OS X")).isEmpty();
-        assertThat(Demands.refusalWithoutSandbox(Set.of(Capability.PAUSE), "Windows 11"))
-                .isEmpty();
         assertThat(Demands.refusal(fencing, "processes", Set.of())).isEmpty();
     }
 

@@ -66,6 +66,8 @@ final class Archives {
             }
         }
         AtomicFiles.writeOwnerOnly(checksum(archive), (sum(draft) + "\n" + classPath.installation()).getBytes(UTF_8));
+        // The JVM makes it read-only, and Windows would then refuse to delete it when it is outdated.
+        draft.toFile().setWritable(true);
         Files.move(draft, archive, StandardCopyOption.ATOMIC_MOVE);
     }
 

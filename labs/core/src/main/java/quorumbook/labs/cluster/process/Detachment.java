@@ -1,13 +1,9 @@
 package quorumbook.labs.cluster.process;
 
-import java.io.File;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import quorumbook.labs.cluster.process.guard.Guard;
+import quorumbook.labs.machine.Platform;
 
 /**
  * How Ctrl-C at the prompt is kept away from the servers: the terminal sends it to every process of its foreground group,
@@ -21,8 +17,6 @@ enum Detachment {
     /** No POSIX shell: the server's JVM is told to ignore them when it begins. */
     DEAFENED("each server ignores Ctrl-C (Windows)");
 
-    private static final boolean WINDOWS = System.getProperty("os.name").startsWith("Windows");
-
     private final String words;
 
     Detachment(String words) {
@@ -34,10 +28,10 @@ enum Detachment {
     }
 
     static Detachment here() {
-        if (WINDOWS) {
+        if (Platform.IS_WINDOWS) {
             return DEAFENED;
         }
-        return isOnPath("setsid") ? SESSION : DEAF;
+        return Platform.isOnPath("setsid") ? SESSION : DEAF;
     }
 
     /** The command that starts {@code java} so, without another process in between: the pid is the server's. */
@@ -51,13 +45,8 @@ enum Detachment {
 
     /** The same at the lowest priority, where there is a way to say so. */
     List<String> politeCommand(List<String> java) {
-        return command(!WINDOWS && isOnPath("nice") ? joined(List.of("nice", "-n", "19"), java) : java);
-    }
-
-    static boolean isOnPath(String tool) {
-        String path = System.getenv().getOrDefault("PATH", "");
-        return Stream.of(path.split(Pattern.quote(File.pathSeparator)))
-                .anyMatch(folder -> !folder.isEmpty() && Files.isExecutable(Path.of(folder, tool)));
+        return command(
+                !Platform.IS_WINDOWS && Platform.isOnPath("nice") ? joined(List.of("nice", "-n", "19"), java) : java);
     }
 
     private static List<String> joined(List<String> first, List<String> then) {

@@ -153,26 +153,26 @@ final class Node {
 
     List<String> pause() throws InterruptedException {
         ServerProcess current = running();
-        Signals.freeze(current.pid());
-        awaitState(current.pid(), "T", true);
+        try {
+            current.suspend();
+        } catch (IOException e) {
+            throw new Trouble(
+                    Texts.of("Process {0} of {1} was not paused ({2}).", current.pid(), id(), e.getMessage()));
+        }
         fate = Fate.FROZEN;
         return List.of(Texts.of("process {0} is suspended", current.pid()));
     }
 
     List<String> resume() throws InterruptedException {
         ServerProcess current = running();
-        Signals.thaw(current.pid());
-        awaitState(current.pid(), "T", false);
+        try {
+            current.resume();
+        } catch (IOException e) {
+            throw new Trouble(
+                    Texts.of("Process {0} of {1} was not resumed ({2}).", current.pid(), id(), e.getMessage()));
+        }
         fate = Fate.RUNNING;
         return List.of(Texts.of("process {0} is running again", current.pid()));
-    }
-
-    private void awaitState(long pid, String state, boolean wanted) throws InterruptedException {
-        if (!Eventually.holds(SIGNAL_PATIENCE, () -> Signals.state(pid).equals(state) == wanted)) {
-            throw new Trouble(Texts.of(
-                    "Process {0} of {1} is in state {2}, {3} s after the signal.",
-                    pid, id(), Signals.state(pid), SIGNAL_PATIENCE.toSeconds()));
-        }
     }
 
     Disk disk() {

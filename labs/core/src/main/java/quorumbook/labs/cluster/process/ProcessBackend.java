@@ -33,8 +33,10 @@ import quorumbook.labs.cluster.Trouble;
 import quorumbook.labs.cluster.config.Versions;
 import quorumbook.labs.cluster.driver.DriverCluster;
 import quorumbook.labs.io.DaemonThreads;
+import quorumbook.labs.machine.Platform;
 import quorumbook.labs.machine.Resource;
 import quorumbook.labs.machine.Resources;
+import quorumbook.labs.machine.Suspension;
 import quorumbook.labs.text.Texts;
 
 /** Servers as child JVMs: needs a JDK and the jars that the build has laid, no Docker and no network. */
@@ -43,7 +45,7 @@ public final class ProcessBackend implements Backend {
     private static final String NOT_ON_WINDOWS =
             "Kafka cannot run as a process on Windows, where a broker shuts down when a topic is deleted (KAFKA-1194). ";
     private static final String KAFKA_ON_WINDOWS =
-            "For the Kafka lessons, start Docker Desktop before Quorumbook, or run Quorumbook in WSL 2.";
+            "All ZooKeeper lessons work here. For the Kafka lessons, start Docker Desktop before Quorumbook, or run Quorumbook in WSL 2 or in its dev container.";
     private static final Logger LOG = LoggerFactory.getLogger(ProcessBackend.class);
 
     private final Map<Path, ProcessEnvironment> environments;
@@ -86,7 +88,7 @@ public final class ProcessBackend implements Backend {
     @Override
     public Set<Capability> capabilities(ClusterSpec spec) {
         Set<Capability> capabilities = EnumSet.of(Capability.KILL);
-        if (Signals.arePossible()) {
+        if (Suspension.isPossible()) {
             capabilities.add(Capability.PAUSE);
         }
         if (count(spec, NodeId.Kind.ZK) > 1 && Links.arePossibleIn(spec)) {
@@ -197,7 +199,7 @@ public final class ProcessBackend implements Backend {
 
     @Override
     public Optional<Rival> rival() {
-        return Detachment.isOnPath("sh") ? Optional.of(new OfficialStart()) : Optional.empty();
+        return Platform.isOnPath("sh") ? Optional.of(new OfficialStart()) : Optional.empty();
     }
 
     /** The same servers and configuration, with the flags of the official start scripts. */
@@ -239,8 +241,8 @@ public final class ProcessBackend implements Backend {
         }
         findings.add(new Finding(Level.GOOD, "Ctrl-C", Detachment.here().words(), ""));
         findings.add(
-                Signals.arePossible()
-                        ? new Finding(Level.GOOD, "pausing servers", "by SIGSTOP", "")
+                Suspension.isPossible()
+                        ? new Finding(Level.GOOD, "pausing servers", Texts.of("by {0}", Suspension.mechanism()), "")
                         : new Finding(Level.NOTE, "pausing servers", "not possible here", "Use --runtime containers."));
         if (!canRun(Software.KAFKA)) {
             findings.add(new Finding(Level.NOTE, "Kafka", "cannot run as a process on Windows", KAFKA_ON_WINDOWS));

@@ -6,8 +6,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.LoggerFactory;
+import quorumbook.labs.cluster.process.guard.Guard;
 import quorumbook.labs.machine.FixedLocale;
+import quorumbook.labs.machine.Suspension;
+import quorumbook.labs.text.Texts;
 
 /** One server's operating-system process. It exits when its standard input closes, so it cannot outlive this JVM. */
 final class ServerProcess {
@@ -16,6 +21,7 @@ final class ServerProcess {
             List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS", "CLASSPATH");
 
     private final Process process;
+    private volatile Optional<Suspension> suspension = Optional.empty();
 
     private ServerProcess(Process process) {
         this.process = process;
@@ -59,7 +65,28 @@ final class ServerProcess {
      * for a broker that hands over what it leads.
      */
     void terminate() {
-        process.toHandle().destroy();
+        if (process.supportsNormalTermination()) {
+            process.toHandle().destroy();
+            return;
+        }
+        // Windows has no SIGTERM, and destroy() kills there.
+        try {
+            process.getOutputStream().write(Guard.SHUT_DOWN);
+            process.getOutputStream().flush();
+        } catch (IOException e) {
+            LoggerFactory.getLogger(ServerProcess.class).debug("Process {} has already ended.", pid(), e);
+        }
+    }
+
+    void suspend() throws IOException, InterruptedException {
+        suspension = Optional.of(Suspension.of(process));
+        if (!process.isAlive()) {
+            throw new IOException(Texts.of("it has ended"));
+        }
+    }
+
+    void resume() throws IOException, InterruptedException {
+        suspension.orElseThrow().resume();
     }
 
     void kill() {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,21 @@ class DetachmentTest {
         try {
             server.getOutputStream().close();
             assertThat(server.waitFor(1, TimeUnit.MINUTES)).isTrue();
+        } finally {
+            server.destroyForcibly();
+        }
+    }
+
+    @Test
+    void aServerRunsItsShutdownHooksWhenAskedThroughStandardInput() throws Exception {
+        Process server = start(Detachment.DEAFENED);
+        try {
+            server.getOutputStream().write(Guard.SHUT_DOWN);
+            server.getOutputStream().flush();
+
+            assertThat(server.waitFor(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(server.exitValue()).isEqualTo(143);
+            assertThat(server.getInputStream()).hasContent("hook");
         } finally {
             server.destroyForcibly();
         }

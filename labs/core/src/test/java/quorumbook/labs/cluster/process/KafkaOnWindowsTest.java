@@ -22,7 +22,7 @@ class KafkaOnWindowsTest {
         try (Run run = Run.begin(state)) {
             assertThatThrownBy(() -> windows.launch(KRaft.combined(1), run, Progress.silent()))
                     .isInstanceOf(ClusterException.class)
-                    .hasMessageContainingAll("Docker Desktop", "WSL 2");
+                    .hasMessageContainingAll("ZooKeeper lessons work", "Docker Desktop", "WSL 2", "dev container");
             assertThat(run.folder().resolve(ProcessEnvironment.FOLDER)).doesNotExist();
         }
     }

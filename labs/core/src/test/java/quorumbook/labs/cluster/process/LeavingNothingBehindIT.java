@@ -36,10 +36,6 @@ class LeavingNothingBehindIT {
                             ProcessHandle.of(pid).filter(ProcessHandle::isAlive).isPresent())
                     .toList();
         }
-
-        boolean has(String processState) {
-            return living().stream().anyMatch(pid -> Signals.state(pid).equals(processState));
-        }
     }
 
     @AfterEach
@@ -51,23 +47,37 @@ class LeavingNothingBehindIT {
     }
 
     @Test
-    void serversNoticeThatTheirParentWasKilledAndTheNextStartSweepsTheRest() throws Exception {
+    void aKilledWorkbookLeavesNoServerNotEvenAPausedOne() throws Exception {
         Started killed = start();
-        Started living = start();
         assertThat(killed.living()).hasSize(3);
 
         killed.process().destroyForcibly().waitFor();
 
-        // Two end by themselves. The third is paused and cannot notice anything.
-        assertThat(Eventually.holds(SOON, () -> killed.living().size() == 1)).isTrue();
-        assertThat(killed.has("T")).isTrue();
+        assertThat(Eventually.look(SOON, killed::living, List::isEmpty).value()).isEmpty();
+    }
+
+    @Test
+    void theNextStartSweepsAServerThatCouldNotNoticeAnything() throws Exception {
+        Started killed = start();
+        Started living = start();
+        // Suspended by someone else, so the workbook has no guard for the two that it has not paused.
+        for (long pid : killed.servers()) {
+            assertThat(new ProcessBuilder("sh", "-c", "kill -STOP " + pid)
+                            .start()
+                            .waitFor())
+                    .isZero();
+        }
+
+        killed.process().destroyForcibly().waitFor();
+
+        assertThat(Eventually.holds(SOON, () -> killed.living().size() == 2)).isTrue();
         List<String> swept;
         try (Run next = Run.begin(state)) {
             assertThat(next.dead()).containsExactly(killed.run());
             swept = new ProcessBackend().sweep(next);
             assertThat(next.dead()).isEmpty();
         }
-        assertThat(swept).hasSize(2).anyMatch(line -> line.contains("server process"));
+        assertThat(swept).hasSize(3).anyMatch(line -> line.contains("server process"));
         assertThat(killed.living()).isEmpty();
         assertThat(state.resolve("runs").resolve(killed.run())).doesNotExist();
         assertThat(living.living()).hasSize(3);

@@ -7,6 +7,7 @@ public final class Sleeper {
     private Sleeper() {}
 
     public static void main(String[] arguments) throws InterruptedException {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> System.out.println("hook")));
         System.out.println("up");
         new CountDownLatch(1).await();
     }

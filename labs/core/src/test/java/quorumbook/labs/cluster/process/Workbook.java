@@ -26,6 +26,8 @@ public final class Workbook {
             cluster.pause(NodeId.zk(3));
             String pids = ProcessHandle.current()
                     .children()
+                    // The paused server has a shell beside it.
+                    .filter(child -> child.info().command().orElse("").endsWith("java"))
                     .map(child -> String.valueOf(child.pid()))
                     .sorted()
                     .collect(Collectors.joining(","));

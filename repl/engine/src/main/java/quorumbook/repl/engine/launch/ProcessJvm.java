@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import quorumbook.labs.machine.FixedLocale;
+import quorumbook.labs.machine.Suspension;
 import quorumbook.labs.sandbox.SandboxedJvm;
 
 /** A JVM as a process of this user: it may do whatever the user may. */
@@ -16,7 +17,7 @@ public final class ProcessJvm implements SandboxedJvm {
 
     private final Process process;
     // Guarded by this.
-    private Optional<SuspendedProcess> suspension = Optional.empty();
+    private Optional<Suspension> suspension = Optional.empty();
     private volatile boolean killedByUs;
 
     private ProcessJvm(Process process) {
@@ -54,19 +55,18 @@ public final class ProcessJvm implements SandboxedJvm {
     public void kill() {
         killedByUs = true;
         process.destroyForcibly();
-        suspension().ifPresent(SuspendedProcess::forget);
     }
 
     @Override
     public synchronized void pause() throws IOException, InterruptedException {
         if (suspension.isEmpty() && process.isAlive()) {
-            suspension = Optional.of(SuspendedProcess.suspend(process.pid()));
+            suspension = Optional.of(Suspension.of(process));
         }
     }
 
     @Override
     public synchronized void resume() throws IOException, InterruptedException {
-        Optional<SuspendedProcess> suspended = suspension;
+        Optional<Suspension> suspended = suspension;
         suspension = Optional.empty();
         if (suspended.isPresent()) {
             suspended.get().resume();
@@ -74,12 +74,8 @@ public final class ProcessJvm implements SandboxedJvm {
     }
 
     @Override
-    public boolean isPaused() {
-        return suspension().isPresent();
-    }
-
-    private synchronized Optional<SuspendedProcess> suspension() {
-        return suspension;
+    public synchronized boolean isPaused() {
+        return suspension.isPresent();
     }
 
     @Override

@@ -12,13 +12,18 @@ public final class Guard {
     /** System property: ignore the interrupt signal, where nothing else keeps Ctrl-C away from this JVM. */
     public static final String DEAF = "quorumbook.guard.deaf";
 
+    /** The byte on standard input that takes the place of SIGTERM, where there is no such signal. */
+    public static final int SHUT_DOWN = 'T';
+
+    // The exit codes after SIGKILL and SIGTERM.
     private static final int HALTED = 137;
+    private static final int TERMINATED = 143;
 
     private Guard() {}
 
     /** @param arguments the server's main class, then its arguments */
     public static void main(String[] arguments) throws Throwable {
-        Thread watch = new Thread(Guard::haltWhenStandardInputEnds, "quorumbook-guard");
+        Thread watch = new Thread(Guard::watchStandardInput, "quorumbook-guard");
         watch.setDaemon(true);
         watch.start();
         if (Boolean.getBoolean(DEAF)) {
@@ -43,10 +48,13 @@ public final class Guard {
                         handler.getField("SIG_IGN").get(null));
     }
 
-    private static void haltWhenStandardInputEnds() {
+    private static void watchStandardInput() {
         try {
-            while (System.in.read() >= 0) {
-                // Nobody writes; a byte would mean nothing.
+            for (int request = System.in.read(); request >= 0; request = System.in.read()) {
+                if (request == SHUT_DOWN) {
+                    // This thread keeps watching, because a shutdown hook may hang.
+                    new Thread(() -> System.exit(TERMINATED), "quorumbook-shutdown").start();
+                }
             }
         } catch (IOException e) {
             // A broken pipe says the same as its end.

@@ -1,0 +1,32 @@
+package quorumbook.labs.machine;
+
+import java.io.File;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The operating system that this JVM runs on. */
+public final class Platform {
+    public static final boolean IS_WINDOWS = System.getProperty("os.name", "").startsWith("Windows");
+
+    /** How a user starts Quorumbook in its folder. Both cmd.exe and PowerShell take the form for Windows. */
+    public static final String LAUNCHER = IS_WINDOWS ? ".\\quorumbook.cmd" : "./quorumbook";
+
+    private Platform() {}
+
+    /** Java on Windows reads its command line in the code page of the system locale, and loses other characters (JDK-8124977). */
+    public static boolean canPassToJava(Path path) {
+        String codePage = System.getProperty("sun.jnu.encoding", "UTF-8");
+        return !IS_WINDOWS
+                || !Charset.isSupported(codePage)
+                || Charset.forName(codePage).newEncoder().canEncode(path.toString());
+    }
+
+    public static boolean isOnPath(String tool) {
+        String path = System.getenv().getOrDefault("PATH", "");
+        return Stream.of(path.split(Pattern.quote(File.pathSeparator)))
+                .anyMatch(folder -> !folder.isEmpty() && Files.isExecutable(Path.of(folder, tool)));
+    }
+}

@@ -1,0 +1,88 @@
+package quorumbook.labs.machine;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import quorumbook.labs.await.Eventually;
+
+/** A process that SIGSTOP has suspended, and a shell that kills it when the pipe from this JVM closes. */
+record PosixSuspension(Process process, Process shell) implements Suspension {
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Path PROC = Path.of("/proc");
+    private static final boolean HAS_PROC = Files.exists(PROC.resolve("self/stat"));
+    private static final boolean POSSIBLE = Platform.isOnPath("sh") && (HAS_PROC || Platform.isOnPath("ps"));
+
+    /** The shell shares our process group, so it must survive Ctrl-C and the closing of the terminal. */
+    private static final String GUARD =
+            "trap '' HUP INT QUIT TERM TSTP; kill -STOP $1; if read line; then kill -CONT $1; else kill -KILL $1; fi";
+
+    static boolean isPossible() {
+        return POSSIBLE;
+    }
+
+    static PosixSuspension of(Process process) throws IOException, InterruptedException {
+        Process shell = new ProcessBuilder("sh", "-c", GUARD, "sh", String.valueOf(process.pid())).start();
+        // The id of a process that has ended may be given to another one, which the shell must not kill.
+        var unused = process.onExit().thenRun(shell::destroyForcibly);
+        PosixSuspension suspension = new PosixSuspension(process, shell);
+        try {
+            if (!Eventually.holds(TIMEOUT, () -> !process.isAlive() || suspension.isStopped())) {
+                throw new IOException("process " + process.pid() + " still runs after a SIGSTOP");
+            }
+        } catch (IOException | InterruptedException e) {
+            // The caller gets nothing with which it could resume the process.
+            suspension.sendContinue();
+            throw e;
+        }
+        return suspension;
+    }
+
+    @Override
+    public void resume() throws IOException, InterruptedException {
+        sendContinue();
+        if (!Eventually.holds(TIMEOUT, () -> !isStopped())) {
+            throw new IOException("process " + process.pid() + " is still suspended after a SIGCONT");
+        }
+    }
+
+    private void sendContinue() throws IOException {
+        try (OutputStream toShell = shell.getOutputStream()) {
+            toShell.write('\n');
+        } catch (IOException e) {
+            if (process.isAlive()) {
+                throw e;
+            }
+        }
+    }
+
+    private boolean isStopped() {
+        String state = HAS_PROC ? stateInProc() : stateByPs();
+        return state.startsWith("T") || state.startsWith("t");
+    }
+
+    private String stateInProc() {
+        try {
+            String line = Files.readString(PROC.resolve(process.pid() + "/stat"));
+            // The name before the state is in parentheses, and may itself contain some.
+            return line.substring(line.lastIndexOf(')') + 1).strip();
+        } catch (IOException e) {
+            // The process is gone.
+            return "";
+        }
+    }
+
+    private String stateByPs() {
+        try {
+            Process ps = new ProcessBuilder("ps", "-o", "stat=", "-p", String.valueOf(process.pid())).start();
+            ps.getOutputStream().close();
+            return new String(ps.getInputStream().readAllBytes(), UTF_8).strip();
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot run ps", e);
+        }
+    }
+}
