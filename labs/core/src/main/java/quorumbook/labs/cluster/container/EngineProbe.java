@@ -78,10 +78,15 @@ record EngineProbe(EngineAddress address) {
     }
 
     private SocketChannel open() throws IOException {
-        return SocketChannel.open(
-                address instanceof EngineAddress.Tcp tcp
-                        ? new InetSocketAddress(tcp.host(), tcp.port())
-                        : UnixDomainSocketAddress.of(((EngineAddress.UnixSocket) address).path()));
+        try {
+            return SocketChannel.open(
+                    address instanceof EngineAddress.Tcp tcp
+                            ? new InetSocketAddress(tcp.host(), tcp.port())
+                            : UnixDomainSocketAddress.of(((EngineAddress.UnixSocket) address).path()));
+        } catch (UnsupportedOperationException e) {
+            // Wine and older versions of Windows have no Unix domain sockets.
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     private DockerHttpClient client() throws IOException {
