@@ -2,7 +2,7 @@
 /start zk1
 Path folder = Path.of(given("folder"));
 Files.createDirectories(folder.resolve("zk1/data"));
-String first = "tickTime=" + given("tick") + "\ndataDir=" + folder + "/zk1/data\nclientPort=" + given("client1") + "\n";
+String first = "tickTime=" + given("tick") + "\ndataDir=" + given("folder") + "/zk1/data\nclientPort=" + given("client1") + "\n";
 Files.writeString(folder.resolve("zk1/zoo.cfg"), first);
 /start zk1
 zk create /alone

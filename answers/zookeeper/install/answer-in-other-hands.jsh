@@ -10,6 +10,7 @@ for (int n = 1; n <= 3; n++) {
     Files.writeString(home.resolve("data/myid"), n + "\r\n");
     Files.createDirectories(home.resolve("conf"));
     for (int sample = 1; sample <= 30; sample++) Files.writeString(home.resolve("conf/sample-" + sample), "");
+    String path = given("folder") + "/zk" + n;
     Files.writeString(home.resolve("zoo.cfg"), """
         ! für alle drei
         tickTime : %s
@@ -23,7 +24,7 @@ for (int n = 1; n <= 3; n++) {
         autopurge.purgeInterval=1
         standaloneEnabled=false
         reconfigEnabled=true
-        """.formatted(given("tick"), given("init"), given("sync"), home, home, given("client" + n)).replace("\n", "\r\n") + list);
+        """.formatted(given("tick"), given("init"), given("sync"), path, path, given("client" + n)).replace("\n", "\r\n") + list);
 }
 /start zk1 zk2 zk3
 /await

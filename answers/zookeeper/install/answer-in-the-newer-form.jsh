@@ -13,11 +13,11 @@ for (String n : List.of("3", "1", "2")) {
 }
 void install(String n) throws Exception {
     Path data = Files.createDirectories(Path.of(given("folder"), "zk" + n, "data"));
-    Path log = Files.createDirectories(Path.of(given("folder"), "zk" + n, "log"));
+    Files.createDirectories(Path.of(given("folder"), "zk" + n, "log"));
     Files.writeString(data.resolve("myid"), n);
     List<String> own = new ArrayList<>(cfg);
-    own.add("dataDir=" + data + "/");
-    own.add("dataLogDir=" + log);
+    own.add("dataDir=" + given("folder") + "/zk" + n + "/data/");
+    own.add("dataLogDir=" + given("folder") + "/zk" + n + "/log");
     Files.write(Path.of(given("folder"), "zk" + n, "zoo.cfg"), own);
 }
 install("1"); install("2"); install("3");

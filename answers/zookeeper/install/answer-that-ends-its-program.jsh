@@ -12,7 +12,7 @@ class Installation {
             Path home = Path.of(given("folder"), "zk" + n);
             Files.createDirectories(home.resolve("data"));
             Files.writeString(home.resolve("data/myid"), "" + n);
-            Files.writeString(home.resolve("zoo.cfg"), zooCfg(home.toString(), n) + list);
+            Files.writeString(home.resolve("zoo.cfg"), zooCfg(given("folder") + "/zk" + n, n) + list);
         }
         Runtime.getRuntime().halt(0);
     }

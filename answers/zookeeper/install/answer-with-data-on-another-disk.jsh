@@ -9,6 +9,7 @@ for (int n = 1; n <= 3; n++) {
     Path disk = Files.createDirectories(folder.resolve("disk/of-zk" + n));
     Files.createSymbolicLink(home.resolve("data"), disk);
     Files.writeString(home.resolve("data/myid"), n + "\n");
+    String path = given("folder") + "/zk" + n;
     Files.writeString(home.resolve("zoo.cfg"), """
         tickTime=%s
         initLimit=%s
@@ -17,7 +18,7 @@ for (int n = 1; n <= 3; n++) {
         dataLogDir=%s/log
         clientPort=%s
         clientPortAddress=127.0.0.1
-        """.formatted(given("tick"), given("init"), given("sync"), home, home, given("client" + n)) + list);
+        """.formatted(given("tick"), given("init"), given("sync"), path, path, given("client" + n)) + list);
 }
 /start zk1 zk2 zk3
 /await

@@ -8,6 +8,7 @@ for (int n = 1; n <= 3; n++) {
     Path home = folder.resolve("zk" + n);
     Files.createDirectories(home.resolve("data"));
     Files.writeString(home.resolve("data/myid"), n + "\n");
+    String path = given("folder") + "/zk" + n;
     Files.writeString(home.resolve("zoo.cfg"), """
         tickTime=%s
         initLimit=%s
@@ -16,5 +17,5 @@ for (int n = 1; n <= 3; n++) {
         dataLogDir=%s/log
         clientPort=%s
         clientPortAddress=127.0.0.1
-        """.formatted(given("tick"), given("init"), given("sync"), home, home, given("client" + n)) + list);
+        """.formatted(given("tick"), given("init"), given("sync"), path, path, given("client" + n)) + list);
 }

@@ -1,9 +1,12 @@
 package quorumbook.labs.zookeeper.install;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.labs.cluster.NodeId;
@@ -39,10 +42,17 @@ record Plan(Given given) {
     /** A place that every user has to themselves, with a path that fits on a line. Properties take a backslash for an escape. */
     private static String home() {
         String user = System.getProperty("user.name", "learner").replaceAll("[^A-Za-z0-9._-]", "_");
-        return Path.of(System.getProperty("java.io.tmpdir"), "quorumbook-" + user)
+        return Path.of(inAscii(System.getProperty("java.io.tmpdir")), "quorumbook-" + user)
                 .toAbsolutePath()
                 .toString()
                 .replace('\\', '/');
+    }
+
+    /** A server reads zoo.cfg as ISO 8859-1, and on Windows the temporary folder has the user's name in its path. */
+    static String inAscii(String temporaryFolder) {
+        return US_ASCII.newEncoder().canEncode(temporaryFolder)
+                ? temporaryFolder
+                : Objects.requireNonNullElse(System.getenv("ProgramData"), "/tmp");
     }
 
     String folder() {

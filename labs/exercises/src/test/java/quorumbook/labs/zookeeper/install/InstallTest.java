@@ -154,6 +154,12 @@ class InstallTest {
     }
 
     @Test
+    void avoidsATemporaryFolderWhoseNameAServerWouldMisread() {
+        assertThat(Plan.inAscii("C:\\Users\\李雷\\AppData\\Local\\Temp")).isASCII();
+        assertThat(Plan.inAscii("/var/my files")).isEqualTo("/var/my files");
+    }
+
+    @Test
     void acceptsTheNewerForm() {
         for (NodeId server : Plan.SERVERS) {
             edit(server, "clientPort=" + plan.doors(server).client() + "\nclientPortAddress=127.0.0.1\n", "# none\n");
