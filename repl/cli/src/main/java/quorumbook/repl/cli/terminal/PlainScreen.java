@@ -34,7 +34,7 @@ public final class PlainScreen implements Screen {
 
     /** The screen of a program whose output goes to a pipe or a file. */
     public static PlainScreen ofStandardStreams() {
-        return new PlainScreen(Look.of(System.getenv(), Look.Output.PIPE), System.out, System.err);
+        return new PlainScreen(StandardStreams.look(System.getenv(), Look.Output.PIPE), System.out, System.err);
     }
 
     @Override

@@ -40,7 +40,7 @@ public final class ProgressScreen implements Screen {
     public static ProgressScreen ofStandardStreams(Map<String, String> environment) {
         TerminalProvider provider = Terminals.provider();
         boolean watched = provider.isSystemStream(SystemStream.Error);
-        Look look = Look.of(environment, watched ? Look.Output.TERMINAL : Look.Output.PIPE);
+        Look look = StandardStreams.look(environment, watched ? Look.Output.TERMINAL : Look.Output.PIPE);
         boolean paints = watched && provider.isSystemStream(SystemStream.Output);
         Look shown = paints ? look : new Look(Look.Colours.OFF, look.signs(), look.motion());
         return new ProgressScreen(shown, System.out, System.err, () -> width(provider));

@@ -51,6 +51,22 @@ class ScreenLine extends LineReaderImpl implements Typing, TypedInput {
         option(Option.COMPLETE_MATCHER_TYPO, false);
         option(Option.HISTORY_REDUCE_BLANKS, false);
         bindCursorKeys(Objects.requireNonNull(keyMaps.get(MAIN)));
+        keyMaps.values().forEach(ScreenLine::unbindBackslashSequences);
+    }
+
+    /**
+     * JLine binds terminfo's mouse sequence without translating its {@code \E}. That makes the backslash a prefix key, which is lost
+     * before a letter that is not ASCII, as in a Windows path.
+     */
+    private static void unbindBackslashSequences(KeyMap<Binding> keys) {
+        for (String sequence : keys.getBoundKeys().keySet()) {
+            if (sequence.startsWith("\\E")) {
+                // Each call removes only one level of prefix keys.
+                for (int length = sequence.length(); length > 1; length--) {
+                    keys.unbind(sequence.substring(0, length));
+                }
+            }
+        }
     }
 
     /** JLine binds only what terminfo lists, and {@code TERM} often names another terminal than the real one. */

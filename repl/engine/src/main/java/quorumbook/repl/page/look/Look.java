@@ -1,7 +1,7 @@
 package quorumbook.repl.page.look;
 
-import java.util.Locale;
 import java.util.Map;
+import quorumbook.labs.machine.Platform;
 import quorumbook.repl.i18n.Translator;
 
 /** What this screen and this person can take; decided once from the environment. */
@@ -70,9 +70,6 @@ public record Look(Colours colours, Signs signs, Motion motion) {
 
     private static boolean writesUnicode() {
         // A Windows console takes wide characters whatever the code page of files is.
-        if (System.getProperty("os.name", "").toLowerCase(Locale.ROOT).startsWith("windows")) {
-            return true;
-        }
-        return "UTF-8".equalsIgnoreCase(System.getProperty("native.encoding", "UTF-8"));
+        return Platform.IS_WINDOWS || "UTF-8".equalsIgnoreCase(System.getProperty("native.encoding", "UTF-8"));
     }
 }

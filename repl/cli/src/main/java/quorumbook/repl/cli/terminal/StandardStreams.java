@@ -1,0 +1,27 @@
+package quorumbook.repl.cli.terminal;
+
+import java.nio.charset.Charset;
+import java.util.Map;
+import java.util.Properties;
+import java.util.stream.Stream;
+import quorumbook.repl.page.look.Look;
+
+/** What {@code System.out} and {@code System.err} can show. In a Windows console they use its code page, unlike JLine. */
+final class StandardStreams {
+    private StandardStreams() {}
+
+    static Look look(Map<String, String> environment, Look.Output output) {
+        Look look = Look.of(environment, output);
+        return canEncodeGlyphs(System.getProperties())
+                ? look
+                : new Look(look.colours(), Look.Signs.WORDS, look.motion());
+    }
+
+    static boolean canEncodeGlyphs(Properties system) {
+        return Stream.of("stdout.encoding", "stderr.encoding")
+                // Before Java 19, the property has a prefix and is only set for a console.
+                .map(name -> system.getProperty(name, system.getProperty("sun." + name, "UTF-8")))
+                .allMatch(encoding -> Charset.isSupported(encoding)
+                        && Charset.forName(encoding).newEncoder().canEncode('✓'));
+    }
+}

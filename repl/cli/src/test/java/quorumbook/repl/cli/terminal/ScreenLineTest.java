@@ -1,0 +1,28 @@
+package quorumbook.repl.cli.terminal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Optional;
+import org.jline.terminal.Terminal;
+import org.jline.terminal.impl.DumbTerminal;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ScreenLineTest {
+    @ParameterizedTest
+    @ValueSource(strings = {"xterm-256color", "windows-vtp"})
+    void aWindowsPathKeepsEveryBackslash(String type) throws IOException {
+        String typed = "/open \"C:\\Users\\李雷\\Émile\\Exam\\a\"";
+        ByteArrayInputStream keys = new ByteArrayInputStream((typed + "\r").getBytes(UTF_8));
+        try (Terminal terminal =
+                new DumbTerminal("test", Terminals.knownType(type), keys, OutputStream.nullOutputStream(), UTF_8)) {
+            ScreenLine line = new ScreenLine(terminal, new BottomLine(terminal), () -> {}, Optional::empty);
+
+            assertThat(line.read("> ")).isEqualTo(typed);
+        }
+    }
+}
