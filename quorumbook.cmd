@@ -69,6 +69,10 @@ rem ---- the build
 if not exist "%APP%\built" goto build
 "%JDK%\bin\java" %OPTIONS% "-Dquorumbook.home=%HOME_DIR%" -cp "%APP%\lib\*" quorumbook.repl.Main __built
 if not errorlevel 1 goto run
+rem Java also exits with 1 if it cannot start or cannot read this folder, and no build mends that.
+if not exist "%APP%\lib\quorumbook-cli-*.jar" goto build
+"%JDK%\bin\java" --dry-run %OPTIONS% -cp "%APP%\lib\*" quorumbook.repl.Main >nul 2>&1
+if errorlevel 1 goto cannot_start
 
 :build
 set "MAVEN="
@@ -83,6 +87,7 @@ exit /b 4
 :maven
 >&2 echo quorumbook: building; the first time takes a few minutes
 if not exist "%HOME_DIR%\repl\target" mkdir "%HOME_DIR%\repl\target"
+if exist "%APP%\built" del "%APP%\built"
 if exist "%APP%\lib" rmdir /s /q "%APP%\lib"
 type nul > "%HOME_DIR%\repl\target\began"
 pushd "%HOME_DIR%"
@@ -92,6 +97,7 @@ set "RESULT=%ERRORLEVEL%"
 popd
 if "%RESULT%"=="0" goto built
 >&2 echo quorumbook: the build failed; Maven's words are above. The first build needs the network.
+call :advise_on_path
 exit /b 4
 
 :built
@@ -109,8 +115,31 @@ if /i "%~1"=="bench" if not defined TESTCONTAINERS_RYUK_DISABLED set "TESTCONTAI
 rem a JVM that cannot start exits with 1, which means that a check has failed
 "%JDK%\bin\java" --dry-run %OPTIONS% -Xmx%HEAP% %QUORUMBOOK_JAVA_OPTS% -cp "%APP%\lib\*" quorumbook.repl.Main
 if not errorlevel 1 goto start
->&2 echo quorumbook: Java cannot start. Correct or unset JAVA_TOOL_OPTIONS, _JAVA_OPTIONS and QUORUMBOOK_JAVA_OPTS.
+
+rem ---- if Java starts without the user's options, they are the cause
+:cannot_start
+set "JAVA_TOOL_OPTIONS="
+set "_JAVA_OPTIONS="
+set "JDK_JAVA_OPTIONS="
+"%JDK%\bin\java" --dry-run %OPTIONS% -cp "%APP%\lib\*" quorumbook.repl.Main >nul 2>&1
+if errorlevel 1 goto cannot_load
+>&2 echo quorumbook: Java cannot start. Correct or unset JAVA_TOOL_OPTIONS, _JAVA_OPTIONS, JDK_JAVA_OPTIONS and QUORUMBOOK_JAVA_OPTS.
 exit /b 4
+
+:cannot_load
+>&2 echo quorumbook: Java cannot load the workbook from "%HOME_DIR%".
+call :advise_on_path
+if not defined UNUSUAL echo Its files may be damaged. Unpack the package again, or in a clone delete repl\target. 1>&2
+exit /b 4
+
+rem ---- Java reads its command line in the code page of the system locale, see JDK-8124977
+:advise_on_path
+set "UNUSUAL="
+for /f "delims=abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789\:._-+ " %%C in ("%HOME_DIR%") do set "UNUSUAL=yes"
+if not defined UNUSUAL exit /b 0
+>&2 echo Java cannot use a path with characters that the system locale of Windows lacks, such as Chinese ones on English Windows.
+>&2 echo Move this folder to a path of English letters, such as C:\quorumbook.
+exit /b 0
 
 :start
 "%JDK%\bin\java" %OPTIONS% -Xmx%HEAP% "-Dquorumbook.home=%HOME_DIR%" %QUORUMBOOK_JAVA_OPTS% -cp "%APP%\lib\*" quorumbook.repl.Main %*

@@ -15,6 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.machine.Platform;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.batch.GradeRelease;
 import quorumbook.repl.batch.GradeRequest;
@@ -108,7 +109,7 @@ final class GradeCli implements Callable<Integer> {
     @Option(
             names = "--rejudge",
             description =
-                    "Judge failed submissions again if their points follow earlier rules for partial credit, or are open. Their points may rise or fall.")
+                    "Judge again every unknown result, and failed submissions whose points follow earlier rules for partial credit. Their points may rise or fall.")
     private boolean rejudge;
 
     @Mixin
@@ -223,8 +224,8 @@ final class GradeCli implements Callable<Integer> {
         Optional<String> standstill = finished.judged().standstill();
         if (standstill.isPresent()) {
             throw new ClusterException(
-                    "Ended, since no servers could be had for several submissions in a row. What is judged is kept in %s. ./quorumbook doctor may tell what is wrong here; once it is mended, type the same command to go on from there. The reason: %s"
-                            .formatted(out, standstill.get()));
+                    "Ended, since no servers could be had for several submissions in a row. What is judged is kept in %s. %s doctor may tell what is wrong here; once it is mended, type the same command to go on from there. The reason: %s"
+                            .formatted(out, Platform.LAUNCHER, standstill.get()));
         }
         Term term = run.request().term();
         for (ClassRecords classroom : run.input().classes()) {

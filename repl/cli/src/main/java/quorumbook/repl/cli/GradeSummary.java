@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.machine.Platform;
 import quorumbook.repl.batch.GradeRun;
 import quorumbook.repl.grading.format.VerdictTable;
 import quorumbook.repl.grading.gradebook.ClassGrades;
@@ -56,7 +57,7 @@ final class GradeSummary {
                 Span.plain("A receipt of each attempt is in "),
                 Span.code(out.resolve("receipts").toString()),
                 Span.plain("; "),
-                Span.code("./quorumbook replay RECEIPT"),
+                Span.code(Platform.LAUNCHER + " replay RECEIPT"),
                 Span.plain(" judges it again."));
         run.written().notes().forEach(note -> page.line(Span.warning(note)));
         run.stale().left().ifPresent(remark -> page.line(Span.plain(remark)));

@@ -21,6 +21,7 @@ import quorumbook.labs.cluster.Finding;
 import quorumbook.labs.cluster.Finding.Level;
 import quorumbook.labs.io.LockFile;
 import quorumbook.labs.machine.NativeCodecs;
+import quorumbook.labs.machine.Platform;
 import quorumbook.labs.machine.Resource;
 import quorumbook.labs.machine.Resources;
 import quorumbook.labs.text.Texts;
@@ -166,7 +167,9 @@ final class Machine {
                     Level.NOTE,
                     Texts.of("terminal"),
                     "standard input or output is not a terminal",
-                    "The prompt wants one: type ./quorumbook without pipes. Commands such as check do without.");
+                    Texts.of(
+                            "The prompt needs one: type {0} without pipes. Commands such as check do not.",
+                            Platform.LAUNCHER));
         }
         return term.equals("dumb")
                 ? new Finding(

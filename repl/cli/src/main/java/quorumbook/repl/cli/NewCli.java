@@ -9,6 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import quorumbook.labs.machine.Platform;
 import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.course.CourseTemplate;
 import quorumbook.repl.page.Page;
@@ -40,8 +41,8 @@ final class NewCli implements Callable<Integer> {
         }
         String quoted = folder.toString().matches("[\\w./-]+") ? folder.toString() : '"' + folder.toString() + '"';
         page.gap()
-                .line(Span.plain("Open it with   "), Span.code("./quorumbook --course " + quoted))
-                .line(Span.plain("Test it with   "), Span.code("./quorumbook prove --course " + quoted))
+                .line(Span.plain("Open it with   "), Span.code(Platform.LAUNCHER + " --course " + quoted))
+                .line(Span.plain("Test it with   "), Span.code(Platform.LAUNCHER + " prove --course " + quoted))
                 .line(Span.plain("docs/courses.md shows how to add an exercise."));
         PlainScreen.ofStandardStreams().show(page.done());
         return 0;

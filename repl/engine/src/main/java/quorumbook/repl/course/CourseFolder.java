@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import quorumbook.labs.Lab;
+import quorumbook.labs.machine.Platform;
 import quorumbook.lessons.LessonException;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Syllabus;
@@ -39,8 +40,8 @@ public record CourseFolder(Path root, Syllabus syllabus, List<Path> sources, Lis
      */
     public static CourseFolder open(Path root, Path builtIn, Path cache) {
         if (!Files.isRegularFile(root.resolve(Syllabus.FILE))) {
-            throw new CourseException(
-                    "%s is no course: it has no %s. `./quorumbook new DIR` writes one.".formatted(root, Syllabus.FILE));
+            throw new CourseException("%s is no course: it has no %s. `%s new DIR` writes one."
+                    .formatted(root, Syllabus.FILE, Platform.LAUNCHER));
         }
         try {
             Syllabus syllabus = Syllabus.in(root);

@@ -11,6 +11,7 @@ import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.config.Versions;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.machine.Platform;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.proof.ProofResult.Status;
@@ -19,14 +20,14 @@ import quorumbook.repl.proof.ProofResult.Status;
 public record Recordings(Versions versions, String command) {
 
     public Recordings(Versions versions) {
-        this(versions, "./quorumbook prove");
+        this(versions, Platform.LAUNCHER + " prove");
     }
 
     /** For the built-in exercises and those of the course, if there is one. */
     public static Recordings of(Optional<CourseFolder> course) {
         return new Recordings(
                 Versions.built(),
-                "./quorumbook prove"
+                Platform.LAUNCHER + " prove"
                         + course.map(own -> " --course \"" + own.root() + "\"").orElse(""));
     }
 

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.io.Unexpected;
+import quorumbook.labs.machine.Platform;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.file.RollingLog;
 
@@ -41,6 +42,12 @@ public final class LogSetup {
 
     /** Must run before the first logger is created. */
     public static void start(Path folder, String level) {
+        if (!Platform.canPassToJava(folder)) {
+            // Servers and the learner's JVM have jars of this folder on their class path.
+            throw new ClusterException(Texts.of(
+                    "Java cannot use the folder {0}, because the system locale of Windows lacks some of its characters. Set QUORUMBOOK_STATE to a folder with English letters, such as C:\\quorumbook-state.",
+                    folder));
+        }
         RollingLog log = new RollingLog(folder, RollingLog.MAX_FILE_BYTES);
         try {
             Files.createDirectories(folder);
