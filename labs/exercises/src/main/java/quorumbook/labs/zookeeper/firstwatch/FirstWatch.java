@@ -16,6 +16,7 @@ import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
+import quorumbook.labs.kit.Subtree;
 import quorumbook.labs.kit.TreeChecks;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.workload.TreeWalk;
@@ -63,9 +64,9 @@ public final class FirstWatch extends Exercise {
     private static void script(Trial trial) throws Exception {
         WatchScript script = new WatchScript(trial);
         script.runExperiments();
-        long lastChange = script.inspectShop();
+        Subtree shop = trial.inspect(trial.given("shop"));
         trial.continueIf(trial.holds(IN_PLACE));
-        script.changeShop(lastChange);
+        script.changeShop(shop);
     }
 
     /** The lesson sets the value once before its first question. Creating and deleting a child each count as a change. */

@@ -3,14 +3,19 @@ package quorumbook.labs.zookeeper.firstwatch;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
+import quorumbook.labs.history.History;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Subtree;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.probe.SessionProbe;
@@ -24,7 +29,11 @@ final class WatchScript {
     static final Note<Boolean> PRICE = Note.flag("notified of the price");
     static final Note<Boolean> ORDER = Note.flag("notified of the order");
     static final Note<Boolean> OPENING = Note.flag("notified of the opening");
-    private static final Note<Long> LAST_CHANGE = Note.number("zxid of the lab's last change");
+
+    /** The subject is the name of a watched znode. */
+    private static final Note<Long> LAST_CHANGE = Note.number("zxid of the lab's last change of ");
+
+    private static final Note<List<String>> SESSIONS = Note.words("sessions that may have had a watch", " ");
 
     private final Trial trial;
     private final ZooKeeper client;
@@ -62,27 +71,44 @@ final class WatchScript {
         trial.note(note, events.stream().filter(type -> !type.equals("None")).toList());
     }
 
-    /** Records the shop's znodes, and returns the zxid of the last change among them. */
-    long inspectShop() throws Exception {
-        return trial.inspect(shop).znodes().stream()
-                .mapToLong(znode -> Math.max(znode.mzxid(), znode.pzxid()))
-                .max()
-                .orElse(0);
-    }
-
     /**
-     * The changes use up the learner's watches, so those that an earlier trial fired still count. That ends when the learner changes
-     * the shop: a submission has no {@code /check} lines, and there the learner's change would have fired them.
+     * The changes use up the learner's watches, so one that an earlier trial has fired still counts. A submission has no {@code /check}
+     * lines, so it counts only as long as it would have lasted there: until the learner changes what it watches, or a session ends.
      */
-    void changeShop(long lastChange) throws Exception {
-        boolean untouched = LAST_CHANGE.in(trial.bench().history()).equals(Optional.of(lastChange));
+    void changeShop(Subtree before) throws Exception {
+        History history = trial.bench().history();
+        List<String> sessions = sessions();
+        boolean sessionsLive =
+                SESSIONS.in(history).filter(sessions::containsAll).isPresent();
+        Map<String, Long> changes = lastChanges(before);
+        Predicate<String> lasts =
+                path -> sessionsLive && LAST_CHANGE.of(path).in(history).equals(Optional.ofNullable(changes.get(path)));
         String order = shop + "/orders/order-" + trial.random().nextInt(1_000_000);
-        change(PRICE, untouched, () -> set(shop + "/price", Integer.toString(10 + trial.number())));
-        change(ORDER, untouched, () -> create(order));
-        change(OPENING, untouched, () -> create(shop + "/open"));
+        change(PRICE, lasts.test("price"), () -> set(shop + "/price", Integer.toString(10 + trial.number())));
+        change(ORDER, lasts.test("orders"), () -> create(order));
+        change(OPENING, lasts.test("open"), () -> create(shop + "/open"));
         Znodes.delete(trial.bench(), order);
         Znodes.delete(trial.bench(), shop + "/open");
-        trial.note(LAST_CHANGE, inspectShop());
+        lastChanges(trial.inspect(shop)).forEach((path, zxid) -> trial.note(LAST_CHANGE.of(path), zxid));
+        trial.note(SESSIONS, sessions);
+    }
+
+    /** For each of the three watches, the zxid of the last change that fires it. */
+    private Map<String, Long> lastChanges(Subtree tree) {
+        Map<String, Long> changes = new TreeMap<>();
+        tree.find(shop + "/price").ifPresent(price -> changes.put("price", price.mzxid()));
+        tree.find(shop + "/orders").ifPresent(orders -> changes.put("orders", orders.pzxid()));
+        tree.find(shop).ifPresent(parent -> changes.put("open", parent.pzxid()));
+        return changes;
+    }
+
+    /** The server does not tell which session has a child watch, so this takes all but the lab's. */
+    private List<String> sessions() {
+        return SessionProbe.alive(trial.cluster(), trial.bench().clock()).alive().stream()
+                .filter(session -> session != client.getSessionId())
+                .map(Long::toHexString)
+                .sorted()
+                .toList();
     }
 
     private void change(Note<Boolean> notified, boolean earlierCounts, Trial.Action change) throws Exception {
