@@ -39,6 +39,7 @@ import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.worker.DedicatedBackend;
 import quorumbook.labs.worker.Race;
+import quorumbook.labs.worker.RequestRecorder;
 import quorumbook.labs.worker.ScenarioContext;
 import quorumbook.labs.worker.TrialOutput;
 import quorumbook.labs.worker.WorkerBackend;
@@ -310,6 +311,14 @@ public sealed class Trial permits Case {
     /** An instance of the program in a JVM of its own. It starts with its first call. */
     public Worker worker(String name) {
         return worker(name, new DedicatedBackend(bench().programs()));
+    }
+
+    /** Like {@link #worker}, but the history has its first 200 requests, so that the page of a failure shows them. A case always does that. */
+    public Worker tracedWorker(String name) {
+        if (this instanceof Case) {
+            return worker(name);
+        }
+        return worker(name, new DedicatedBackend(bench().programs(), Optional.of(new RequestRecorder(context, name))));
     }
 
     Worker worker(String name, WorkerBackend backend) {

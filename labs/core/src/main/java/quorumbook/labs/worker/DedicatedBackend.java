@@ -6,10 +6,9 @@ import quorumbook.labs.fault.Interceptor;
 import quorumbook.labs.program.Programs;
 
 /** Runs a worker in a JVM of its own, whose end also ends the program's threads and connections. */
-public record DedicatedBackend(Programs programs) implements WorkerBackend {
-    @Override
-    public Optional<Interceptor> interceptor() {
-        return Optional.empty();
+public record DedicatedBackend(Programs programs, Optional<Interceptor> interceptor) implements WorkerBackend {
+    public DedicatedBackend(Programs programs) {
+        this(programs, Optional.empty());
     }
 
     @Override

@@ -8,8 +8,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import quorumbook.labs.fault.ClientRequest;
+import quorumbook.labs.fault.Interceptor;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.output.ProgramLog;
 
@@ -51,9 +54,21 @@ public final class TrialOutput {
         requests.put(worker, log.requests());
     }
 
-    /** Remembers the request's number on the wire, by which it is found in its worker's log. */
-    public void rememberId(Event.Requested request, int id) {
-        requestIds.put(request, id);
+    /** The event of an answered request. It remembers the request's number on the wire, by which it is found in its worker's log. */
+    public Event.Requested requested(
+            Instant at, String worker, ClientRequest request, int id, Interceptor.Reply reply) {
+        Event.Requested event = new Event.Requested(
+                at,
+                worker,
+                request.operation(),
+                request.path(),
+                request.details(),
+                request.watch(),
+                reply.ok(),
+                reply.text(),
+                Optional.empty());
+        requestIds.put(event, id);
+        return event;
     }
 
     /** A trial keeps the output of one case, since the workers of all cases have the same names. */

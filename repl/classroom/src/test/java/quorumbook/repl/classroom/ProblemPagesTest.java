@@ -97,4 +97,12 @@ class ProblemPagesTest {
             assertThat(get(teacher, link + "answer")).contains("no such wrong answer");
         }
     }
+
+    @Test
+    void theCaseOfAScriptHasTheRequestsOfItsMistake() throws Exception {
+        try (LocalClass teacher = new LocalClass(folder)) {
+            assertThat(get(teacher, "case?exercise=zookeeper/java-client&answer=deletes-and-creates"))
+                    .containsSubsequence("NodeExists", "delete ", "create ", "put returned");
+        }
+    }
 }

@@ -135,20 +135,7 @@ final class CaseTraffic implements Interceptor {
     }
 
     private void record(ClientRequest request, int id, Reply reply) {
-        record(at -> {
-            Event.Requested event = new Event.Requested(
-                    at,
-                    worker,
-                    request.operation(),
-                    request.path(),
-                    request.details(),
-                    request.watch(),
-                    reply.ok(),
-                    reply.text(),
-                    Optional.empty());
-            context.output().rememberId(event, id);
-            return event;
-        });
+        record(at -> context.output().requested(at, worker, request, id, reply));
     }
 
     @Override

@@ -82,7 +82,7 @@ public final class JavaClient extends Exercise {
     /** The task names no faults, so this is a script. Each path is used again after a change, which a cache would miss. */
     private static void script(Trial trial) throws Exception {
         String app = trial.freshZnode("app");
-        Worker client = trial.worker("client");
+        Worker client = trial.tracedWorker("client");
 
         create(trial, client, app);
         overwrite(trial, client, app);
@@ -101,7 +101,7 @@ public final class JavaClient extends Exercise {
     }
 
     private static Step<Trial> alone(Part part) {
-        return trial -> part.run(trial, trial.worker("client"), trial.freshZnode("app"));
+        return trial -> part.run(trial, trial.tracedWorker("client"), trial.freshZnode("app"));
     }
 
     private static void create(Trial trial, Worker client, String app) throws Exception {
