@@ -46,6 +46,15 @@ public record GradeOutputs(GradeRequest request, StoredAttempts attempts) {
         List<String> notes = new ArrayList<>(scores.notes());
         List<Path> files = files(scores, info, notes, step);
         long open = scores.grades().open();
+        long unknown = scores.grades().results().stream()
+                .filter(each ->
+                        each.isForAPerson() && !each.result().submitted().isEmpty())
+                .count();
+        if (unknown > 0) {
+            notes.add(
+                    "To judge the unknown results again (%d), repeat this command when the machine is less busy. One that has come twice for the same reason needs --rejudge."
+                            .formatted(unknown));
+        }
         if (open > 0) {
             notes.add("Points are open in %d of the results; %s says why. You can set them in %s."
                     .formatted(open, files.get(0), request.out().resolve(Overrides.FILE)));

@@ -158,7 +158,8 @@ class GradeOutputsTest {
         assertThat(grade(temp, List.of(mixed)).wantsAPerson()).isTrue();
         Graded later = grade(temp, TREE);
         assertThat(later.wantsAPerson()).isTrue();
-        assertThat(later.notes()).singleElement().asString().startsWith("Points are open in 1 of the results");
+        assertThat(later.notes()).hasSize(2).first().asString().contains("repeat this command", "--rejudge");
+        assertThat(later.notes()).last().asString().startsWith("Points are open in 1 of the results");
     }
 
     /** All files but receipts and the index, by their names. */

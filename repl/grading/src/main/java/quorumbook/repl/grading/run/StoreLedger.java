@@ -28,7 +28,7 @@ import quorumbook.repl.grading.store.Task;
  *
  * @param sandbox what the learner's code is locked in
  * @param timeLimit how long one submission may run
- * @param rejudges whether failures are judged again if they lack partial credit, or have open points
+ * @param rejudges whether all unknown results are judged again, and failures that lack partial credit
  */
 public record StoreLedger(Store store, Book book, String sandbox, Duration timeLimit, boolean rejudges)
         implements Grading.Ledger {
@@ -40,7 +40,7 @@ public record StoreLedger(Store store, Book book, String sandbox, Duration timeL
         this(store, book, sandbox, timeLimit, false);
     }
 
-    /** Trouble of ours is not finished: an engine that was down may be up again. A judge's unknown stands. */
+    /** Trouble of ours is not finished: an engine that was down may be up again. Nor are most unknown results. */
     @Override
     public Optional<AttemptResult> finished(Paper paper) {
         Task task = new Task(
@@ -53,13 +53,36 @@ public record StoreLedger(Store store, Book book, String sandbox, Duration timeL
         return store.finished(task)
                 .filter(result -> result.engine().course().equals(book.course().map(CourseFolder::digest)))
                 .filter(result -> result.trouble().isEmpty() || result.blame() != Blame.INFRASTRUCTURE)
+                .filter(result -> !isUnknown(result) || (!rejudges && isUnknownForGood(task, paper)))
                 .filter(result -> !paper.extended() || !lacksExtendedVerdict(result))
                 .filter(result -> !rejudges || !lacksPartialCredit(paper, result));
     }
 
+    private static boolean isUnknown(AttemptResult result) {
+        return result.verdict() == Outcome.UNKNOWN || result.has(Outcome.UNKNOWN);
+    }
+
+    /**
+     * A submission can cause an unknown itself, such as by stopping all servers. That shows when two runs of {@code grade} give the very
+     * same reasons. A result stores a reason only as English text, in which all our checks call an overloaded machine "busy".
+     */
+    private boolean isUnknownForGood(Task task, Paper paper) {
+        List<List<String>> reasons = store.attemptsAt(task).stream()
+                .limit(2)
+                .map(result -> result.checks().stream()
+                        .filter(check -> check.verdict() == Outcome.UNKNOWN)
+                        .map(check -> check.id() + " " + check.why())
+                        .toList())
+                .toList();
+        return reasons.size() == 2
+                && reasons.get(0).equals(reasons.get(1))
+                && reasons.get(0).stream().noneMatch(reason -> reason.contains("busy"))
+                && !book.lab(paper.exercise()).orElseThrow().comparesTimings();
+    }
+
     private boolean lacksPartialCredit(Paper paper, AttemptResult result) {
         return result.failsOrdinaryCheck()
-                && (!result.hasShares() || result.has(Outcome.UNKNOWN))
+                && !result.hasShares()
                 && book.lab(paper.exercise()).flatMap(Lab::scoringRun).isPresent();
     }
 

@@ -128,6 +128,15 @@ public final class Store implements AutoCloseable {
         return newest(task.learner(), task.exercise(), each -> each.task().equals(task));
     }
 
+    /** All attempts at this task that are kept whole, the newest first. */
+    public synchronized List<AttemptResult> attemptsAt(Task task) {
+        return attempts(task.learner(), task.exercise()).stream()
+                .filter(each -> each.task().equals(task))
+                .sorted(Kept.BY_TIME.reversed())
+                .map(Kept::result)
+                .toList();
+    }
+
     /**
      * What a run came to last at a text that this learner handed in for that exercise, if they ever did. Empty if that is
      * {@linkplain #isInDoubt in doubt}: an earlier one does not speak for it.

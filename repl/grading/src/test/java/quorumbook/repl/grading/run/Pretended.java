@@ -61,6 +61,7 @@ final class Pretended implements Grading.Ledger, Grading.Watcher {
                 case "wrong", "doubtful" -> Verdict.fail("one", "none", "zk ls /");
                 case "unclear", "partly-unclear", "partly-unclear-then-no-servers" ->
                     Verdict.unknown("nobody answered", "again");
+                case "busy" -> Verdict.unknown("the machine is too busy", "again");
                 case "doubtful-once" ->
                     ground.equals("fresh") ? Verdict.pass("it is there") : Verdict.fail("one", "none", "zk ls /");
                 case "unclear-once", "partly-unclear-once" ->

@@ -50,6 +50,28 @@ class StoreLedgerTest {
     }
 
     @Test
+    void whatABusyMachineLeftUnknownIsJudgedByEveryRun() throws Exception {
+        for (int run = 1; run <= 3; run++) {
+            grade("busy", "none", USUAL);
+            assertThat(pretended.examined).hasSize(2 * run);
+        }
+    }
+
+    @Test
+    void anUnknownThatComesAgainForTheSameReasonWaitsForRejudge() throws Exception {
+        AttemptResult first = grade("unclear", "none", USUAL);
+        AttemptResult second = grade("unclear", "none", USUAL);
+
+        assertThat(second).isNotEqualTo(first);
+        assertThat(grade("unclear", "none", USUAL)).isEqualTo(second);
+        try (Store store = Store.open(out)) {
+            assertThat(new StoreLedger(store, book, "none", USUAL, true)
+                            .finished(Paper.of("ana", LessonId.of("zookeeper/tree"), "unclear", 7)))
+                    .isEmpty();
+        }
+    }
+
+    @Test
     void whoIsAskedToLookFindsWhatWasSeenAlthoughNobodyCouldTell() throws Exception {
         Receipt receipt = receiptOf(grade("doubtful", "none", USUAL));
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import quorumbook.repl.grading.queue.JobResult;
 import quorumbook.repl.grading.queue.WorkerStatus;
 import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.Outcome;
 
 /** Applies what workers send to the pending jobs and the table of workers. */
 final class Inbox implements ResultReader.Handler {
@@ -29,7 +30,9 @@ final class Inbox implements ResultReader.Handler {
 
     @Override
     public void result(JobResult result) throws IOException {
-        if (!live && result.record().result().blame() == AttemptResult.Blame.INFRASTRUCTURE) {
+        AttemptResult judged = result.record().result();
+        // What an earlier run could not tell is judged again.
+        if (!live && (judged.blame() == AttemptResult.Blame.INFRASTRUCTURE || judged.has(Outcome.UNKNOWN))) {
             return;
         }
         try {

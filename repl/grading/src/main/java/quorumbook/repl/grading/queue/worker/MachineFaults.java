@@ -24,7 +24,7 @@ final class MachineFaults {
         failed.add(job.id());
         if (failed.size() >= MOST_JOBS_IN_A_ROW) {
             throw new QueueException("This worker stops, because it could not judge " + MOST_JOBS_IN_A_ROW
-                    + " different jobs in a row. Other workers will get them. ./quorumbook doctor may tell what is wrong here. The last reason: "
+                    + " different jobs in a row. Other workers will get them. quorumbook doctor may tell what is wrong here. The last reason: "
                     + graded.result().trouble().orElse("none"));
         }
         return deliveries < LAST_DELIVERY;

@@ -44,6 +44,21 @@ class PendingJobsTest {
     }
 
     @Test
+    void anUnknownResultIsAJobOfTheNextRunAlthoughAnEarlierTopicStillHasIt() throws Exception {
+        Paper paper = Samples.paper("ana", "unclear");
+        JobResult unknown = Samples.result(paper, "pc-1");
+        Events events = new Events();
+        try (Store store = Store.open(out)) {
+            assertThat(pending(store, paper).record(unknown)).isPresent();
+
+            PendingJobs next = pending(store, paper);
+            new Inbox(next, new WorkerTable(events, () -> now), events, false).result(unknown);
+
+            assertThat(next.jobs()).containsExactly(Samples.job(paper));
+        }
+    }
+
+    @Test
     void aResultAboutAnotherSubmissionIsRefused() throws Exception {
         JobResult other = Samples.result(Samples.paper("ana", "wrong"), "pc-1");
         try (Store store = Store.open(out)) {
