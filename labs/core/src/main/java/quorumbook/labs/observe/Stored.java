@@ -113,6 +113,11 @@ public final class Stored {
         return ZnodeWrites.of(logs, since, roots, clients);
     }
 
+    /** The znodes that servers have deleted by themselves, oldest first. */
+    public List<Expiry> expiries() {
+        return Expiry.in(logs.stream().flatMap(log -> TxnLog.operations(log)));
+    }
+
     Stream<String> configurations() {
         return logs.stream().flatMap(TxnLog::configurations);
     }

@@ -36,7 +36,7 @@ final class TxnLog {
     private static final int TYPE = 28;
     private static final int BODY = 32;
     /** What the servers do on their own has no number of a client's request (ZooKeeperServer.close). */
-    private static final int NO_REQUEST = 0;
+    static final int NO_REQUEST = 0;
 
     private static final byte END = 'B';
 
@@ -81,7 +81,7 @@ final class TxnLog {
         return operations(file).flatMap(txn -> treeChange(txn).stream()).toList();
     }
 
-    private static Optional<TreeChange> treeChange(Txn txn) {
+    static Optional<TreeChange> treeChange(Txn txn) {
         return switch (txn.type()) {
             case ZooDefs.OpCode.create, ZooDefs.OpCode.create2 -> {
                 CreateTxn create = read(txn.body(), new CreateTxn());
@@ -108,7 +108,7 @@ final class TxnLog {
         return Optional.of(new TreeChange(txn.zxid(), path, kind, 0));
     }
 
-    private static Stream<Txn> operations(byte[] file) {
+    static Stream<Txn> operations(byte[] file) {
         return all(file).stream().flatMap(txn -> operations(txn).stream());
     }
 

@@ -14,6 +14,9 @@ import java.util.zip.Adler32;
 import org.apache.jute.BinaryOutputArchive;
 import org.apache.jute.Record;
 import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.txn.CreateTTLTxn;
+import org.apache.zookeeper.txn.CreateTxn;
+import org.apache.zookeeper.txn.DeleteTxn;
 import org.apache.zookeeper.txn.MultiTxn;
 import org.apache.zookeeper.txn.SetDataTxn;
 import org.apache.zookeeper.txn.Txn;
@@ -28,6 +31,24 @@ class TxnLogTest {
     @Test
     void readsTheLastTransactionBeforeTheZeros() {
         assertThat(TxnLog.last(log(0x100000007L, 0x100000008L))).contains(Zxid.of(0x100000008L));
+    }
+
+    @Test
+    void onlyWhatAServerHasDeletedByItselfHasExpired() throws IOException {
+        int create = ZooDefs.OpCode.create;
+        byte[] file = file(
+                txn(0xa, 1, 1, 1, create, record(new CreateTxn("/expires", null, null, true, 0))),
+                txn(0xa, 2, 2, 1, create, record(new CreateTxn("/deleted", null, null, true, 0))),
+                txn(0xa, 3, 3, 1, ZooDefs.OpCode.delete, record(new DeleteTxn("/deleted"))),
+                txn(0xb, 1, 4, 1, create, record(new CreateTxn("/closed", null, null, true, 0))),
+                txn(0xb, 2, 5, 1, ZooDefs.OpCode.createTTL, record(new CreateTTLTxn("/idle", null, null, 0, 9))),
+                txn(0xb, 3, 6, 1, ZooDefs.OpCode.closeSession),
+                txn(0, 0, 7, 1, ZooDefs.OpCode.deleteContainer, record(new DeleteTxn("/idle"))),
+                txn(0xa, 0, 8, 1, ZooDefs.OpCode.closeSession));
+
+        assertThat(Expiry.in(TxnLog.operations(file)))
+                .containsExactly(
+                        new Expiry("/idle", Zxid.of(5), Zxid.of(7)), new Expiry("/expires", Zxid.of(1), Zxid.of(8)));
     }
 
     @Test

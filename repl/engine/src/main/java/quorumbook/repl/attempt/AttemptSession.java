@@ -1,5 +1,6 @@
 package quorumbook.repl.attempt;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,8 @@ import quorumbook.labs.Attempt;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 import quorumbook.labs.kit.Drill;
@@ -33,6 +36,9 @@ import quorumbook.repl.page.failure.SourceFile;
  * <p>One thread at a time runs input. The status line and the live page may call the getters that do not wait.
  */
 public final class AttemptSession {
+    /** After that time a follower is behind only because a client of the lab goes on writing. */
+    private static final Duration CATCHING_UP = Duration.ofSeconds(1);
+
     private final SessionHost host;
     private final Optional<Lab> lab;
     private final long seed;
@@ -41,11 +47,12 @@ public final class AttemptSession {
     private final Checking checking;
     private final Chronicle chronicle = new Chronicle();
     private final TypedLines typed = new TypedLines();
+    private final UntypedChanges changes = new UntypedChanges(typed);
     private final CleanUpWait cleanUp = new CleanUpWait();
     private volatile boolean started;
     private volatile boolean serversDeferred;
     private volatile Optional<String> infrastructureFailure = Optional.empty();
-    private Instant lastInputEnd = Instant.MIN;
+    private Instant lastLineEnd = Instant.MIN;
 
     /** @param lab empty for a session that only runs Java, without servers */
     public AttemptSession(SessionHost host, Optional<Lab> lab, long seed, SessionListener listener) {
@@ -245,7 +252,17 @@ public final class AttemptSession {
         exercise();
         Attempt attempt = attempt();
         noteZooKeeperSessions();
-        return checking.run(attempt, typed.all());
+        Map<NodeId, Condition> before = attempt.cluster().conditions();
+        Report report = checking.run(attempt, typed.all());
+        if (isTypedExercise()) {
+            changes.afterCheck(attempt, before);
+        }
+        return report;
+    }
+
+    /** Whether a learner types it, and hands in those lines. A program's check does not depend on when a line ran. */
+    private boolean isTypedExercise() {
+        return isInLesson() && hasExercise() && lab().programs() == 0;
     }
 
     /** The case that the next check tries first. It outlives the session, because {@code /watch} starts one for each save. */
@@ -285,7 +302,13 @@ public final class AttemptSession {
     /** Adds an input to those that a saved submission repeats. */
     public void recordInput(String input) {
         start();
-        typed.add(new Typed(input.strip(), isAtRest()));
+        if (isTypedExercise()) {
+            changes.beforeLine(input.strip(), attemptNow());
+        }
+        typed.add(input.strip());
+        if (isAtRest()) {
+            typed.note(new Fact.AfterRest());
+        }
         chronicle.typed(input.strip());
         listener.inputRecorded();
     }
@@ -298,20 +321,30 @@ public final class AttemptSession {
     public void inputEnded() {
         screen().idle();
         noteZooKeeperSessions();
-        lastInputEnd = Instant.now();
-        attemptNow().ifPresent(cleanUp::inputEnded);
+        if (typed.isRunning()) {
+            lastLineEnd = Instant.now();
+        }
+        attemptNow().ifPresent(attempt -> {
+            cleanUp.inputEnded(attempt);
+            typed.noteAddresses(attempt.cluster());
+            if (typed.isRunning()) {
+                changes.afterLine(attempt);
+            }
+        });
+        typed.inputEnded();
         listener.inputEnded();
     }
 
-    /** Whether a person at the prompt has seen the servers settle since the last input. */
+    /** Whether a person at the prompt has seen the servers settle since the last recorded input. A typo or a look in between changes nothing. */
     public boolean isAtRest() {
         return screen().isAttended()
                 && observation()
-                        .filter(seen -> seen.at().isAfter(lastInputEnd))
+                        .filter(seen -> seen.at().isAfter(lastLineEnd))
                         .filter(seen -> attemptNow()
                                 .filter(now -> lab().hasSettled(now.bench(), Members.atFirst(lab().cluster()), seen))
                                 .isPresent())
-                        .filter(seen -> Settling.haveCaughtUp(seen, seen))
+                        .filter(seen ->
+                                Settling.haveCaughtUp(seen, seen) || seen.at().isAfter(lastLineEnd.plus(CATCHING_UP)))
                         .isPresent();
     }
 

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,7 +17,8 @@ import quorumbook.labs.Lab;
 import quorumbook.labs.kit.Drill;
 import quorumbook.labs.text.Texts;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.input.InputReader;
+import quorumbook.repl.file.AnswerNote;
+import quorumbook.repl.file.MarkerLine;
 
 /** The file of a submission: its header, and how it is written and read. */
 public final class Submission {
@@ -25,7 +27,7 @@ public final class Submission {
 
     private static final long SEED_OF_ANSWERS = 4711;
     private static final String DRAW = ", answered for draw ";
-    private static final Pattern HEADER = Pattern.compile("(?m)^// (\\S+)" + DRAW + "(\\d{1,10})$");
+    private static final MarkerLine CAUSE_LINE = new MarkerLine("cause ?: ?(\\S+)");
 
     private Submission() {}
 
@@ -41,11 +43,16 @@ public final class Submission {
      * it may draw its faults from it, which nobody is to choose.
      */
     public static OptionalLong draw(Lab lab, String submission) {
-        Matcher header = HEADER.matcher(InputReader.withoutMark(submission));
-        boolean says = lab.isForOneDraw()
-                && header.find()
-                && header.group(1).equals(lab.id().toString());
-        return says ? OptionalLong.of(Long.parseLong(header.group(2))) : drawOfCause(lab, submission);
+        Optional<Long> written = headerOf(lab.id().toString())
+                .in(submission)
+                .filter(header -> lab.isForOneDraw() && header.group(1) != null)
+                .map(header -> Long.parseLong(header.group(1)))
+                .findFirst();
+        return written.map(OptionalLong::of).orElseGet(() -> drawOfCause(lab, submission));
+    }
+
+    private static MarkerLine headerOf(String exercise) {
+        return new MarkerLine(Pattern.quote(exercise) + "(?: ?, ?answered for draw ?(-?\\d{1,18})\\.?)?");
     }
 
     /** An author's answer to a drill names its cause instead of a seed. */
@@ -53,19 +60,27 @@ public final class Submission {
         if (!(lab instanceof Drill drill)) {
             return OptionalLong.empty();
         }
-        return InputReader.withoutMark(submission)
-                .lines()
-                .filter(line -> line.startsWith(CAUSE))
-                .map(line -> line.substring(CAUSE.length()).strip())
+        return CAUSE_LINE
+                .in(submission)
+                .map(line -> line.group(1))
                 .filter(drill.causes().ids()::contains)
                 .mapToLong(cause -> drill.causes().seedFor(cause, SEED_OF_ANSWERS))
                 .findFirst();
     }
 
-    /** The text with an empty comment in place of each line of a header. */
+    /** The text with an empty comment in place of each line of a header, and without the verdict of the prompt. */
     public static String withoutHeader(String exercise, String text) {
-        return text.replaceAll(
-                "(?m)^// (?:" + Pattern.quote(exercise) + "(?:" + DRAW + "\\d+)?|/answer opened: \\w+)$", "//");
+        String plain = headerOf(exercise).replaceIn(text, "//\n");
+        return PromptVerdict.removedFrom(AnswerNote.MARKER.replaceIn(plain, "//\n"));
+    }
+
+    /** A check, or reading /answer, changes the notes in a submission, and is no further work. */
+    public static boolean isSameWork(String one, String other) {
+        return withoutNotes(one).equals(withoutNotes(other));
+    }
+
+    private static String withoutNotes(String submission) {
+        return PromptVerdict.removedFrom(AnswerNote.removedFrom(submission));
     }
 
     /** What one types in a shell to have the file judged as a teacher would. */

@@ -1,7 +1,5 @@
 package quorumbook.repl.file;
 
-import java.util.stream.Stream;
-
 /**
  * What a saved submission says about {@code /answer}. It is a comment below the header, so every release reads the file as before. A
  * learner can edit it: it is shown to the teacher, and never affects a verdict.
@@ -10,6 +8,8 @@ public enum AnswerNote {
     OPENED("// /answer opened: yes\n"),
     NOT_OPENED("// /answer opened: no\n"),
     NOT_RECORDED("");
+
+    public static final MarkerLine MARKER = new MarkerLine("/answer opened ?: ?(yes|no)");
 
     private final String line;
 
@@ -23,12 +23,13 @@ public enum AnswerNote {
     }
 
     public static String removedFrom(String submission) {
-        return submission.replace(OPENED.line, "").replace(NOT_OPENED.line, "");
+        return MARKER.replaceIn(submission, "");
     }
 
     public static AnswerNote in(String submission) {
-        return Stream.of(OPENED, NOT_OPENED)
-                .filter(note -> submission.lines().map(String::strip).anyMatch(note.line.strip()::equals))
+        return MARKER.in(submission)
+                .map(found -> found.group(1).equalsIgnoreCase("yes") ? OPENED : NOT_OPENED)
+                .sorted()
                 .findFirst()
                 .orElse(NOT_RECORDED);
     }

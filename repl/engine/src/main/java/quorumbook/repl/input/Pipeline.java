@@ -27,8 +27,8 @@ public record Pipeline(
             "Supported: | grep, | head, | tail, | wc -l, > FILE, < FILE, echo TEXT | TOOL.";
 
     private static final String STANDARD_INPUT = "/dev/stdin";
-    private static final Pattern JSON_FILE =
-            Pattern.compile("(--[a-z-]+-json-file)(?:=|\\s+)(?!-)((?:\"[^\"]+\"|'[^']+'|\\\\.|[^\\s\"'\\\\])++)");
+    private static final Pattern FILE_OPTION = Pattern.compile(
+            "(--[a-z-]+-json-file|--from-file|--add-config-file)(?:=|\\s+)(?!-)((?:\"[^\"]+\"|'[^']+'|\\\\.|[^\\s\"'\\\\])++)");
 
     public record OutputFile(String name, boolean append) {}
 
@@ -65,15 +65,15 @@ public record Pipeline(
         if (isZk && pipeline.inputFile.isPresent()) {
             throw new IllegalArgumentException("A zk command reads no input. /open FILE runs a file of commands.");
         }
-        return isZk ? pipeline : pipeline.withJsonFileAsInput();
+        return isZk ? pipeline : pipeline.withFileAsInput();
     }
 
     /**
-     * Reads a tool's JSON file here and passes it on as input. So a saved submission contains the file, and a tool in the sandbox
+     * Reads a tool's JSON, CSV or settings file here and passes it on as input. So a saved submission contains the file, and a tool in the sandbox
      * can read what '>' has written.
      */
-    private Pipeline withJsonFileAsInput() {
-        Matcher option = JSON_FILE.matcher(command);
+    private Pipeline withFileAsInput() {
+        Matcher option = FILE_OPTION.matcher(command);
         if (input.isPresent() || inputFile.isPresent() || !option.find()) {
             return this;
         }

@@ -9,6 +9,8 @@ import quorumbook.labs.kit.Drill;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.EndMarks;
+import quorumbook.repl.attempt.PromptVerdict;
 import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.attempt.StartDeclinedException;
 import quorumbook.repl.course.Book;
@@ -259,8 +261,13 @@ public final class LessonNavigator {
                 .map(Standing.Lesson::seed)
                 .orElse(0L);
         OpenLesson stored = create(id, seed, 0);
-        stored.session().typed().addStored(new InputReader(host.interpreters()::isUnfinished).split(inputs.orElse("")));
-        return stored.work();
+        String lines = inputs.orElse("");
+        stored.session()
+                .typed()
+                .addStored(EndMarks.read(lines, new InputReader(host.interpreters()::isUnfinished).split(lines)));
+        return stored.work()
+                .map(work ->
+                        work + PromptVerdict.in(lines).map(PromptVerdict::line).orElse(""));
     }
 
     private OpenLesson create(LessonId id, long seed, int step) {

@@ -13,6 +13,7 @@ import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.PromptVerdict;
 import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.attempt.SessionListener;
 import quorumbook.repl.attempt.Submission;
@@ -45,6 +46,11 @@ public final class OpenLesson {
     private boolean isSolved;
 
     private boolean worksOnExtended;
+
+    /** The work as it was checked last, and what the check said about it. */
+    private Optional<Checked> checked = Optional.empty();
+
+    private record Checked(String work, PromptVerdict verdict) {}
 
     /** @param beforeStart see {@link SessionListener#beforeStart} */
     OpenLesson(
@@ -212,12 +218,12 @@ public final class OpenLesson {
     void saveFiles() {
         Map<String, String> files = readableFiles();
         if (!files.isEmpty()) {
-            saveUnfinished(FilesInJava.written(files));
+            saveUnfinished(InputReader.write(FilesInJava.written(files)));
         }
     }
 
     /** The inputs are restored with the journal's last seed, and another workbook may have opened the lesson with another. */
-    private void saveUnfinished(List<String> inputs) {
+    private void saveUnfinished(String inputs) {
         if (data.progress()
                 .standing()
                 .lesson(id().toString())
@@ -226,7 +232,12 @@ public final class OpenLesson {
             note("opened", Long.toString(seed));
             notePosition();
         }
-        data.unfinished().save(id(), InputReader.write(inputs));
+        data.unfinished().save(id(), inputs);
+    }
+
+    private String linesToRestore() {
+        String lines = InputReader.write(restorable(HandInLines.of(session.typed())));
+        return HandInLines.withEndMarks(lines, session.typed(), Map.of());
     }
 
     /** An unreadable folder must not keep the learner in this lesson. It stays on the disk. */
@@ -265,15 +276,36 @@ public final class OpenLesson {
 
     /** The same, with that version of the program. */
     public String submission(ProgramSource code) {
-        return new ProgramSubmission(
+        return withMarks(new ProgramSubmission(
                         program.orElseThrow(), session, reading.examples(), HandInLines.of(session.typed()))
-                .text(code, header());
+                .text(code, header()));
     }
 
     private String submission(List<String> inputs) {
-        return header()
+        return withMarks(header()
                 + InputReader.write(
-                        HandInLines.withGivenNames(inputs, session.given().values()));
+                        HandInLines.withGivenNames(inputs, session.given().values())));
+    }
+
+    private String withMarks(String text) {
+        String work =
+                HandInLines.withEndMarks(text, session.typed(), session.given().values());
+        return work
+                + checked.filter(last -> Submission.isSameWork(last.work(), work))
+                        .map(last -> last.verdict().line())
+                        .orElse("");
+    }
+
+    /** Returns the work with that report's verdict. Later hand-ins have the verdict too, for as long as the work is the same. */
+    public String noteVerdict(String work, Report report) {
+        Optional<PromptVerdict> verdict = PromptVerdict.of(report, program.isEmpty());
+        checked = verdict.map(each -> new Checked(work, each));
+        String line = verdict.map(PromptVerdict::line).orElse("");
+        // The lines may be handed in after a restart, without being restored.
+        if (!isSolved && program.isEmpty() && savedInputs > 0 && readableFiles().isEmpty()) {
+            saveUnfinished(linesToRestore() + line);
+        }
+        return PromptVerdict.removedFrom(work) + line;
     }
 
     private String header() {
@@ -404,7 +436,7 @@ public final class OpenLesson {
                     data.unfinished().archive(id());
                 }
                 savedInputs = typed.size();
-                saveUnfinished(restorable(HandInLines.of(session.typed())));
+                saveUnfinished(linesToRestore());
                 if (isSolved) {
                     data.unfinished().archive(id());
                 }

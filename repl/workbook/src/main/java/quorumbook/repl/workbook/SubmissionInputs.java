@@ -38,7 +38,9 @@ final class SubmissionInputs {
         String own = String.join("\n", lesson.definitions());
         Stream<String> before = session.interpreters().definitionsUsedBy(own + "\n" + java).stream()
                 .filter(each -> fits(each, session.given().values()))
-                .filter(each -> typed.stream().noneMatch(input -> LessonDefinitions.isWrittenIn(input, each)));
+                .filter(each -> session.typed().all().stream()
+                        .noneMatch(input -> LessonDefinitions.isWrittenIn(input.text(), each)))
+                .map(each -> HandInLines.withServerNames(each, session.typed()));
         return Stream.concat(before, typed.stream()).toList();
     }
 

@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.common.PathUtils;
 import quorumbook.labs.Bench;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Cluster;
@@ -27,15 +29,24 @@ final class AwaitCommand implements CommandHandler<AttemptSession> {
     /** For what only the exercise knows of. Who does not come to rest by then keeps nobody waiting. */
     private static final Duration REST = Duration.ofSeconds(20);
 
+    /** A little less than a grader allows for one input. */
+    private static final Duration DELETION = Duration.ofSeconds(55);
+
     @Override
     public Reply run(AttemptSession session, Words words) throws Exception {
-        try {
-            return await(session);
-        } catch (InterruptedException e) {
-            // Otherwise the submission would wait where its author did not.
-            session.typed().dropLast();
-            throw e;
+        return words.first().equals("deleted") ? awaitDeletion(session, words.rest()) : await(session);
+    }
+
+    private static Reply awaitDeletion(AttemptSession session, String path) throws InterruptedException {
+        if (!path.startsWith("/")) {
+            return Reply.refused("Name a znode, as in /await deleted /app/token");
         }
+        PathUtils.validatePath(path);
+        ZooKeeper client = session.attempt().bench().zooKeeper();
+        session.screen().busy(Message.of("waiting for the deletion of {0}", path));
+        return Eventually.holds(DELETION, () -> client.exists(path, false) == null)
+                ? Reply.done(Page.of(Span.plain(Message.of("{0} is gone.", path))))
+                : Reply.refused(Message.of("{0} is still there after {1} s.", path, DELETION.toSeconds()));
     }
 
     private static Reply await(AttemptSession session) throws InterruptedException {

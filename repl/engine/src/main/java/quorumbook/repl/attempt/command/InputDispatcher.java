@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import quorumbook.labs.cluster.ClusterException;
@@ -13,8 +15,9 @@ import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.machine.Resources;
 import quorumbook.lessons.LessonException;
 import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.EndMarks;
+import quorumbook.repl.attempt.Fact;
 import quorumbook.repl.attempt.StartDeclinedException;
-import quorumbook.repl.attempt.Typed;
 import quorumbook.repl.engine.Predefined;
 import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.input.InputReader;
@@ -84,10 +87,24 @@ public final class InputDispatcher implements InputRunner {
             return Turn.DONE;
         }
         AttemptSession session = commands.session();
-        int interruptsBefore = interrupts.get();
         busy = Optional.of(Thread.currentThread());
         try {
-            return dispatch(session, input.strip());
+            Turn turn = dispatchOrExplain(session, input.strip());
+            if (turn == Turn.FAILED) {
+                session.typed().note(new Fact.Failed());
+            }
+            return turn;
+        } finally {
+            busy = Optional.empty();
+            Thread.interrupted();
+            commands.session().inputEnded();
+        }
+    }
+
+    private Turn dispatchOrExplain(AttemptSession session, String input) {
+        int interruptsBefore = interrupts.get();
+        try {
+            return dispatch(session, input);
         } catch (InterruptedException e) {
             return failed(Span.warning("Stopped."));
         } catch (StartDeclinedException e) {
@@ -109,10 +126,6 @@ public final class InputDispatcher implements InputRunner {
                 session.infrastructureFailed(message);
             }
             return failed(Span.bad(message));
-        } finally {
-            busy = Optional.empty();
-            Thread.interrupted();
-            commands.session().inputEnded();
         }
     }
 
@@ -132,7 +145,8 @@ public final class InputDispatcher implements InputRunner {
                 ShellCommand.of(input).writesFile() ? tools.writeFile(input) : shell(session, ShellLines.of(input));
             case ZK_SERVER -> ZkFileLine.isOne(input) ? tools.zkFiles(input) : zkServer(session, input);
             case ZK -> offeringExplanations(session, tools.zk(input) ? Turn.DONE : Turn.FAILED);
-            case KAFKA -> offeringExplanations(session, runClient(session, () -> tools.kafka(input)));
+            case KAFKA ->
+                offeringExplanations(session, runClient(session, () -> notingStop(session, () -> tools.kafka(input))));
             case JAVA -> offeringExplanations(session, javaOrShell(session, input));
         };
     }
@@ -160,7 +174,7 @@ public final class InputDispatcher implements InputRunner {
             boolean wasRecorded = session.typed().all().size() > linesBefore;
             // The servers may have come to rest while the client was starting, and its result may depend on that.
             if (wasRecorded && session.observeRest()) {
-                session.typed().markAfterRest();
+                session.typed().note(new Fact.AfterRest());
             }
         }
         return succeeded ? Turn.DONE : Turn.FAILED;
@@ -190,19 +204,35 @@ public final class InputDispatcher implements InputRunner {
             boolean isAtRest = session.observeRest();
             session.recordInput(input);
             if (isAtRest && command != Command.AWAIT) {
-                session.typed().markAfterRest();
+                session.typed().note(new Fact.AfterRest());
             }
         }
         String arguments = new Words(input.substring(1)).rest();
-        return commands.run(
-                command, new Words(command.expandsVariables() ? Variables.expand(session, arguments) : arguments));
+        try {
+            return commands.run(
+                    command, new Words(command.expandsVariables() ? Variables.expand(session, arguments) : arguments));
+        } catch (InterruptedException e) {
+            // It was stopped while it waited. Only a command for ready servers may have acted before that.
+            if (!command.controlsServers() || session.attemptNow().isEmpty()) {
+                session.typed().dropRunning();
+            }
+            throw e;
+        }
     }
 
     private Turn runAll(Reply.Scripts scripts) throws Exception {
         Turn turn = Turn.DONE;
         Optional<String> next = scripts.next();
         while (next.isPresent()) {
-            turn = submitEach(next.get(), input -> scripts.around(input, () -> submit(input)));
+            Optional<CompletableFuture<?>> stop = scripts.stopAfter()
+                    .map(time -> CompletableFuture.runAsync(
+                            this::interrupt,
+                            CompletableFuture.delayedExecutor(time.toMillis(), TimeUnit.MILLISECONDS)));
+            try {
+                turn = submitEach(next.get(), input -> scripts.around(input, () -> submit(input)));
+            } finally {
+                stop.ifPresent(timer -> timer.cancel(false));
+            }
             scripts.ended(turn);
             // The script's last input has cleared it, but the wait for the next script must be interruptible.
             busy = Optional.of(Thread.currentThread());
@@ -254,25 +284,49 @@ public final class InputDispatcher implements InputRunner {
         return Turn.DONE;
     }
 
-    private boolean java(AttemptSession session, String input) throws InterruptedException {
+    private boolean java(AttemptSession session, String input) throws Exception {
         session.recordInput(input);
         int before = interrupts.get();
         List<OptionalLong> zkSessions = session.interpreters().sessions();
-        // Waiting for the servers does not count towards the time after which the input was stopped.
-        if (!session.prepareFor(input)) {
-            session.typed().dropLast();
+        boolean isPrepared = false;
+        try {
+            // Waiting for the servers does not count towards the time after which the input was stopped.
+            isPrepared = session.prepareFor(input);
+        } finally {
+            if (!isPrepared) {
+                session.typed().dropRunning();
+            }
+        }
+        if (!isPrepared) {
             return false;
         }
-        session.interpreters().stopEndsProgram(!commands.isSubmission() || Typed.stopEndedProgram(input));
-        long begun = System.nanoTime();
-        Evaluation evaluation = session.java(input);
-        if (interrupts.get() != before) {
-            session.typed().stopped(Duration.ofNanos(System.nanoTime() - begun));
-        } else if (evaluation.hadNoEffect()
+        session.interpreters().stopEndsProgram(!commands.isSubmission() || EndMarks.stopEndedProgram(input));
+        if (!commands.isSubmission()) {
+            ScratchFacts.noteUses(session, input);
+        }
+        zkSessions.get(1).ifPresent(id -> session.typed().note(new Fact.InSession(id)));
+        Evaluation evaluation = notingStop(session, () -> session.java(input));
+        ScratchFacts.noteResults(session, evaluation);
+        // The first mention of zk opens a session even so, and in an election that transaction counts.
+        if (interrupts.get() == before
+                && evaluation.hadNoEffect()
                 && zkSessions.equals(session.interpreters().sessions())) {
-            // The first mention of zk opens a session even so, and in an election that transaction counts.
-            session.typed().dropLast();
+            session.typed().dropRunning();
         }
         return evaluation.succeeded();
+    }
+
+    /** For what might have gone on for ever. The time is rounded up to seconds. */
+    private <T> T notingStop(AttemptSession session, Callable<T> work) throws Exception {
+        int before = interrupts.get();
+        long begun = System.nanoTime();
+        try {
+            return work.call();
+        } finally {
+            if (interrupts.get() != before) {
+                long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun) + 1;
+                session.typed().note(new Fact.Stopped(Duration.ofSeconds(seconds)));
+            }
+        }
     }
 }

@@ -57,7 +57,7 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
 
     private static Page ask(AttemptSession session, String question) {
         // Each Enter at a question comes here, and none of them belongs in a submission.
-        session.typed().dropLast();
+        session.typed().dropRunning();
         Page.Writing page = Page.writing()
                 .line(Span.plain(
                         Objects.requireNonNull(session.lab().questions().get(question))));

@@ -1,5 +1,6 @@
 package quorumbook.repl.attempt.command;
 
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,11 @@ public record Reply(Page page, Turn turn, Optional<Scripts> scripts) {
     public interface Scripts {
         /** Waits for the next; empty if there is no other. */
         Optional<String> next() throws Exception;
+
+        /** After how long the latest script is stopped, as by Ctrl-C; empty if it ends by itself. */
+        default Optional<Duration> stopAfter() {
+            return Optional.empty();
+        }
 
         /** Tells how the latest script ended. */
         default void ended(Turn turn) throws Exception {}

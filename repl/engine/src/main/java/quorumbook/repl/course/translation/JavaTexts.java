@@ -42,7 +42,7 @@ final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
     private static final Pattern TAKES_TEXT = Pattern.compile(
             "(Message|Texts|Sentence)\\.of|Texts\\.join(ing)?|Span\\.(?!code)\\w+|(.*\\.)?(table|actual|expected|busy)");
     private static final Pattern TAKES_NO_TEXT = Pattern.compile(
-            "(Pattern|LOG|LOGGER|log|DaemonThreads|DateTimeFormatter)\\.\\w+|Thread|AssertionError|String\\.format"
+            "(Pattern|LOG|LOGGER|log|DaemonThreads|DateTimeFormatter)\\.\\w+|Thread|MarkerLine|AssertionError|String\\.format"
                     + "|(Unexpected\\.)?log(FailedPoll)?"
                     + "|.*\\.(matches|replace|replaceAll|replaceFirst|split|equals|contains|startsWith|endsWith|indexOf|append|warn|debug|pause\\w*)");
     private static final Pattern NAMES_A_NOTE = Pattern.compile("Note(\\.\\w+|<>)|Measurement\\.note");

@@ -1,18 +1,19 @@
 package quorumbook.repl.grading.run;
 
 import java.time.Duration;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import quorumbook.repl.file.MarkerLine;
 
 /** How long one input of a submission may take: a minute, or what a line {@code // time limit: 5 s} says. */
 final class TimeLimit {
     private static final Duration USUAL = Duration.ofSeconds(60);
-    private static final Pattern WRITTEN = Pattern.compile("(?m)^//\\s*time limit:\\s*([0-9]{1,4})\\s*s\\s*$");
+    private static final MarkerLine WRITTEN = new MarkerLine("time limit ?: ?([0-9]{1,4}) ?s");
 
     private TimeLimit() {}
 
     static Duration of(String submission) {
-        Matcher matcher = WRITTEN.matcher(submission);
-        return matcher.find() ? Duration.ofSeconds(Long.parseLong(matcher.group(1))) : USUAL;
+        return WRITTEN.in(submission)
+                .map(line -> Duration.ofSeconds(Long.parseLong(line.group(1))))
+                .findFirst()
+                .orElse(USUAL);
     }
 }

@@ -2,6 +2,7 @@ package quorumbook.repl.grading.run;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -11,6 +12,8 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import quorumbook.labs.Patience;
+import quorumbook.repl.attempt.EndMarks;
+import quorumbook.repl.attempt.Fact;
 import quorumbook.repl.attempt.Typed;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.page.InputRunner;
@@ -53,7 +56,7 @@ final class TimedInputs {
         ScheduledFuture<?> watch = in(limits.whole(), () -> endLate(LimitNotes.totalTime(limits)));
         try {
             int number = 0;
-            for (String input : runner.inputs(submission)) {
+            for (Typed input : EndMarks.read(submission, runner.inputs(submission))) {
                 if (!begin(++number)) {
                     return;
                 }
@@ -61,8 +64,9 @@ final class TimedInputs {
                 if (turn == Turn.LEAVE) {
                     return;
                 }
-                if (turn == Turn.FAILED && Typed.stoppedAfter(input).isEmpty()) {
-                    note(number, input);
+                boolean failedAtPrompt = input.has(Fact.Failed.class) || input.has(Fact.Stopped.class);
+                if (turn == Turn.FAILED && !failedAtPrompt) {
+                    note(number, input.text());
                 }
             }
         } finally {
@@ -70,10 +74,13 @@ final class TimedInputs {
         }
     }
 
-    private Turn turn(int number, String input, Duration limit) {
-        Optional<Duration> asTyped = Typed.stoppedAfter(input).filter(after -> after.compareTo(limit) < 0);
+    private Turn turn(int number, Typed typed, Duration limit) {
+        String input = typed.text();
+        Optional<Duration> asTyped = typed.facts(Fact.Stopped.class)
+                .map(stop -> Collections.min(List.of(stop.after(), limit)))
+                .findFirst();
         ScheduledFuture<?> watch = asTyped.isPresent()
-                ? in(asTyped.get(), () -> stopAsTyped(number))
+                ? in(asTyped.get(), () -> stopAsTyped(number, asTyped.get(), 1))
                 : in(limit, () -> stop(number, input, limit, 1));
         Patience patience = startMeasuring();
         ScheduledFuture<?> looks =
@@ -106,9 +113,15 @@ final class TimedInputs {
         return now;
     }
 
-    /** As its author has stopped it at the prompt. */
-    private synchronized void stopAsTyped(int number) {
+    /** As its author has stopped it at the prompt. On a busy machine it may not have done yet what it did there. */
+    private synchronized void stopAsTyped(int number, Duration after, int times) {
         if (current == number && !over) {
+            Optional<String> starved = starved(after);
+            if (times < MAX_TIMEOUT_FACTOR && starved.isPresent()) {
+                stretched = stretched.or(() -> starved);
+                ScheduledFuture<?> unused = in(after, () -> stopAsTyped(number, after, times + 1));
+                return;
+            }
             runner.interrupt();
         }
     }
@@ -157,7 +170,7 @@ final class TimedInputs {
         failed.put(number, input);
     }
 
-    /** The inputs that reported an error, by their number, counted from 1. */
+    /** The inputs that reported an error here and not at the prompt, by their number, counted from 1. */
     synchronized SortedMap<Integer, String> failed() {
         return new TreeMap<>(failed);
     }

@@ -48,6 +48,16 @@ class TimedInputsTest {
     }
 
     @Test
+    void aStopThatCameLaterThanTheLimitIsNoLimitEither() {
+        TimedInputs inputs = new TimedInputs(lines, clock, Limits.usual(), TimedInputsTest::fair);
+
+        inputs.run("hang // stopped after 90 s \nnext");
+
+        assertThat(lines.done).containsExactly("hang, stopped", "next");
+        assertThat(inputs.limitsReached()).isEmpty();
+    }
+
+    @Test
     void whatItsAuthorHasStoppedAtThePromptIsStoppedAndNobodyIsBlamed() {
         TimedInputs inputs = new TimedInputs(lines, clock, Limits.usual(), TimedInputsTest::fair);
 

@@ -103,7 +103,8 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
                 .then(extendedAdvice(workbook, report))
                 .then(report.isSolved() ? DueDates.extendedReminder(workbook, lesson.id()) : Page.empty());
         // An exercise that was solved from another program leaves no work here.
-        Optional<String> work = repeats ? Optional.empty() : checkedWork.call();
+        Optional<String> work =
+                repeats ? Optional.empty() : checkedWork.call().map(text -> lesson.noteVerdict(text, report));
         if (work.isPresent()) {
             page = page.then(GraderLevel.warning(workbook.book(), lesson.id(), work.get()));
             if (report.isSolved()) {

@@ -1,9 +1,13 @@
 package quorumbook.repl.workbook.command;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.EndMarks;
+import quorumbook.repl.attempt.Fact;
+import quorumbook.repl.attempt.Typed;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Words;
@@ -35,51 +39,57 @@ final class RestoreCommand implements CommandHandler<Workbook> {
         List<String> inputs = workbook.lesson()
                 .restorable(new InputReader(session.interpreters()::isUnfinished).split(earlier.get()));
         workbook.lesson().restored(inputs);
-        return Reply.runAll(
-                session.screen().isAttended() && !words.first().equals(VERBOSE)
-                        ? new Quiet(workbook, inputs)
-                        : verbose(session, inputs));
+        boolean isQuiet = session.screen().isAttended() && !words.first().equals(VERBOSE);
+        return Reply.runAll(new Replay(workbook, EndMarks.read(earlier.get(), inputs), isQuiet));
     }
 
-    /** One script for each input: a consumer that was stopped with Ctrl-C needs it again, and the rest must follow. */
-    private static Reply.Scripts verbose(AttemptSession session, List<String> inputs) {
-        var remaining = inputs.iterator();
-        return () -> {
-            Optional<String> next = remaining.hasNext() ? Optional.of(remaining.next()) : Optional.empty();
-            next.ifPresent(input -> session.screen()
-                    .show(Page.writing().verbatim(Tone.CODE, "> " + input).done()));
-            return next;
-        };
-    }
-
-    private static final class Quiet implements Reply.Scripts {
+    /** One script for each input, so that the rest still runs when one is stopped. */
+    private static final class Replay implements Reply.Scripts {
         private final Workbook workbook;
-        private final List<String> inputs;
+        private final List<Typed> inputs;
+        private final boolean isQuiet;
         private int done;
         private int failed;
 
-        Quiet(Workbook workbook, List<String> inputs) {
+        Replay(Workbook workbook, List<Typed> inputs, boolean isQuiet) {
             this.workbook = workbook;
             this.inputs = inputs;
+            this.isQuiet = isQuiet;
         }
 
         @Override
         public Optional<String> next() {
             if (done == inputs.size()) {
-                workbook.screen().idle();
-                workbook.screen().show(summary());
+                if (isQuiet) {
+                    workbook.screen().idle();
+                    workbook.screen().show(summary());
+                }
                 return Optional.empty();
             }
-            workbook.screen()
-                    .mute(Message.of("restoring line {0} of {1}; Ctrl-C stops this line", done + 1, inputs.size()));
-            return Optional.of(inputs.get(done));
+            String input = inputs.get(done).text();
+            if (isQuiet) {
+                workbook.screen()
+                        .mute(Message.of("restoring line {0} of {1}; Ctrl-C stops this line", done + 1, inputs.size()));
+            } else {
+                workbook.screen()
+                        .show(Page.writing().verbatim(Tone.CODE, "> " + input).done());
+            }
+            return Optional.of(input);
+        }
+
+        @Override
+        public Optional<Duration> stopAfter() {
+            return inputs.get(done)
+                    .facts(Fact.Stopped.class)
+                    .map(Fact.Stopped::after)
+                    .findFirst();
         }
 
         @Override
         public void ended(Turn turn) {
             workbook.screen().unmute();
+            failed += turn == Turn.FAILED && stopAfter().isEmpty() ? 1 : 0;
             done++;
-            failed += turn == Turn.FAILED ? 1 : 0;
         }
 
         private Page summary() {

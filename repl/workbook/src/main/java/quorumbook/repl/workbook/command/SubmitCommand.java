@@ -10,17 +10,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import quorumbook.labs.io.NumberedPaths;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.text.LimitedInput;
+import quorumbook.repl.attempt.PromptVerdict;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.classroom.learner.ClassroomLink;
 import quorumbook.repl.classroom.learner.Outcome;
-import quorumbook.repl.file.AnswerNote;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.GraderLevel;
@@ -47,8 +48,12 @@ final class SubmitCommand implements CommandHandler<Workbook> {
                 .toList();
         HandInPlan plan = new HandInPlan(workbook, exercises, (id, work) -> {
             boolean mayReplace = id.equals(open) && arguments.all().contains(REPLACE);
+            // The same work may have been handed in before it was checked.
             return !mayReplace
-                    && (toClass ? mayDiffer(workbook.classroom(), id, work) : differs(file(folder, id), work));
+                    && Stream.of(work, PromptVerdict.removedFrom(work))
+                            .allMatch(text -> toClass
+                                    ? mayDiffer(workbook.classroom(), id, text)
+                                    : differs(file(folder, id), text));
         });
         Page warnings = plan.warnings(("/submit " + words.text()).strip());
         if (plan.submissions().isEmpty()) {
@@ -111,6 +116,13 @@ final class SubmitCommand implements CommandHandler<Workbook> {
                     workbook.lesson().id())));
         }
         Outcome outcome = workbook.classroom().handIn(texts);
+        if (outcome.succeeded()
+                && plan.hasPassed(workbook.lesson().id())
+                && workbook.openProgram().isEmpty()) {
+            warnings.line(
+                    Span.faint(
+                            "The grader runs your lines again on new servers. To try that first, type /save FILE, and run the command that it shows."));
+        }
         return JoinCommand.reply(new Outcome(outcome.succeeded(), outcome.page().then(warnings.done())));
     }
 
@@ -119,13 +131,9 @@ final class SubmitCommand implements CommandHandler<Workbook> {
         return plan.hasPassed(open)
                 && workbook.lesson()
                         .work()
-                        .filter(text -> !isSameWork(text, plan.submissions().getOrDefault(open, text)))
+                        .filter(text ->
+                                !Submission.isSameWork(text, plan.submissions().getOrDefault(open, text)))
                         .isPresent();
-    }
-
-    /** Reading /answer after passing changes the note in the text, and is no further work. */
-    private static boolean isSameWork(String one, String other) {
-        return AnswerNote.removedFrom(one).equals(AnswerNote.removedFrom(other));
     }
 
     private static Path file(Path folder, LessonId exercise) {

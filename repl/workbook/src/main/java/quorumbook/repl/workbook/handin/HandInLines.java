@@ -1,22 +1,92 @@
 package quorumbook.repl.workbook.handin;
 
+import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import quorumbook.repl.attempt.EndMarks;
+import quorumbook.repl.attempt.Fact;
+import quorumbook.repl.attempt.Typed;
 import quorumbook.repl.attempt.TypedLines;
 import quorumbook.repl.input.Language;
 
-/** Decides what a hand-in keeps of an attempt. */
+/**
+ * Decides what a hand-in, and the file for {@code /restore}, keep of an attempt. The session only records the lines that can affect
+ * a verdict, with {@linkplain Fact facts} about each. On other servers and without pauses, the result must do what those lines did.
+ *
+ * <ol>
+ *   <li>Every recorded line stays, in its order, even if it failed. A comment then says so ({@link EndMarks}).
+ *   <li>Whatever the screen showed may have been typed back. So addresses, ports and the session's id are written by their
+ *       servers' names ({@link ServerNames}), and a variable such as {@code $5} is declared ({@link ScratchVariables}).
+ *   <li>A wait stays if it had an effect: servers settled, or a znode expired. Time spent reading does not ({@link Waits}).
+ *   <li>A check is not repeated. If it brought servers back, the commands that do the same take its place.
+ *   <li>A line that was stopped with Ctrl-C is stopped again, after at most half a minute.
+ *   <li>In a hand-in, given values are written by their names, so that it fits other values where the exercise allows that.
+ * </ol>
+ */
 public final class HandInLines {
     /** A shorter value may mean something else. */
     private static final int SHORTEST = 4;
+
+    private static final Duration LATEST_STOP = Duration.ofSeconds(30);
+
+    /** A grader may have to start the tools' JVM, and a consumer has to join its group, before it does what the learner saw. */
+    private static final Duration EARLIEST_STOP_OF_A_TOOL = Duration.ofSeconds(15);
 
     private HandInLines() {}
 
     /** The inputs that repeat the attempt on other servers, with the same given values. */
     public static List<String> of(TypedLines typed) {
-        return Waits.between(typed.all());
+        return lines(typed).stream().map(Typed::text).toList();
+    }
+
+    private static List<Typed> lines(TypedLines typed) {
+        return lines(typed.all(), new ServerNames(typed.addresses()));
+    }
+
+    static List<Typed> lines(List<Typed> typed, ServerNames servers) {
+        return Waits.between(ScratchVariables.declared(typed)).stream()
+                .map(servers::in)
+                .map(HandInLines::withStop)
+                .toList();
+    }
+
+    private static Typed withStop(Typed line) {
+        return line.facts(Fact.Stopped.class)
+                .map(stop -> Collections.min(List.of(stop.after(), LATEST_STOP)))
+                .map(time -> Language.of(line.text()) == Language.JAVA
+                        ? new Typed(EndMarks.stoppedJava(line.text(), time), new Fact.Stopped(time))
+                        : new Typed(
+                                line.text(), new Fact.Stopped(Collections.max(List.of(time, EARLIEST_STOP_OF_A_TOOL)))))
+                .findFirst()
+                .orElse(line);
+    }
+
+    /** For a definition that the attempt uses, and that is not among its lines. */
+    public static String withServerNames(String java, TypedLines typed) {
+        return new ServerNames(typed.addresses()).in(new Typed(java)).text();
+    }
+
+    /**
+     * Adds the comments on failed and stopped lines.
+     *
+     * @param given the values that the text has by their names
+     */
+    public static String withEndMarks(String text, TypedLines typed, Map<String, String> given) {
+        if (typed.all().stream().noneMatch(line -> line.has(Fact.Failed.class) || line.has(Fact.Stopped.class))) {
+            return text;
+        }
+        List<Typed> lines = lines(typed);
+        List<String> written = withGivenNames(lines.stream().map(Typed::text).toList(), given);
+        return EndMarks.addTo(
+                text,
+                IntStream.range(0, lines.size())
+                        .mapToObj(index -> lines.get(index).withText(written.get(index)))
+                        .toList());
     }
 
     /**
@@ -31,12 +101,15 @@ public final class HandInLines {
                                 entry.getValue().length())
                         .reversed())
                 .forEach(entry -> names.putIfAbsent(entry.getValue(), entry.getKey()));
-        GivenInJava java = new GivenInJava(names);
+        Map<String, String> calls = new HashMap<>();
+        names.forEach((value, name) -> calls.put(value, "given(\"" + name + "\")"));
+        JavaLiterals java = new JavaLiterals(calls, Map.of());
         return typed.stream()
                 .map(input -> switch (Language.of(input)) {
                     case ZK, KAFKA -> general(input, names);
                     case JAVA -> java.general(input);
-                    case COMMAND, ZK_SERVER, SHELL -> input;
+                    case COMMAND -> input.startsWith(Waits.FOR_DELETION) ? general(input, names) : input;
+                    case ZK_SERVER, SHELL -> input;
                 })
                 .toList();
     }

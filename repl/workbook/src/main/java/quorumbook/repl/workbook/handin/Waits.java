@@ -3,16 +3,19 @@ package quorumbook.repl.workbook.handin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import quorumbook.repl.attempt.Fact;
 import quorumbook.repl.attempt.Typed;
 import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.input.Language;
 
 /**
- * Who stops and starts servers at the prompt sees what becomes of it before they go on. A submission is read faster than
- * anybody types: it has to say that it waits.
+ * At the prompt, a learner sees what becomes of servers and znodes before they go on. A submission runs without pauses, so it has to
+ * say what it waits for.
  */
 final class Waits {
     private static final String WAIT = "/" + Command.AWAIT.word();
+
+    static final String FOR_DELETION = WAIT + " deleted ";
 
     private Waits() {}
 
@@ -33,22 +36,55 @@ final class Waits {
         if (command.filter(Command::controlsServers).isPresent()) {
             return Kind.ACTS;
         }
-        return command.equals(Optional.of(Command.AWAIT)) ? Kind.WAITS : Kind.ONLY_SAYS;
+        return command.equals(Optional.of(Command.AWAIT)) && !line.text().startsWith(FOR_DELETION)
+                ? Kind.WAITS
+                : Kind.ONLY_SAYS;
     }
 
-    /** What was typed, with a wait wherever the learner went on after the servers had settled, and at the end. */
-    static List<String> between(List<Typed> typed) {
-        if (typed.stream().noneMatch(each -> kind(each) == Kind.ACTS)) {
-            return typed.stream().map(Typed::text).toList();
+    /** The lines with all that the learner has waited for, and with what a check has done to the servers. */
+    static List<Typed> between(List<Typed> typed) {
+        List<Typed> lines = new ArrayList<>();
+        for (Typed line : typed) {
+            line.facts(Fact.AfterRepair.class).map(Waits::repair).forEach(lines::add);
+            if (line.has(Fact.AfterRepair.class)) {
+                lines.add(new Typed(WAIT));
+            }
+            line.facts(Fact.AfterExpiry.class)
+                    .map(expiry -> FOR_DELETION + expiry.path())
+                    .filter(wait -> !wait.equals(line.text()) && !endsWith(lines, wait))
+                    .forEachOrdered(wait -> lines.add(new Typed(wait)));
+            lines.add(line);
         }
-        List<String> inputs = new ArrayList<>();
+        return untilSettled(lines);
+    }
+
+    /** A restored attempt has its waits already. */
+    private static boolean endsWith(List<Typed> lines, String wait) {
+        return !lines.isEmpty() && lines.get(lines.size() - 1).text().equals(wait);
+    }
+
+    private static Typed repair(Fact.AfterRepair repair) {
+        Command command = switch (repair.from()) {
+            case PAUSED -> Command.RESUME;
+            case ISOLATED -> Command.REJOIN;
+            default -> Command.START;
+        };
+        return new Typed("/" + command.word() + " " + repair.server());
+    }
+
+    /** With a wait wherever the learner went on after the servers had settled, and at the end. */
+    private static List<Typed> untilSettled(List<Typed> typed) {
+        if (typed.stream().noneMatch(each -> kind(each) == Kind.ACTS)) {
+            return typed;
+        }
+        List<Typed> inputs = new ArrayList<>();
         boolean moved = false;
         for (Typed each : typed) {
-            if (moved && each.afterRest()) {
-                inputs.add(WAIT);
+            if (moved && each.has(Fact.AfterRest.class)) {
+                inputs.add(new Typed(WAIT));
                 moved = false;
             }
-            inputs.add(each.text());
+            inputs.add(each);
             moved = switch (kind(each)) {
                 case ACTS, MAY_WRITE -> true;
                 case WAITS -> false;
@@ -56,7 +92,7 @@ final class Waits {
             };
         }
         if (moved) {
-            inputs.add(WAIT);
+            inputs.add(new Typed(WAIT));
         }
         return inputs;
     }

@@ -2,21 +2,103 @@ package quorumbook.repl.workbook.handin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.Endpoint;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.repl.attempt.Fact;
+import quorumbook.repl.attempt.Typed;
+import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.engine.shell.Variable;
 
 class HandInLinesTest {
     private static final Map<String, String> GIVEN =
             Map.of("app", "/shop-4f2a", "apple", "red-77", "n", "3", "port", "2181");
 
+    private static final ServerNames SERVERS = new ServerNames(Map.of(
+            NodeId.zk(1), new Endpoint("127.0.0.1", 18921),
+            NodeId.zk(2), new Endpoint("127.0.0.1", 18922),
+            NodeId.kafka(1), new Endpoint("127.0.0.1", 10019)));
+
+    private static List<String> kept(Typed... lines) {
+        return HandInLines.lines(List.of(lines), SERVERS).stream()
+                .map(Typed::text)
+                .toList();
+    }
+
     @Test
     void aSavedLineFitsOtherValues() {
         List<String> lines = HandInLines.withGivenNames(List.of("zk create /shop-4f2a/x red-77", "int n = 3;"), GIVEN);
         assertThat(lines).containsExactly("zk create ${app}/x ${apple}", "int n = 3;");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "zk connect 127.0.0.1:18922,localhost:18921/app     | zk connect zk2:2181,zk1:2181/app",
+                "zk -server 127.0.0.1:18922 set /a 127.0.0.1:18922  | zk -server zk2:2181 set /a 127.0.0.1:18922",
+                "zk srvr 127.0.0.1:18922                            | zk srvr zk2",
+                "zk connect 127.0.0.1:10019                         | zk connect 127.0.0.1:10019",
+                "kafka-topics --bootstrap-server=localhost:10019    | kafka-topics --bootstrap-server=kafka1:9092",
+                "f(\"127.0.0.1:18922/a\", \"localhost:10019\")      | f((connectString().split(\",\")[1] + \"/a\"), bootstrapServers())",
+                "f(18921, 118921, 18921.5, x18921)                  | f(Integer.parseInt(connectString().split(\"[:,]\")[1]), 118921, 18921.5, x18921)",
+                "switch (a) { case 18921: f(); }                    | switch (a) { case 18921: f(); }",
+                "f(255L, 0xFFL, 255)                                | f(zk.getSessionId(), zk.getSessionId(), 255)"
+            })
+    void whatTheScreenShowedOfTheServersIsWrittenByTheirNames(String typed, String saved) {
+        assertThat(kept(new Typed(typed, new Fact.InSession(255)))).containsExactly(saved);
+    }
+
+    @Test
+    void onlyTheScratchVariablesThatAreUsedAreDeclared() {
+        assertThat(kept(
+                        new Typed("f(); f()", named("f();", "$4"), named("f()", "$5")),
+                        new Typed(
+                                "$5 = g($2)",
+                                new Fact.Inherited(new Variable("long", "$2", "7")),
+                                named("$5 = g($2)", "$5"))))
+                .containsExactly("f(); var $5 = f()", "long $2 = 7L;", "$5 = g($2)");
+    }
+
+    private static Fact named(String source, String name) {
+        return new Fact.Named(new Result.Value(source, name, "int", "1"));
+    }
+
+    @Test
+    void whatNoLineDidComesBeforeTheLineThatFoundItDone() {
+        assertThat(kept(
+                        new Typed("zk create /a", new Fact.AfterExpiry("/a")),
+                        new Typed("/await deleted /b"),
+                        new Typed("zk create /b", new Fact.AfterExpiry("/b")),
+                        new Typed("/predict a 1", new Fact.AfterRepair(NodeId.zk(2), Condition.PAUSED))))
+                .containsExactly(
+                        "/await deleted /a",
+                        "zk create /a",
+                        "/await deleted /b",
+                        "zk create /b",
+                        "/resume zk2",
+                        "/await",
+                        "/predict a 1");
+    }
+
+    @Test
+    void aStoppedLineGetsAtMostHalfAMinuteAndAToolGetsTimeToStart() {
+        List<Typed> lines = HandInLines.lines(
+                List.of(
+                        new Typed("spin()", new Fact.Stopped(Duration.ofMinutes(5))),
+                        new Typed("kafka-topics --list", new Fact.Stopped(Duration.ofSeconds(1)))),
+                SERVERS);
+
+        assertThat(lines.get(0).text()).isEqualTo("spin() // Ctrl-C // stopped after 30 s");
+        assertThat(lines.get(1)).isEqualTo(new Typed("kafka-topics --list", new Fact.Stopped(Duration.ofSeconds(15))));
     }
 
     @ParameterizedTest

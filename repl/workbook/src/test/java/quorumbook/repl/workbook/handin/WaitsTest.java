@@ -5,14 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import quorumbook.repl.attempt.Fact;
 import quorumbook.repl.attempt.Typed;
 
 final class WaitsTest {
     /** @param lines those that begin with a star were typed when the servers had settled */
     private static List<String> handedIn(String... lines) {
         return Waits.between(Stream.of(lines)
-                .map(line -> new Typed(line.replace("*", ""), line.startsWith("*")))
-                .toList());
+                        .map(line -> line.startsWith("*")
+                                ? new Typed(line.substring(1), new Fact.AfterRest())
+                                : new Typed(line))
+                        .toList())
+                .stream()
+                .map(Typed::text)
+                .toList();
     }
 
     @Test

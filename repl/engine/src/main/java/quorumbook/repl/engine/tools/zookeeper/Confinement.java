@@ -56,7 +56,8 @@ final class Confinement {
 
     private static Optional<String> elsewhere(String asked, String addresses) {
         List<String> known = Arrays.asList(addresses.split(","));
-        return known.containsAll(Arrays.asList(asked.split(",")))
+        String withoutChroot = asked.split("/", 2)[0];
+        return known.containsAll(Arrays.asList(withoutChroot.split(",", -1)))
                 ? Optional.empty()
                 : Optional.of(Texts.of(
                         "A submission that is graded in a sandbox speaks to the servers of its exercise alone, {0}.",

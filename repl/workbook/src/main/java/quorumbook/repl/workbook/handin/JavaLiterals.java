@@ -2,30 +2,42 @@ package quorumbook.repl.workbook.handin;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import quorumbook.repl.input.JavaScanner;
 
 /**
- * Writes given values in the string literals of Java by their names: {@code "/shop-4f2a/x"} becomes {@code (given("app") +
+ * Writes values in the literals of Java as expressions: {@code "/shop-4f2a/x"} becomes {@code (given("app") +
  * "/x")}. A literal stays as it is where Java takes nothing but a constant.
  */
-final class GivenInJava {
+final class JavaLiterals {
     /** A case label or an annotation, in code without its literals and comments. */
     private static final Pattern NEEDS_CONSTANTS = Pattern.compile("\\bcase\\b[^:>]*+[:>]|@[\\w.]+\\s*\\([^)]*+\\)");
 
-    private final Map<String, String> names;
+    private static final Pattern NUMBER = Pattern.compile("(?<![\\w.$])\\d\\w*+(?!\\.)");
+
+    private final Map<String, String> texts;
+    private final Map<String, String> numbers;
     private final Pattern value;
 
-    /** @param names of the values that are to be found, by value, the longest first */
-    GivenInJava(Map<String, String> names) {
-        this.names = names;
+    /**
+     * @param texts the expression for each value that is to be found in strings
+     * @param numbers the expression for each number literal, which is given in lower case
+     */
+    JavaLiterals(Map<String, String> texts, Map<String, String> numbers) {
+        this.texts = texts;
+        this.numbers = numbers;
         // An escape is read as one: the t of a tab begins no value.
-        this.value = Pattern.compile(
-                names.keySet().stream().map(GivenInJava::whole).collect(Collectors.joining("|", "\\\\.|", "")));
+        this.value = Pattern.compile(texts.keySet().stream()
+                .sorted(Comparator.comparing(String::length).reversed())
+                .map(JavaLiterals::whole)
+                .collect(Collectors.joining("|", "\\\\.|", "")));
     }
 
     /** A number is no part of a longer one. */
@@ -44,17 +56,25 @@ final class GivenInJava {
         return regions.stream()
                 .map(each -> each.kind() == JavaScanner.Kind.STRING && each.isClosed() && !constant.get(each.start())
                         ? expression(each.in(java))
-                        : each.in(java))
+                        : each.kind() == JavaScanner.Kind.CODE ? code(each, java, constant) : each.in(java))
                 .collect(Collectors.joining());
+    }
+
+    private String code(JavaScanner.Region region, String java, BitSet constant) {
+        return NUMBER.matcher(region.in(java))
+                .replaceAll(number -> Matcher.quoteReplacement(
+                        constant.get(region.start() + number.start())
+                                ? number.group()
+                                : numbers.getOrDefault(number.group().toLowerCase(Locale.ROOT), number.group())));
     }
 
     private String expression(String literal) {
         List<String> parts = new ArrayList<>();
         int from = 1;
         for (MatchResult found : value.matcher(literal).results().toList()) {
-            if (names.containsKey(found.group())) {
+            if (texts.containsKey(found.group())) {
                 addText(parts, literal.substring(from, found.start()));
-                parts.add("given(\"" + names.get(found.group()) + "\")");
+                parts.add(texts.get(found.group()));
                 from = found.end();
             }
         }

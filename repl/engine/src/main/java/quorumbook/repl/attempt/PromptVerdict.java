@@ -1,0 +1,67 @@
+package quorumbook.repl.attempt;
+
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import quorumbook.labs.Report;
+import quorumbook.labs.Verdict.Outcome;
+import quorumbook.repl.file.MarkerLine;
+
+/**
+ * What the ordinary {@code /check} said about exactly this work, as the last line of a hand-in has it. A learner can edit that
+ * line, so it never earns points. It lets a grader notice that its own result differs.
+ *
+ * @param failed the ids of the checks that failed; empty if they are not recorded
+ * @param passed those that passed, although the exercise was not solved
+ */
+public record PromptVerdict(boolean isSolved, List<String> failed, List<String> passed) {
+    private static final MarkerLine MARKER =
+            new MarkerLine("/check ?: ?(?:(passed)|failed([\\w .-]*)(?:; ?passed([\\w .-]*))?)");
+
+    public PromptVerdict {
+        failed = List.copyOf(failed);
+        passed = List.copyOf(passed);
+    }
+
+    /**
+     * Empty if the verdict is unknown.
+     *
+     * @param namesChecks false for a program, whose checks the prompt tries in another order than a grader does
+     */
+    public static Optional<PromptVerdict> of(Report report, boolean namesChecks) {
+        Report ordinary = report.ordinary();
+        if (ordinary.outcome() == Outcome.FAIL && namesChecks) {
+            return Optional.of(new PromptVerdict(false, ids(ordinary, Outcome.FAIL), ids(ordinary, Outcome.PASS)));
+        }
+        return Optional.of(new PromptVerdict(report.isSolved(), List.of(), List.of()))
+                .filter(verdict -> verdict.isSolved || ordinary.outcome() == Outcome.FAIL);
+    }
+
+    private static List<String> ids(Report report, Outcome outcome) {
+        return report.judged().stream()
+                .filter(each -> each.verdict().outcome() == outcome)
+                .map(each -> each.check().id())
+                .toList();
+    }
+
+    /** Empty for a file of an earlier release, and for work that was not checked as it is. */
+    public static Optional<PromptVerdict> in(String submission) {
+        return MARKER.in(submission)
+                .reduce((earlier, later) -> later)
+                .map(line -> new PromptVerdict(line.group(1) != null, words(line.group(2)), words(line.group(3))));
+    }
+
+    private static List<String> words(@Nullable String list) {
+        return list == null || list.isBlank() ? List.of() : List.of(list.strip().split(" "));
+    }
+
+    /** With its line break. */
+    public String line() {
+        String others = passed.isEmpty() ? "" : "; passed " + String.join(" ", passed);
+        return ("// /check: " + (isSolved ? "passed" : "failed " + String.join(" ", failed) + others)).strip() + "\n";
+    }
+
+    public static String removedFrom(String submission) {
+        return MARKER.replaceIn(submission, "");
+    }
+}

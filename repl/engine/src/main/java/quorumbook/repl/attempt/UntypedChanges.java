@@ -1,0 +1,93 @@
+package quorumbook.repl.attempt;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+import quorumbook.labs.Attempt;
+import quorumbook.labs.CleanUp;
+import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.io.Unexpected;
+import quorumbook.labs.observe.Expiry;
+import quorumbook.labs.observe.Stored;
+import quorumbook.labs.observe.Zxid;
+
+/** Notes the changes that no line has made, and that later lines may rely on: znodes that expire, and servers that a check repairs. */
+final class UntypedChanges {
+    /** Reading a transaction log takes time, so that begins only with a line that may create such a znode. */
+    private static final Pattern MAY_EXPIRE =
+            Pattern.compile("^zk\\s.*\\bcreate\\b.*\\s-[a-z]*[cet]|CONTAINER|WITH_TTL|EPHEMERAL");
+
+    private final TypedLines typed;
+    private boolean readsLog;
+    private Optional<Zxid> readUpTo = Optional.empty();
+
+    UntypedChanges(TypedLines typed) {
+        this.typed = typed;
+    }
+
+    void beforeLine(String input, Optional<Attempt> attempt) {
+        readsLog |= MAY_EXPIRE.matcher(input).find();
+        attempt.ifPresent(
+                now -> newExpiries(now, (expiry, log) -> typed.noteBeforeNext(new Fact.AfterExpiry(expiry.path()))));
+    }
+
+    /** If the line has created the znode again, that had expired before the line reached the server. */
+    void afterLine(Attempt attempt) {
+        newExpiries(attempt, (expiry, log) -> {
+            if (log.changesOf(expiry.path(), expiry.deleted()).isEmpty()) {
+                typed.noteBeforeNext(new Fact.AfterExpiry(expiry.path()));
+            } else {
+                typed.note(new Fact.AfterExpiry(expiry.path()));
+            }
+        });
+    }
+
+    /** @param before the conditions of the servers when the check began */
+    void afterCheck(Attempt attempt, Map<NodeId, Condition> before) {
+        Zxid lastOfLearner = readUpTo.orElse(Zxid.of(0));
+        newExpiries(attempt, (expiry, log) -> {
+            if (expiry.created().compareTo(lastOfLearner) <= 0) {
+                typed.noteBeforeNext(new Fact.AfterExpiry(expiry.path()));
+            }
+        });
+        // A clean-up may still stop the servers that the trial has started.
+        if (CleanUp.latest(attempt.bench()).filter(each -> !each.isDone()).isEmpty()) {
+            new TreeMap<>(before).forEach((server, condition) -> {
+                if (condition != Condition.RUNNING && attempt.cluster().condition(server) == Condition.RUNNING) {
+                    typed.noteBeforeNext(new Fact.AfterRepair(server, condition));
+                }
+            });
+        }
+    }
+
+    private void newExpiries(Attempt attempt, BiConsumer<Expiry, Stored> found) {
+        Cluster cluster = attempt.cluster();
+        // The znodes of brokers expire too, and /await waits for what follows from that.
+        if (!readsLog || !cluster.bootstrapServers().isEmpty()) {
+            return;
+        }
+        try {
+            runningServer(cluster).map(server -> Stored.on(cluster, server)).ifPresent(log -> {
+                readUpTo.ifPresent(last -> log.expiries().stream()
+                        .filter(expiry -> expiry.deleted().compareTo(last) > 0)
+                        .forEach(expiry -> found.accept(expiry, log)));
+                readUpTo = Optional.of(log.lastZxid().orElse(Zxid.of(0)));
+            });
+        } catch (ClusterException e) {
+            Unexpected.logFailedPoll("cannot tell which znodes have expired", e);
+        }
+    }
+
+    private static Optional<NodeId> runningServer(Cluster cluster) {
+        return cluster.conditions().entrySet().stream()
+                .filter(server -> server.getValue() == Condition.RUNNING)
+                .map(Map.Entry::getKey)
+                .sorted()
+                .findFirst();
+    }
+}

@@ -1,0 +1,41 @@
+package quorumbook.repl.attempt.command;
+
+import java.util.Set;
+import java.util.stream.Collectors;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.Fact;
+import quorumbook.repl.engine.result.Evaluation;
+import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.input.JavaWords;
+
+/** Notes where JShell's scratch variables, such as {@code $5}, come from. Another JShell gives them other numbers. */
+final class ScratchFacts {
+    private static final String NAME = "\\$\\d+";
+
+    private ScratchFacts() {}
+
+    static void noteUses(AttemptSession session, String java) {
+        Set<String> used =
+                new JavaWords(java).names().filter(name -> name.matches(NAME)).collect(Collectors.toSet());
+        session.typed().all().forEach(line -> {
+            line.facts(Fact.Named.class)
+                    .forEach(named -> used.remove(named.value().name()));
+            line.facts(Fact.Inherited.class)
+                    .forEach(known -> used.remove(known.variable().name()));
+        });
+        // Reading the variables calls toString on each of them.
+        if (!used.isEmpty()) {
+            session.interpreters().variables().stream()
+                    .filter(variable -> used.contains(variable.name()) && !java.startsWith("var " + variable.name()))
+                    .forEach(variable -> session.typed().note(new Fact.Inherited(variable)));
+        }
+    }
+
+    static void noteResults(AttemptSession session, Evaluation evaluation) {
+        for (Result result : evaluation.results()) {
+            if (result instanceof Result.Value value && value.name().matches(NAME)) {
+                session.typed().note(new Fact.Named(value));
+            }
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package quorumbook.repl.file;
+
+import java.text.Normalizer;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A kind of comment line with which a submission describes itself. An editor may have changed its spaces, its case or the width of
+ * its punctuation, so none of these matter.
+ */
+public final class MarkerLine {
+    private final Pattern words;
+
+    /** @param words a regular expression for what follows {@code //}, with single spaces */
+    public MarkerLine(String words) {
+        this.words = Pattern.compile("// ?(?:" + words + ")", Pattern.CASE_INSENSITIVE);
+    }
+
+    public Optional<MatchResult> match(String line) {
+        if (!line.contains("//")) {
+            return Optional.empty();
+        }
+        Matcher marker = words.matcher(Normalizer.normalize(line, Normalizer.Form.NFKC)
+                .replaceAll("\\p{Cf}", "")
+                .replaceAll("\\s+", " ")
+                .strip());
+        return marker.matches() ? Optional.of(marker) : Optional.empty();
+    }
+
+    public Stream<MatchResult> in(String submission) {
+        return submission.lines().flatMap(line -> match(line).stream());
+    }
+
+    /** @param replacement for each such line with its line break */
+    public String replaceIn(String submission, String replacement) {
+        return Stream.of(submission.split("(?<=\n)"))
+                .map(line -> match(line).isPresent() ? replacement : line)
+                .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,58 @@
+package quorumbook.repl.workbook.handin;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import quorumbook.repl.attempt.Fact;
+import quorumbook.repl.attempt.Typed;
+import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.engine.shell.Variable;
+import quorumbook.repl.input.JavaWords;
+import quorumbook.repl.input.Language;
+
+/** Declares the scratch variables that the lines use, such as {@code $5}, because another JShell would number them differently. */
+final class ScratchVariables {
+    private ScratchVariables() {}
+
+    static List<Typed> declared(List<Typed> lines) {
+        Set<String> used = lines.stream()
+                .map(Typed::text)
+                .filter(text -> text.contains("$") && Language.of(text) == Language.JAVA)
+                .flatMap(java -> new JavaWords(java).names())
+                .collect(Collectors.toSet());
+        List<Typed> declared = new ArrayList<>();
+        for (Typed line : lines) {
+            line.facts(Fact.Inherited.class).forEach(each -> declared.add(new Typed(declaration(each.variable()))));
+            declared.add(line.withText(withDeclarations(line, used)));
+        }
+        return declared;
+    }
+
+    /** A line may have several snippets, and the same expression twice. */
+    private static String withDeclarations(Typed line, Set<String> used) {
+        StringBuilder java = new StringBuilder(line.text());
+        int from = 0;
+        for (Result.Value value :
+                line.facts(Fact.Named.class).map(Fact.Named::value).toList()) {
+            String expression = value.source().replaceFirst(";$", "");
+            int start = java.indexOf(expression, from);
+            if (start >= 0) {
+                // An assignment to such a variable is shown under its name too.
+                boolean isNeeded = used.contains(value.name()) && !new JavaWords(expression).contain(value.name());
+                String declaration = isNeeded ? "var " + value.name() + " = " : "";
+                java.insert(start, declaration);
+                from = start + declaration.length() + expression.length();
+            }
+        }
+        return java.toString();
+    }
+
+    /** The value is from another cluster or from none, so it is written as JShell shows it, if that is a literal. */
+    private static String declaration(Variable variable) {
+        boolean isLiteral =
+                List.of("String", "int", "long", "double", "boolean").contains(variable.type());
+        String value = variable.value() + (variable.type().equals("long") ? "L" : "");
+        return variable.type() + " " + variable.name() + (isLiteral ? " = " + value : "") + ";";
+    }
+}
