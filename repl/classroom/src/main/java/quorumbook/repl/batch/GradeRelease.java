@@ -30,6 +30,7 @@ import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
+import quorumbook.repl.grading.run.Disagreement;
 import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Term;
 import quorumbook.repl.page.Page;
@@ -55,6 +56,7 @@ public record GradeRelease(ClassRecords classroom, ClassGrades grades, StoredAtt
                             each.getKey(), graded(assignment, each.getValue(), released.contains(assignment))))
                     .toList();
             if (released.contains(assignment)) {
+                lostPasses(assignment).ifPresent(warning -> page.line(Span.warning(warning)));
                 long changed = changedPoints(classroom.feedback().released(assignment.name()), feedback);
                 if (changed > 0) {
                     page.line(Span.warning(Message.of(
@@ -72,6 +74,20 @@ public record GradeRelease(ClassRecords classroom, ClassGrades grades, StoredAtt
             }
         }
         return page.done();
+    }
+
+    private Optional<String> lostPasses(Assignment assignment) {
+        List<String> lost = grades.entries().stream()
+                .flatMap(entry -> entry.of(assignment.exercises()))
+                .filter(scored -> scored.adjustment().notes().contains(Sentence.of(Disagreement.LOST_PASS.note())))
+                .map(scored ->
+                        scored.result().learner() + " (" + scored.result().exercise() + ")")
+                .toList();
+        return Optional.of(lost)
+                .filter(any -> !lost.isEmpty())
+                .map(any -> Message.of(
+                        "This work passed /check at the prompt, and is released as failed: {0}. To change its points, write them into overrides.csv and release again.",
+                        Remarks.some(lost)));
     }
 
     private static long changedPoints(List<FeedbackFiles.Addressed> before, List<FeedbackFiles.Addressed> now) {

@@ -6,11 +6,15 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import quorumbook.labs.history.Sentence;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.file.AnswerNote;
 import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.report.SubmissionMark;
@@ -20,7 +24,7 @@ import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.run.BareProgram;
 
-/** Reads the submitted texts for copies, opened answers and incomplete files. It takes the versions that count, so a learner's two laptops are no copy. */
+/** Reads the submitted texts for copies, opened answers, incomplete files and verdicts that differ from the prompt's. It takes the versions that count, so a learner's two laptops are no copy. */
 final class SubmissionReview {
     private final List<String> remarks = new ArrayList<>();
 
@@ -29,13 +33,32 @@ final class SubmissionReview {
     private final Map<String, List<Sentence>> notes = new HashMap<>();
 
     SubmissionReview(ClassGrades grades, StoredAttempts attempts) throws IOException {
+        Set<String> overridden = grades.results().stream()
+                .filter(each -> each.is(Adjustment.Flag.OVERRIDDEN))
+                .map(each -> each.result().attempt())
+                .collect(Collectors.toSet());
         for (LessonId exercise : attempts.book().exercises()) {
             Map<AttemptResult, String> texts = attempts.submissions(grades, exercise);
             if (!texts.isEmpty()) {
+                texts.forEach((result, text) -> compareWithPrompt(result, text, attempts.book(), overridden));
                 findIncomplete(exercise, texts, attempts);
                 findCopies(exercise, texts, SamePrograms.of(attempts.book(), exercise, texts.values()));
             }
         }
+    }
+
+    /** Once the teacher has set the points, only the label stays. */
+    private void compareWithPrompt(AttemptResult result, String text, Book book, Set<String> overridden) {
+        Stream.of(VerdictReview.ofDisagreement(result, text), VerdictReview.ofMissingDraw(result, text, book))
+                .flatMap(Optional::stream)
+                .forEach(review -> {
+                    mark(result, review.mark());
+                    if (!overridden.contains(result.attempt())) {
+                        remarks.add(review.remark());
+                        notes.computeIfAbsent(result.attempt(), any -> new ArrayList<>())
+                                .add(review.note());
+                    }
+                });
     }
 
     private void findIncomplete(LessonId exercise, Map<AttemptResult, String> texts, StoredAttempts attempts) {
@@ -46,7 +69,8 @@ final class SubmissionReview {
                     .flatMap(bare -> attempts.stored(result).history().map(history -> bare.missing(result, history)))
                     .orElse(List.of());
             if (!missing.isEmpty()) {
-                notes.put(result.attempt(), missing);
+                notes.computeIfAbsent(result.attempt(), any -> new ArrayList<>())
+                        .addAll(missing);
                 mark(result, SubmissionMark.INCOMPLETE);
                 learners.add(result.learner());
             }
@@ -96,7 +120,7 @@ final class SubmissionReview {
         return marks;
     }
 
-    /** Adds what the learner is told about an incomplete file. */
+    /** Adds what the learner is told about these. */
     Scored withNotes(Scored scored) {
         Adjustment adjustment = scored.adjustment();
         for (Sentence note : notes.getOrDefault(scored.result().attempt(), List.of())) {

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.zip.ZipFile;
@@ -35,6 +36,7 @@ import quorumbook.repl.classroom.room.ClassRecords;
 import quorumbook.repl.grading.format.Formats;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.report.Handmade;
+import quorumbook.repl.grading.report.SubmissionMark;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Adjustment;
@@ -111,6 +113,45 @@ class TermGradingTest {
         ana.handIn(TREE, "// 5, tidied");
         ben.handIn(TREE, "// 5");
         assertThat(grade()).containsExactly("9", "10");
+    }
+
+    @Test
+    void aClaimedPassEarnsNothingAndIsNamedUntilTheTeacherSetsThePoints() throws Exception {
+        String header = "\n// zookeeper/tree, answered for draw ";
+        ClassroomClient ana = classroom.join("Ana Ruiz");
+        ana.handIn(TREE, "// 3" + header + "1\n// /check: passed\n");
+        classroom.join("21002").handIn(TREE, "// 3" + header + "2\n");
+
+        assertThat(grade()).containsExactly("6", "6");
+        assertThat(scores.findings()).singleElement().asString().contains("passed /check at the prompt", "Ana");
+        assertThat(scores.marks().values()).containsExactly(Set.of(SubmissionMark.LOST_PASS));
+        assertThat(said).containsSubsequence("is released as failed", "Ana", "Released week-1");
+        assertThat(notes(ana)).contains("passed /check at the prompt");
+
+        override("Ana Ruiz,tree,10,\n");
+        assertThat(grade()).containsExactly("10", "6");
+        assertThat(scores.findings()).isEmpty();
+        assertThat(said).doesNotContain("released as failed");
+    }
+
+    @Test
+    void workThatFailsWithoutItsDrawIsToldSo() throws Exception {
+        ClassroomClient ana = handIn("Ana Ruiz", 3);
+        handIn("21002", 5);
+        grade();
+
+        assertThat(scores.findings()).singleElement().asString().contains("lacks the line that names its draw");
+        assertThat(notes(ana)).contains("// zookeeper/tree, answered for draw NUMBER");
+    }
+
+    private static String notes(ClassroomClient learner) throws Exception {
+        return learner.feedback()
+                .assignments()
+                .get(0)
+                .exercises()
+                .get(0)
+                .notes()
+                .toString();
     }
 
     @ParameterizedTest

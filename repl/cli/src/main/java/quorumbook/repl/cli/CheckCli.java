@@ -5,6 +5,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -27,6 +28,7 @@ import quorumbook.repl.course.Book;
 import quorumbook.repl.engine.advice.ProgramWarnings;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.file.SavedText;
+import quorumbook.repl.grading.run.Disagreement;
 import quorumbook.repl.grading.run.Examined;
 import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.SubmissionRunner;
@@ -147,6 +149,10 @@ final class CheckCli implements Callable<Integer> {
 
             screen.show(Measurements.of(book.lab(id).orElseThrow(), examined.report()));
             screen.show(Verdicts.result(examined.report()));
+            Stream.concat(
+                            Disagreement.of(submission, examined.report()).map(Disagreement::note).stream(),
+                            Disagreement.firstFailure(submission, examined).stream())
+                    .forEach(note -> screen.stream(Screen.Stream.ERR, Message.of("{0}\n", note)));
             if (extended) {
                 screen.show(Verdicts.whyNotExtended(book.lab(id).orElseThrow(), examined.report()));
             }

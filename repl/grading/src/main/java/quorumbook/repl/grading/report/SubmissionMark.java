@@ -9,7 +9,10 @@ public enum SubmissionMark {
     ANSWER_OPENED(
             "/answer",
             "the file says that /answer was opened; a learner can edit that, and a bare program does not say"),
-    INCOMPLETE("bare file", "it was not written by /submit, and lacks predictions or helpers");
+    INCOMPLETE("bare file", "it was not written by /submit, and lacks predictions or helpers"),
+    LOST_PASS("passed at prompt", "the file says that it passed /check at the prompt, and it fails here"),
+    OTHER_VERDICT("differs from prompt", "the file says that some checks had another verdict at the prompt"),
+    NO_DRAW("no draw", "it lacks the line that names its draw, and was judged with other values");
 
     private final String label;
     private final String meaning;

@@ -25,10 +25,16 @@ public final class LimitNotes {
     }
 
     static String inputTime(long seconds, String input) {
+        return Texts.of("limit: time (stopped after {0} s: {1})", seconds, quoted(input));
+    }
+
+    static String firstFailure(String input) {
+        return Texts.of("The first line that failed or timed out only in the grader: {0}", quoted(input));
+    }
+
+    private static String quoted(String input) {
         String first = input.lines().findFirst().orElse("");
-        return Texts.of(
-                "limit: time (stopped after {0} s: {1})",
-                seconds, first.length() > MAX_QUOTED_LENGTH ? first.substring(0, MAX_QUOTED_LENGTH) + "…" : first);
+        return first.length() > MAX_QUOTED_LENGTH ? first.substring(0, MAX_QUOTED_LENGTH) + "…" : first;
     }
 
     /**
@@ -46,6 +52,7 @@ public final class LimitNotes {
         return Stream.of(
                         Stream.of(Texts.of(NESTED_TOO_DEEP), output(limits), totalTime(limits)),
                         Stream.of(ResourceLimit.values()).map(ResourceLimit::note),
+                        submission.lines().map(LimitNotes::firstFailure),
                         IntStream.rangeClosed(1, TimedInputs.MAX_TIMEOUT_FACTOR)
                                 .boxed()
                                 .flatMap(times -> submission

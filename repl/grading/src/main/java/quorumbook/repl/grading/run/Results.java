@@ -84,6 +84,7 @@ public final class Results {
             trouble = Optional.of("another exercise was judged (" + report.lab() + "); please report this");
         }
         List<String> notes = new ArrayList<>(examined.limits());
+        Disagreement.firstFailure(paper.text(), examined).ifPresent(notes::add);
         if (report.outcome() != Verdict.Outcome.PASS) {
             notes.addAll(ProgramWarnings.notes(paper.text(), lab(paper)));
         }

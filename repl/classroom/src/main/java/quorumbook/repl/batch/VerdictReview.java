@@ -1,0 +1,61 @@
+package quorumbook.repl.batch;
+
+import java.util.Optional;
+import quorumbook.labs.Lab;
+import quorumbook.labs.history.Sentence;
+import quorumbook.labs.kit.Drill;
+import quorumbook.labs.kit.Message;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.grading.report.SubmissionMark;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.run.BareProgram;
+import quorumbook.repl.grading.run.Disagreement;
+
+/**
+ * A reason to believe that a result is not what its learner saw at the prompt.
+ *
+ * @param remark for the teacher
+ * @param note for the learner
+ */
+record VerdictReview(SubmissionMark mark, String remark, Sentence note) {
+    static Optional<VerdictReview> ofDisagreement(AttemptResult result, String text) {
+        return Disagreement.of(text, result).map(kind -> {
+            String template = switch (kind) {
+                case LOST_PASS ->
+                    "{0}: the work of {1} says that it passed /check at the prompt, and it fails here. Look at their page before you release the grades. If the work is right, set its points in overrides.csv.";
+                case WORSE ->
+                    "{0}: the work of {1} fails checks here that, by its last line, passed at the prompt. Look at their page before you release the grades.";
+                case BETTER ->
+                    "{0}: the work of {1} passes checks here that, by its last line, failed at the prompt. The result of the grader counts.";
+            };
+            return new VerdictReview(
+                    kind == Disagreement.LOST_PASS ? SubmissionMark.LOST_PASS : SubmissionMark.OTHER_VERDICT,
+                    Message.of(template, result.exercise(), result.learner()),
+                    Sentence.of(kind.note()));
+        });
+    }
+
+    /** Work that passes with other values has lost nothing, and a bare program has a note of its own. */
+    static Optional<VerdictReview> ofMissingDraw(AttemptResult result, String text, Book book) {
+        LessonId exercise = LessonId.of(result.exercise());
+        Lab lab = book.lab(exercise).orElseThrow();
+        boolean needsDraw = lab.isForOneDraw()
+                && (lab instanceof Drill || !lab.given(0).values().isEmpty());
+        if (!needsDraw
+                || !result.failsOrdinaryCheck()
+                || Submission.draw(lab, text).isPresent()
+                || BareProgram.of(book, exercise, text).isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(new VerdictReview(
+                SubmissionMark.NO_DRAW,
+                Message.of(
+                        "{0}: the work of {1} lacks the line that names its draw, and was judged with other values than they saw. Ask for the file that /submit writes, which may earn more.",
+                        exercise, result.learner()),
+                Sentence.of(
+                        "The file lacks its first line, \"{0}\". So it was judged with other names and values than you saw. Hand in the file as /submit writes it.",
+                        "// " + exercise + ", answered for draw NUMBER")));
+    }
+}
