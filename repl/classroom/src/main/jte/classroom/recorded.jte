@@ -4,7 +4,7 @@
 @template.classroom.problem(title = Texts.of("A recorded case"), problem = page.problem(), header = @`
     <h1>${Texts.of("A recorded case")}</h1>
     <code>${page.exercise().id()}</code>
-    <p>${page.mistake().why()}</p>
+    <p>${Texts.of(page.mistake().why())}</p>
     <form action="case">
         <input type="hidden" name="exercise" value="${page.exercise().id()}">
         <select name="answer" aria-label="${Texts.of("The course's wrong answers")}">

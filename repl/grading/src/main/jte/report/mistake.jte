@@ -27,7 +27,7 @@
         @for(var known : typical.map(List::of).orElse(group.names()))
             <p class="name">
                 <code>${known.name()}</code>
-                @if(!known.why().isEmpty())<span class="why">${known.why()}</span>@endif
+                @if(!known.why().isEmpty())<span class="why">${Texts.of(known.why())}</span>@endif
             </p>
         @endfor
     @endif

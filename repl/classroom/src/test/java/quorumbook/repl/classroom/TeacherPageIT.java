@@ -91,6 +91,23 @@ class TeacherPageIT {
     }
 
     @Test
+    void theFivePredictionsOfTheFirstLabFitASmallProjector() throws Exception {
+        try (LocalClass teacher = new LocalClass(folder)) {
+            Map<String, String> answers =
+                    Map.of("after-1", "none", "after-2", "zk2", "after-3", "zk3", "after-4", "zk4", "after-5", "zk3");
+            teacher.join("Ana").report(Fixtures.at(Fixtures.working("zookeeper/first-start", answers)));
+            open(teacher, "?projector&exercise=zookeeper/first-start", 1366);
+            shows("#predictions", "zk4");
+            browser.picture(SCREENSHOTS.resolve("classroom-predictions.png"));
+
+            assertThat(
+                            value(
+                                    "(panel => panel.scrollHeight <= panel.clientHeight)(document.querySelector('#predictions'))"))
+                    .isEqualTo("true");
+        }
+    }
+
+    @Test
     void thirtyLearnersFitAProjectorAndItsModeHasNoNames() throws Exception {
         try (LocalClass teacher = new LocalClass(folder)) {
             MadeUpClass.join(teacher);
@@ -107,8 +124,8 @@ class TeacherPageIT {
                     assertThat(
                                     value(
                                             "(grid => grid.scrollWidth <= grid.clientWidth)(document.querySelector('#grid-scroll'))"))
-                            .as("all columns fit, except beside the names in a small window")
-                            .isEqualTo(String.valueOf(mode.equals("projector") || width == 1920));
+                            .as("all columns fit, except in a small window or beside the projector's predictions")
+                            .isEqualTo(String.valueOf(mode.equals("teacher") && width == 1920));
                     assertThat(value("document.querySelectorAll('tbody tr').length"))
                             .isEqualTo("30");
                     assertThat(value("document.body.textContent"))

@@ -19,6 +19,7 @@ import quorumbook.repl.classroom.room.TermFiles;
 import quorumbook.repl.classroom.server.ClassroomServer;
 import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.net.ListenOptions;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
@@ -113,8 +114,13 @@ final class ClassroomCli implements Callable<Integer> {
 
     /** Plain text, because a page would wrap the lines that people copy. */
     private String instructions(ClassroomServer server, ListenOptions options) throws IOException {
-        String shared =
-                option("--course", Quorumbook.course(spec)) + option("--roster", roster) + option("--term", term);
+        String language = Translator.current().isEnglish()
+                ? ""
+                : " --lang " + Translator.current().language();
+        String shared = option("--course", Quorumbook.course(spec))
+                + option("--roster", roster)
+                + option("--term", term)
+                + language;
         return Texts.of(
                 """
                 Learners type:

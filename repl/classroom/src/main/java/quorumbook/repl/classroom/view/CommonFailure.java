@@ -15,7 +15,7 @@ import quorumbook.repl.grading.report.KnownMistakes;
 /**
  * A check that fails for some learners who have not passed its exercise, and the known mistakes behind it.
  *
- * @param link to the recorded case of some wrong answer that this check catches
+ * @param link to the recorded case of the wrong answer that this check catches and that is most like theirs
  */
 public record CommonFailure(
         String exercise, String check, String claim, int learners, List<Mistake> mistakes, Optional<String> link) {
@@ -27,16 +27,18 @@ public record CommonFailure(
 
     /** The most frequent first. */
     static List<CommonFailure> in(Curriculum.Exercise exercise, List<LearnerStatus> learners) {
-        List<CheckSummary> checks = learners.stream()
+        List<ExerciseProgress> checked = learners.stream()
                 .flatMap(each -> each.learner().progress(exercise.id()).stream())
-                .filter(progress -> !progress.passed())
-                .map(ExerciseProgress::lastCheck)
-                .flatMap(Optional::stream)
+                .filter(progress -> !progress.passed() && progress.lastCheck().isPresent())
                 .toList();
         List<CommonFailure> failures = new ArrayList<>();
         exercise.claims().forEach((id, claim) -> {
-            List<CheckSummary> failing =
-                    checks.stream().filter(check -> check.failed().contains(id)).toList();
+            List<ExerciseProgress> failing = checked.stream()
+                    .filter(each -> lastCheck(each).failed().contains(id))
+                    .toList();
+            List<KnownMistakes.Mistake> caught = RecordedCase.mistakes(exercise).stream()
+                    .filter(each -> each.caughtBy().equals(id))
+                    .toList();
             if (!failing.isEmpty()) {
                 failures.add(new CommonFailure(
                         exercise.name(),
@@ -44,20 +46,31 @@ public record CommonFailure(
                         claim,
                         failing.size(),
                         mistakes(exercise, id, failing),
-                        RecordedCase.mistakes(exercise).stream()
-                                .filter(each -> each.caughtBy().equals(id))
-                                .findFirst()
-                                .map(each -> RecordedCase.link(exercise, each))));
+                        closest(caught, failing).map(each -> RecordedCase.link(exercise, each))));
             }
         });
         failures.sort(Comparator.comparingInt(CommonFailure::learners).reversed());
         return failures;
     }
 
+    private static CheckSummary lastCheck(ExerciseProgress progress) {
+        return progress.lastCheck().orElseThrow();
+    }
+
+    /** The first of those that share the most wrong predictions with these learners. */
+    private static Optional<KnownMistakes.Mistake> closest(
+            List<KnownMistakes.Mistake> candidates, List<ExerciseProgress> learners) {
+        return candidates.stream()
+                .min(Comparator.comparingLong(mistake -> -learners.stream()
+                        .mapToLong(each -> mistake.sharedWith(each.predictions()))
+                        .sum()));
+    }
+
     /** A mistake that fails several checks is listed under the first. */
-    private static List<Mistake> mistakes(Curriculum.Exercise exercise, String check, List<CheckSummary> failing) {
+    private static List<Mistake> mistakes(Curriculum.Exercise exercise, String check, List<ExerciseProgress> failing) {
         Map<String, Integer> counts = new TreeMap<>();
         failing.stream()
+                .map(CommonFailure::lastCheck)
                 .filter(each -> each.failed().get(0).equals(check))
                 .forEach(each -> each.mistake().ifPresent(digest -> counts.merge(digest, 1, Integer::sum)));
         List<Mistake> mistakes = new ArrayList<>();
@@ -70,7 +83,11 @@ public record CommonFailure(
             } else if (!alike.isEmpty() && alike.size() <= KnownMistakes.MOST_ALIKE) {
                 String names = alike.stream().map(KnownMistakes.Mistake::name).collect(Texts.joining(" or "));
                 String why = alike.size() == 1 ? alike.get(0).why() : "";
-                mistakes.add(new Mistake(names, why, count, RecordedCase.link(exercise, alike.get(0))));
+                mistakes.add(new Mistake(
+                        names,
+                        why,
+                        count,
+                        RecordedCase.link(exercise, closest(alike, failing).orElseThrow())));
             }
         });
         mistakes.sort(Comparator.comparingInt(Mistake::learners).reversed());

@@ -95,6 +95,15 @@ class DashboardTest {
     }
 
     @Test
+    void theCaseOfAFailingCheckHasThePredictionsOfTheRoom() throws IOException {
+        Map<String, String> answers = Map.of("after-1", "none", "after-2", "zk2", "after-4", "zk4");
+        CheckSummary check = failure(0, "two-are-no-majority");
+        report("Ana", new ExerciseProgress(ELECTION, true, false, 1, 0, Optional.of(check), answers));
+
+        assertThat(board().failures().get(0).link()).get().asString().endsWith("answer=two-are-enough");
+    }
+
+    @Test
     void fiveMinutesOfFailingIsStuckUntilMoreChecksPass() throws IOException {
         report("Ana", checked(TREE, 1, failure(1, CHECK)));
         pass(4);
@@ -177,12 +186,12 @@ class DashboardTest {
     @Test
     void theDashboardIsTranslatedButNotWhatALearnerWrote() throws IOException {
         room.raiseHand(
-                report("Ana", checked(TREE, 1, failure(0, CHECK))),
+                report("Ana", checked(TREE, 1, mistake(TREE, "ephemeral-leaves"))),
                 new HelpRequest(new String("Raised hands"), List.of()));
 
         try (Translator.Scope ignored = Checkout.BOOK.languages().load("zh").selectForThread()) {
             assertThat(Templates.render("classroom/dashboard.jte", board()))
-                    .contains("举手", "class=\"flag hand\"")
+                    .contains("举手", "叶子节点会随会话结束而消失", "class=\"flag hand\"")
                     .containsOnlyOnce("Raised hands")
                     .doesNotContain("Nobody", "passed<", "1 check");
         }

@@ -38,7 +38,8 @@ class ClassroomCommandsTest extends AtThePrompt {
     @Test
     void aLearnerWhoseProgramDoesNotCompileIsWorkingThenStuckAndCanShareIt() throws Exception {
         try (LocalClass teacher = new LocalClass(folder.resolve("class"))) {
-            dialogue.submit("/join " + teacher.invitation() + " Ana");
+            // The page sends this if the whole line of the projector is pasted into its field.
+            dialogue.submit("/join /join " + teacher.invitation() + " NAME Ana");
             dialogue.submit("/goto compare-and-set");
             eventuallyContains(teacher::html, "has it open");
             Path file = workbook.openProgram().orElseThrow().file().path();

@@ -28,6 +28,8 @@ import quorumbook.repl.course.Book;
 import quorumbook.repl.course.CommonQuestions;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.course.Glossary;
+import quorumbook.repl.file.AnswerComment;
+import quorumbook.repl.file.SavedText;
 import quorumbook.repl.i18n.Paragraphs;
 import quorumbook.repl.i18n.TranslationException;
 
@@ -66,7 +68,7 @@ public final class Extractor {
             new Area(
                     "graded-page",
                     REPL
-                            + "grading/(report/(ExercisePart|Standing|Plain)|run/(LimitNotes|BareProgram)|result/AttemptResult|rubric/(Score|Formula|ExtendedResult)|term/(Deadlines|HandIns|Overrides))\\.java|"
+                            + "grading/(report/(ExercisePart|Standing|Plain)|run/(LimitNotes|BareProgram|Disagreement)|result/AttemptResult|rubric/(Score|Formula|ExtendedResult)|term/(Deadlines|HandIns|Overrides))\\.java|"
                             + JTE + "report/.*"),
             new Area(
                     "servers",
@@ -80,7 +82,8 @@ public final class Extractor {
                     "class-report",
                     REPL
                             + "grading/(intake/.*|(report/(ClassPage|SubmissionMark)|rubric/Adjustment|run/NotRun)\\.java)|"
-                            + REPL + "batch/(SubmissionReview|MixedPoints|ClassScores|GradeClass)\\.java"));
+                            + REPL
+                            + "batch/(SubmissionReview|VerdictReview|MixedPoints|ClassScores|GradeClass)\\.java"));
 
     private static final Pattern IN_TEMPLATE =
             Pattern.compile("(?:Texts|Message)\\.of\\(\"((?:[^\"\\\\]++|\\\\.)*+)\"");
@@ -115,7 +118,28 @@ public final class Extractor {
             }
         }
         java.values().forEach(texts -> extractor.add("messages/exercises", texts));
+        for (LessonId id : book.syllabus().core()) {
+            if (book.lesson(id).source().startsWith(root) && book.lab(id).isPresent()) {
+                extractor.addWrongAnswers(book.answers(id).resolve(id + "/wrong"));
+            }
+        }
         return extractor.catalogues;
+    }
+
+    /** The teacher's pages describe the mistakes of a class with these sentences. */
+    private void addWrongAnswers(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return;
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            for (Path file : ending(files.sorted().toList(), ".jsh")) {
+                String description = AnswerComment.description(SavedText.read(file));
+                add(
+                        "messages/wrong-answers",
+                        List.of(new SourceText(
+                                description, false, file.getFileName().toString())));
+            }
+        }
     }
 
     private void addSyllabus(Syllabus syllabus) {

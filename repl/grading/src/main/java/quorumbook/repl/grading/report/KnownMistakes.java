@@ -9,11 +9,14 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import quorumbook.labs.io.Unexpected;
+import quorumbook.repl.file.AnswerComment;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
@@ -30,6 +33,7 @@ public final class KnownMistakes {
     public static final int MOST_ALIKE = 3;
 
     private static final String CAUGHT_BY = "// caught by:";
+    private static final Pattern PREDICTION = Pattern.compile("(?m)^/predict (\\S+) (.+)");
     private static final String ENDING = ".jsh";
     private static final String PAGE = ".page.txt";
 
@@ -49,8 +53,20 @@ public final class KnownMistakes {
      * @param name says the mistake, such as {@code one-replica}
      * @param caughtBy the check that refuses it
      * @param why what is wrong with it, in a sentence of its author's; may be empty
+     * @param predictions by question, those that differ from the model answer's
      */
-    public record Mistake(String name, String caughtBy, String why) {
+    public record Mistake(String name, String caughtBy, String why, Map<String, String> predictions) {
+        /** How many of these answers to questions are its wrong ones. "2" and "zk2" are the same answer. */
+        public long sharedWith(Map<String, String> answers) {
+            return predictions.entrySet().stream()
+                    .filter(each -> plain(each.getValue()).equals(plain(answers.getOrDefault(each.getKey(), ""))))
+                    .count();
+        }
+
+        private static String plain(String answer) {
+            return answer.toLowerCase(Locale.ROOT).replaceAll("(zk|kafka)(?=\\d)", "");
+        }
+
         /** Whether a learner might write it. The answers w1 to w8 test the grader, with an empty file or endless output. */
         public boolean isRealistic() {
             return !name.matches("w\\d+-.*|starter-unchanged|only-.*-the-lesson.*");
@@ -109,12 +125,14 @@ public final class KnownMistakes {
     private static Map<Fingerprint, List<Mistake>> of(Path folder) {
         Map<Fingerprint, List<Mistake>> known = new LinkedHashMap<>();
         Map<Mistake, Integer> lengths = new HashMap<>();
+        Path right = folder.resolveSibling("answer.jsh");
+        String model = Files.isRegularFile(right) ? text(right) : "";
         for (Path file : within(folder)) {
             String name = file.getFileName().toString();
             Path page = file.resolveSibling(name.replace(ENDING, PAGE));
             if (name.endsWith(ENDING) && Files.isRegularFile(page)) {
                 String text = text(file);
-                Mistake mistake = mistake(name.replace(ENDING, ""), text);
+                Mistake mistake = mistake(name.replace(ENDING, ""), text, model);
                 lengths.put(
                         mistake,
                         text.lines()
@@ -149,7 +167,7 @@ public final class KnownMistakes {
     }
 
     /** Its first line says what catches it, the comment right below that what is wrong. */
-    private static Mistake mistake(String name, String text) {
+    private static Mistake mistake(String name, String text, String model) {
         List<String> comment =
                 text.lines().takeWhile(line -> line.startsWith("//")).toList();
         String caughtBy = comment.stream()
@@ -157,16 +175,22 @@ public final class KnownMistakes {
                 .map(line -> line.substring(CAUGHT_BY.length()).strip())
                 .findFirst()
                 .orElse("");
-        StringBuilder why = new StringBuilder();
-        for (String line : comment) {
-            String words = line.substring(2).strip();
-            // What follows the first sentence may be anything, such as commands that were commented out.
-            if (!words.matches("(caught by|time limit|needs fault):.*")
-                    && !why.toString().endsWith(".")) {
-                why.append(why.isEmpty() ? "" : " ").append(words);
-            }
-        }
-        return new Mistake(name, caughtBy, why.toString());
+        return new Mistake(name, caughtBy, AnswerComment.description(text), wrongPredictions(text, model));
+    }
+
+    private static Map<String, String> wrongPredictions(String text, String model) {
+        Map<String, String> wrong = predictions(text);
+        wrong.entrySet().removeAll(predictions(model).entrySet());
+        return wrong;
+    }
+
+    private static Map<String, String> predictions(String text) {
+        Map<String, String> last = new HashMap<>();
+        PREDICTION
+                .matcher(text)
+                .results()
+                .forEach(line -> last.put(line.group(1), line.group(2).strip()));
+        return last;
     }
 
     /** The wrong answers of an exercise, by their {@link MistakeDigest}. */

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -73,8 +74,8 @@ class KnownMistakesTest {
 
         assertThat(known.like(likeOneReplica("ada")))
                 .containsExactly(
-                        new Mistake("one-replica", "topic-keeps-copies", "All of one is one."),
-                        new Mistake("two-replicas", "topic-keeps-copies", ""));
+                        new Mistake("one-replica", "topic-keeps-copies", "All of one is one.", Map.of()),
+                        new Mistake("two-replicas", "topic-keeps-copies", "", Map.of()));
     }
 
     @Test

@@ -17,7 +17,10 @@ import quorumbook.repl.workbook.Workbook;
 final class JoinCommand implements CommandHandler<Workbook> {
 
     @Override
-    public Reply run(Workbook workbook, Words words) throws InterruptedException {
+    public Reply run(Workbook workbook, Words typed) throws InterruptedException {
+        // The whole line of the projector may be pasted into the page's field for the invitation, or before the name.
+        Words words = new Words(
+                typed.text().replaceFirst("^\\s*/join\\s+", "").replaceFirst("\\s(?:YOUR )?NAME(?=\\s+\\S)", ""));
         if (words.isEmpty()) {
             return Reply.done(
                     whatIsShared().then(Page.of(Span.plain(workbook.classroom().status()))));
