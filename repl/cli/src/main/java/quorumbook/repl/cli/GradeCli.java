@@ -109,7 +109,7 @@ final class GradeCli implements Callable<Integer> {
     @Option(
             names = "--rejudge",
             description =
-                    "Judge again every unknown result, and failed submissions whose points follow earlier rules for partial credit. Their points may rise or fall.")
+                    "Judge again every unknown result, and every submission that failed in an earlier release. Their points may rise or fall.")
     private boolean rejudge;
 
     @Mixin
@@ -207,7 +207,8 @@ final class GradeCli implements Callable<Integer> {
         try (Store store = StepProgress.during(screen, "verifying the receipts", step -> Store.open(out, step));
                 Program program = Program.begin(Places.ofThisUser(), runtime.choice())) {
             rubric.remember(run.request().term(), store);
-            StoreLedger ledger = new StoreLedger(store, book, sandbox.word(), Duration.ofSeconds(seconds), rejudge);
+            Optional<String> rejudgingVersion = rejudge ? Optional.of(Version.own()) : Optional.empty();
+            StoreLedger ledger = new StoreLedger(store, book, sandbox.word(), Duration.ofSeconds(seconds), rejudgingVersion);
             Optional<QueueGrading> workers = target.map(each -> new QueueGrading(
                     each, program, GraderVersion.of(Version.own(), book), out, Quorumbook.course(spec), screen));
             Optional<GradeRun.Finished> finished =

@@ -10,7 +10,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.ExtendedCheck;
-import quorumbook.labs.Lab;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.grading.result.AttemptResult;
@@ -28,16 +27,16 @@ import quorumbook.repl.grading.store.Task;
  *
  * @param sandbox what the learner's code is locked in
  * @param timeLimit how long one submission may run
- * @param rejudges whether all unknown results are judged again, and failures that lack partial credit
+ * @param rejudgingVersion the running version, if all unknown results are judged again, and the failures that another version found
  */
-public record StoreLedger(Store store, Book book, String sandbox, Duration timeLimit, boolean rejudges)
+public record StoreLedger(Store store, Book book, String sandbox, Duration timeLimit, Optional<String> rejudgingVersion)
         implements Grading.Ledger {
     private static final String IN_DOUBT =
             "Something was judged earlier, and its receipt was changed since, so nobody can tell what it came to. "
                     + "Grade what was handed in then once more, or delete the receipt's folder.";
 
     public StoreLedger(Store store, Book book, String sandbox, Duration timeLimit) {
-        this(store, book, sandbox, timeLimit, false);
+        this(store, book, sandbox, timeLimit, Optional.empty());
     }
 
     /** Trouble of ours is not finished: an engine that was down may be up again. Nor are most unknown results. */
@@ -53,9 +52,9 @@ public record StoreLedger(Store store, Book book, String sandbox, Duration timeL
         return store.finished(task)
                 .filter(result -> result.engine().course().equals(book.course().map(CourseFolder::digest)))
                 .filter(result -> result.trouble().isEmpty() || result.blame() != Blame.INFRASTRUCTURE)
-                .filter(result -> !isUnknown(result) || (!rejudges && isUnknownForGood(task, paper)))
+                .filter(result -> !isUnknown(result) || (rejudgingVersion.isEmpty() && isUnknownForGood(task, paper)))
                 .filter(result -> !paper.extended() || !lacksExtendedVerdict(result))
-                .filter(result -> !rejudges || !lacksPartialCredit(paper, result));
+                .filter(result -> !isFailureToRejudge(result));
     }
 
     private static boolean isUnknown(AttemptResult result) {
@@ -80,10 +79,9 @@ public record StoreLedger(Store store, Book book, String sandbox, Duration timeL
                 && !book.lab(paper.exercise()).orElseThrow().comparesTimings();
     }
 
-    private boolean lacksPartialCredit(Paper paper, AttemptResult result) {
+    private boolean isFailureToRejudge(AttemptResult result) {
         return result.failsOrdinaryCheck()
-                && !result.hasShares()
-                && book.lab(paper.exercise()).flatMap(Lab::scoringRun).isPresent();
+                && rejudgingVersion.filter(running -> !running.equals(result.engine().version())).isPresent();
     }
 
     /** A submission that has not passed the ordinary check would not reach the extended one in another run either. */
@@ -94,7 +92,7 @@ public record StoreLedger(Store store, Book book, String sandbox, Duration timeL
     /** For a run whose workers each choose their own sandbox. */
     public Optional<AttemptResult> finishedInAnySandbox(Paper paper) {
         return Stream.of(Engine.CONTAINER, Engine.NO_SANDBOX)
-                .flatMap(each -> new StoreLedger(store, book, each, timeLimit, rejudges).finished(paper).stream())
+                .flatMap(each -> new StoreLedger(store, book, each, timeLimit, rejudgingVersion).finished(paper).stream())
                 .findFirst();
     }
 

@@ -65,9 +65,26 @@ class StoreLedgerTest {
         assertThat(second).isNotEqualTo(first);
         assertThat(grade("unclear", "none", USUAL)).isEqualTo(second);
         try (Store store = Store.open(out)) {
-            assertThat(new StoreLedger(store, book, "none", USUAL, true)
+            assertThat(new StoreLedger(store, book, "none", USUAL, Optional.of("0"))
                             .finished(Paper.of("ana", LessonId.of("zookeeper/tree"), "unclear", 7)))
                     .isEmpty();
+        }
+    }
+
+    @Test
+    void rejudgingRepeatsTheFailuresOfAnotherVersionAndKeepsItsPasses() throws Exception {
+        AttemptResult passed = grade("right", "none", USUAL);
+        AttemptResult failed = grade("wrong", "none", USUAL);
+        Paper right = Paper.of("ana", LessonId.of("zookeeper/tree"), "right", 7);
+        Paper wrong = Paper.of("ana", LessonId.of("zookeeper/tree"), "wrong", 7);
+
+        try (Store store = Store.open(out)) {
+            StoreLedger same = new StoreLedger(store, book, "none", USUAL, Optional.of("0"));
+            StoreLedger later = new StoreLedger(store, book, "none", USUAL, Optional.of("1"));
+
+            assertThat(same.finished(wrong)).contains(failed);
+            assertThat(later.finished(wrong)).isEmpty();
+            assertThat(later.finished(right)).contains(passed);
         }
     }
 
