@@ -208,7 +208,8 @@ final class GradeCli implements Callable<Integer> {
                 Program program = Program.begin(Places.ofThisUser(), runtime.choice())) {
             rubric.remember(run.request().term(), store);
             Optional<String> rejudgingVersion = rejudge ? Optional.of(Version.own()) : Optional.empty();
-            StoreLedger ledger = new StoreLedger(store, book, sandbox.word(), Duration.ofSeconds(seconds), rejudgingVersion);
+            StoreLedger ledger =
+                    new StoreLedger(store, book, sandbox.word(), Duration.ofSeconds(seconds), rejudgingVersion);
             Optional<QueueGrading> workers = target.map(each -> new QueueGrading(
                     each, program, GraderVersion.of(Version.own(), book), out, Quorumbook.course(spec), screen));
             Optional<GradeRun.Finished> finished =

@@ -28,7 +28,7 @@ public final class GeneratedNames {
                 && className.substring(PROGRAM_PREFIX.length()).matches("\\d+");
     }
 
-public static String simpleNameOfProgram(int version) {
- return PROGRAM_PREFIX.substring(PROGRAM_PREFIX.indexOf('.') + 1) + version;
-}
+    public static String simpleNameOfProgram(int version) {
+        return PROGRAM_PREFIX.substring(PROGRAM_PREFIX.indexOf('.') + 1) + version;
+    }
 }

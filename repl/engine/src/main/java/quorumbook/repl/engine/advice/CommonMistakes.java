@@ -40,9 +40,10 @@ record CommonMistakes(CompileProblem problem, String source) {
             return syntax();
         }
         if (found("\\s(Program)\\scannot\\sbe\\sconverted").isPresent()) {
- return say("Here \"this\" is your whole program, which implements no interface. Pass one of its methods instead, as in this::process.");
-}
-if (code.startsWith("unreported.exception")) {
+            return say(
+                    "Here \"this\" is your whole program, which implements no interface. Pass one of its methods instead, as in this::process.");
+        }
+        if (code.startsWith("unreported.exception")) {
             return Optional.of(checkedException());
         }
         return switch (code) {
@@ -202,7 +203,10 @@ if (code.startsWith("unreported.exception")) {
     }
 
     private Optional<String> thisOutsideAClass() {
-        if (around().stream().anyMatch(each -> each instanceof ClassTree || (each instanceof MethodTree method && method.getModifiers().getFlags().contains(Modifier.STATIC)))) {
+        if (around().stream()
+                .anyMatch(each -> each instanceof ClassTree
+                        || (each instanceof MethodTree method
+                                && method.getModifiers().getFlags().contains(Modifier.STATIC)))) {
             return say("A static method has no \"this\". Remove static from the method, or use another object.");
         }
         return problem.lineText().matches(".*synchronized\\s*\\(\\s*this.*")

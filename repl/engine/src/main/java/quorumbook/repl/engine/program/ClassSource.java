@@ -9,6 +9,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import javax.lang.model.element.Modifier;
 import javax.tools.SimpleJavaFileObject;
 import quorumbook.agent.SolutionObjects;
 import quorumbook.repl.engine.source.SourceCompiler;
@@ -111,7 +112,7 @@ final class ClassSource extends SimpleJavaFileObject {
         NavigableMap<Integer, Edit> edits = new TreeMap<>();
         for (Tree member : part.parsed().members()) {
             if (layout.madeStatic().contains(part) && !Part.isStatic(member)) {
-                edits.put(part.parsed().start(member), new Edit(0, "static "));
+                edits.put(part.parsed().start(member), new Edit(0, Modifier.STATIC + " "));
             }
         }
         return edits;

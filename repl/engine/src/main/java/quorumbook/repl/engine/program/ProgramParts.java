@@ -57,12 +57,12 @@ public final class ProgramParts {
 
     private void add(ParsedInput input, OptionalInt line) {
         Language language = Language.of(input.text());
- if (language != Language.JAVA) {
-  // Of the commands, only a shell's "export NAME=value" declares a variable.
-  if (language == Language.SHELL) {
-   outside.add(input.text());
-  }
-} else if (JavaSources.of(input.text()).isPresent()) {
+        if (language != Language.JAVA) {
+            // Of the commands, only a shell's "export NAME=value" declares a variable.
+            if (language == Language.SHELL) {
+                outside.add(input.text());
+            }
+        } else if (JavaSources.of(input.text()).isPresent()) {
             sourceFiles.add(input.text());
         } else {
             split(new Part(input, line)).forEach(this::add);

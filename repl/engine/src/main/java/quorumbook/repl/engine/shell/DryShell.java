@@ -89,17 +89,17 @@ final class DryShell implements AutoCloseable {
 
     /** The program's declarations as members of a class, for completion. The shell must have its imports. */
     String classBody(ProgramDraft draft) {
- beginProgram();
+        beginProgram();
         return shell.learnerCode().program().javac(shell.partsOf(draft)).classBody();
     }
 
     /** Adds a step without an input, so that the next load takes back what declaring a program has done. */
-private void beginProgram() {
- steps.add(new Step(Checkpoint.of(shell.learnerCode()), "", List.of()));
- preliminarySteps = steps.size();
-}
+    private void beginProgram() {
+        steps.add(new Step(Checkpoint.of(shell.learnerCode()), "", List.of()));
+        preliminarySteps = steps.size();
+    }
 
-/** Afterwards the shell has the imports among these inputs, and nothing else. */
+    /** Afterwards the shell has the imports among these inputs, and nothing else. */
     void loadImports(List<String> inputs) {
         load(inputs.stream()
                 .filter(each -> each.startsWith("import ")

@@ -1,6 +1,5 @@
 package quorumbook.repl.engine.shell;
 
-import quorumbook.agent.protocol.GeneratedNames;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import quorumbook.agent.protocol.GeneratedNames;
 import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.text.Texts;
@@ -186,7 +186,8 @@ public final class ProgramCompiler {
                     boolean isMember = edited.map(input -> ParsedInput.of(input.text()))
                             .filter(input -> input.isDeclaration() || input.isInitializerBlock())
                             .isPresent();
-                    String opening = "class " + GeneratedNames.simpleNameOfProgram(0) + " {" + shell.classBody(draft(others, used))
+                    String opening = "class " + GeneratedNames.simpleNameOfProgram(0) + " {"
+                            + shell.classBody(draft(others, used))
                             + (isMember ? "\n" : "\nvoid $statements() throws Throwable {\n");
                     return question.apply(
                             shell.shell(),

@@ -1,13 +1,10 @@
 package quorumbook.repl.engine.shell;
 
-import java.util.Optional;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -33,9 +30,9 @@ import quorumbook.repl.input.ParsedInput;
  */
 final class ProgramMembers {
     /** A type and a method or field may have the same name, and have separate imports. */
- private static final String TYPE = "type ";
+    private static final String TYPE = "type:";
 
-private final JShell shell;
+    private final JShell shell;
     private final Consumer<String> preload;
 
     /** The oldest first. Those of other exercises stay, as helpers. */
@@ -160,16 +157,15 @@ private final JShell shell;
             }
         });
         Map<String, ImportSnippet> present = shell.imports()
- .filter(ProgramMembers::isOwnImport)
- .collect(Collectors.toMap(each -> (each.isStatic() ? "" : TYPE) + each.name(), each -> each));
- byKey.forEach((key, wanted) -> {
-  Optional<ImportSnippet> old = Optional.ofNullable(present.get(key));
-  if (old.filter(each -> each.source().equals(wanted)).isEmpty()) {
-   // JShell compiles the users of a name again when its import is dropped, but not when that is replaced.
-   old.ifPresent(each -> LearnerCode.drop(shell, each));
-   preload.accept(wanted);
-  }
- });
-
+                .filter(ProgramMembers::isOwnImport)
+                .collect(Collectors.toMap(each -> (each.isStatic() ? "" : TYPE) + each.name(), each -> each));
+        byKey.forEach((key, wanted) -> {
+            Optional<ImportSnippet> old = Optional.ofNullable(present.get(key));
+            if (old.filter(each -> each.source().equals(wanted)).isEmpty()) {
+                // JShell compiles the users of a name again when its import is dropped, but not when that is replaced.
+                old.ifPresent(each -> LearnerCode.drop(shell, each));
+                preload.accept(wanted);
+            }
+        });
     }
 }

@@ -80,8 +80,9 @@ final class ShellProgram {
                 sources.define(input, JavaSources.of(input).orElseThrow());
             }
         }
-        return new ProgramJavac(parts, GeneratedNames.simpleNameOfProgram(++versions), sources.compilerForProgram(), sources.imports());
-}
+        return new ProgramJavac(
+                parts, GeneratedNames.simpleNameOfProgram(++versions), sources.compilerForProgram(), sources.imports());
+    }
 
     private void install(ProgramClass compiled) {
         Map<String, String> clients = shell.variables()

@@ -43,7 +43,7 @@ class ProgramWarningsTest {
             strings = {
                 "int n;~void run() { n++; }~run();~System.out.println(n);",
                 "int n;~n = 1;~void run(int n) { use(n); }",
-"int[] n = {0};~static { n[0] = 1; }~{ n[0]++; }~void run() { use(n); }",
+                "int[] n = {0};~static { n[0] = 1; }~{ n[0]++; }~void run() { use(n); }",
                 "void run(int a) {}~void run(long a) {}",
                 "class A { void run() {} }~void run() { new A().run(); }",
                 "class A { C c; void open() { c = new C(); } void run() { open(); c.a(); } void main() { open(); } }",

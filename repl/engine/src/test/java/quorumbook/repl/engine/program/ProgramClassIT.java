@@ -37,16 +37,33 @@ final class ProgramClassIT {
 
     @Test
     void whatJavacAcceptsInAClassWorks() throws Exception {
-        assertClassReturns("0", "Map<String, Written> all = new HashMap<>();~int run() { return all.size(); }~record Written() {}");
-        assertClassReturns("7", "static final int A = 1;~private int run() { switch (1) { case A: return 7; default: return 0; } }");
-        assertClassReturns("3", "static final List<Integer> L = new ArrayList<>();~static~{ L.add(1); }~{ L.add(2); }~int run() { return L.get(0) + L.get(1); }");
-        assertClassReturns("4", "IntSupplier s = this::four;~int four() { return 4; }~int run() { return this.s.getAsInt(); }");
-        assertClassReturns("true", "synchronized boolean run() throws Exception { wait(1); notifyAll(); return Thread.holdsLock(this); }");
-        assertClassReturns("5", "class A { private int n = 5; }~class B { int f() { return new A().n; } }~int run() { return new B().f(); }");
-        assertClassReturns("2", "record Duration(int n) {}~record Path(int n) {}~String given(String name) { return \"x\"; }~int run() { return new Duration(1).n() + given(\"\").length(); }");
-        assertClassReturns("true", "volatile int n;~boolean run() throws Exception { return java.lang.reflect.Modifier.isVolatile(getClass().getDeclaredField(\"n\").getModifiers()); }");
+        assertClassReturns(
+                "0",
+                "Map<String, Written> all = new HashMap<>();~int run() { return all.size(); }~record Written() {}");
+        assertClassReturns(
+                "7",
+                "static final int A = 1;~private int run() { switch (1) { case A: return 7; default: return 0; } }");
+        assertClassReturns(
+                "3",
+                "static final List<Integer> L = new ArrayList<>();~static~{ L.add(1); }~{ L.add(2); }~int run() { return L.get(0) + L.get(1); }");
+        assertClassReturns(
+                "4", "IntSupplier s = this::four;~int four() { return 4; }~int run() { return this.s.getAsInt(); }");
+        assertClassReturns(
+                "true",
+                "synchronized boolean run() throws Exception { wait(1); notifyAll(); return Thread.holdsLock(this); }");
+        assertClassReturns(
+                "5",
+                "class A { private int n = 5; }~class B { int f() { return new A().n; } }~int run() { return new B().f(); }");
+        assertClassReturns(
+                "2",
+                "record Duration(int n) {}~record Path(int n) {}~String given(String name) { return \"x\"; }~int run() { return new Duration(1).n() + given(\"\").length(); }");
+        assertClassReturns(
+                "true",
+                "volatile int n;~boolean run() throws Exception { return java.lang.reflect.Modifier.isVolatile(getClass().getDeclaredField(\"n\").getModifiers()); }");
         assertClassReturns("1", "String~name~= \"a\";~Integer~run~()~{ return name.length(); }");
-        assertClassReturns("3", "final Store store = new Store();~int run() { return store.run() + 1; }~class Store { int run() { return 2; } }");
+        assertClassReturns(
+                "3",
+                "final Store store = new Store();~int run() { return store.run() + 1; }~class Store { int run() { return 2; } }");
     }
 
     @Test
@@ -62,15 +79,24 @@ final class ProgramClassIT {
                 int run() { this.task.run(); return copy.get(0).inside().get() + settings.size() - 1; }
                 run()
                 """);
-        assertClassReturns("2", "import java.io.*; int n = 1; int run() { return this.n + one(); }~//// used by the program~int one() { return 1; }");
-        assertClassReturns("2", "static int two() { return one() + 1; }~int run() { return this.hashCode() * 0 + two(); }~//// used by the program~int one() { return 1; }");
+        assertClassReturns(
+                "2",
+                "import java.io.*; int n = 1; int run() { return this.n + one(); }~//// used by the program~int one() { return 1; }");
+        assertClassReturns(
+                "2",
+                "static int two() { return one() + 1; }~int run() { return this.hashCode() * 0 + two(); }~//// used by the program~int one() { return 1; }");
     }
 
     @Test
     void whatOnlyJShellAllowedStillWorks() throws Exception {
-        assertClassReturns("2", "int n = 2;~int helper() { return n; }~record R() { int f() { return helper(); } }~static int run() { return new R().f(); }");
-        assertClassReturns("1", "int risky() throws IOException { return 1; }~int n = risky();~int run() { return n; }");
-        assertClassReturns("1", "void report(String what, int a, int b) { report(what, a + b); }~int run() { report(\"sum\", 1, 2); return 1; }");
+        assertClassReturns(
+                "2",
+                "int n = 2;~int helper() { return n; }~record R() { int f() { return helper(); } }~static int run() { return new R().f(); }");
+        assertClassReturns(
+                "1", "int risky() throws IOException { return 1; }~int n = risky();~int run() { return n; }");
+        assertClassReturns(
+                "1",
+                "void report(String what, int a, int b) { report(what, a + b); }~int run() { report(\"sum\", 1, 2); return 1; }");
         assertClassReturns("6", "public class Solution { int n = 6; public int run() { return n; } }");
         assertClassReturns("true", """
                 class Message implements Serializable { int n = 1; }
@@ -89,11 +115,13 @@ final class ProgramClassIT {
 
     @Test
     void aProgramThatOnlyJShellAcceptsRunsAsSnippetsAndHasItsNeededVariables() throws Exception {
-        load("final int calls = 0;~String ask() { report(\"asked\"); return \"ab\"; }~String s = ask();~int run() { return ++calls + s.length(); }");
+        load(
+                "final int calls = 0;~String ask() { report(\"asked\"); return \"ab\"; }~String s = ask();~int run() { return ++calls + s.length(); }");
         assertThat(session.members()).isEmpty();
         assertThat(session.resultOf("run()")).isEqualTo("3");
 
-        load("IntUnaryOperator down = n -> n == 0 ? 9 : down.applyAsInt(n - 1);~int run() { return down.applyAsInt(2); }");
+        load(
+                "IntUnaryOperator down = n -> n == 0 ? 9 : down.applyAsInt(n - 1);~int run() { return down.applyAsInt(2); }");
         assertThat(session.resultOf("run()")).isEqualTo("9");
 
         load("var box = new Object() { int n = 4; };~int run() { return box.n; }");
@@ -119,7 +147,9 @@ final class ProgramClassIT {
                 int run() { return prepared.size(); }
                 """);
 
-        assertThat(session.printedAtThePrompt()).containsOnlyOnce("creates trial").containsOnlyOnce("creates block");
+        assertThat(session.printedAtThePrompt())
+                .containsOnlyOnce("creates trial")
+                .containsOnlyOnce("creates block");
         try (Program worker = session.finishedWorker("run()")) {
             assertThat(worker.end()).contains(new Program.End.Returned("1"));
             assertThat(worker.printed()).isEqualTo("creates field\n");
@@ -136,13 +166,21 @@ final class ProgramClassIT {
     @Test
     void anInitializerThatThrowsIsReportedWithItsLineAndTheLearnersNames() throws Exception {
         for (String modifier : new String[] {"", "static "}) {
-            load("%sBox box;~// a comment~%<sint size = box.size();~int run() { return size; }~static class Box { int size() { return 1; } }".formatted(modifier));
+            load(
+                    "%sBox box;~// a comment~%<sint size = box.size();~int run() { return size; }~static class Box { int size() { return 1; } }"
+                            .formatted(modifier));
 
             try (Program worker = session.finishedWorker("run()")) {
                 assertThat(worker.end().orElseThrow().toString())
                         .contains("NullPointerException", "\"Box.size()\"")
                         .doesNotContain("REPL", "$");
-                assertThat(worker.log().output().get(0).entry().exception().get(0).frames())
+                assertThat(worker.log()
+                                .output()
+                                .get(0)
+                                .entry()
+                                .exception()
+                                .get(0)
+                                .frames())
                         .extracting(each -> each.method() + " " + each.file() + ":" + each.line())
                         .containsExactly(" mine.jsh:3");
             }
@@ -182,13 +220,17 @@ final class ProgramClassIT {
 
         assertThat(session.type("run(1, 2)")).endsWith("==> Box[n=12]");
         assertThat(session.type("count *= 2")).endsWith("==> 24");
-        assertThat(session.type("var inner = new Inner();\ninner.get() + new Box(1).n()")).endsWith("==> 25");
+        assertThat(session.type("var inner = new Inner();\ninner.get() + new Box(1).n()"))
+                .endsWith("==> 25");
         assertThat(session.type("switch (3) { case LIMIT -> count++; }\ncount")).isEqualTo("count ==> 25");
         assertThat(session.type("LIMIT = 4")).contains("final variable LIMIT");
         assertThat(session.type("fail()")).contains("at fail (mine.jsh:6)").doesNotContain("JShell");
-        assertThat(session.java().variables()).extracting(each -> each.type() + " " + each.name() + " " + each.value())
+        assertThat(session.java().variables())
+                .extracting(each -> each.type() + " " + each.name() + " " + each.value())
                 .contains("long count 25");
-        assertThat(session.java().complete("cou", 3)).extracting(each -> each.text()).contains("count");
+        assertThat(session.java().complete("cou", 3))
+                .extracting(each -> each.text())
+                .contains("count");
 
         session.type("long doubled() { return 2 * count; }\nRunnable kept = () -> {};");
         session.load(program.formatted(1));

@@ -35,21 +35,64 @@ final class ShuffledMembersIT {
 
     /** An expression, and the members that it needs. They compile in any order. */
     private static final List<List<String>> FEATURES = List.of(
-            List.of("first + second", "final int first = note(\"first\");", "int second = note(\"second\"), third = note(3);"),
+            List.of(
+                    "first + second",
+                    "final int first = note(\"first\");",
+                    "int second = note(\"second\"), third = note(3);"),
             List.of("SHARED", "static final int SHARED = note(\"static\");", "static { note(\"static block\"); }"),
-            List.of("late", "int early = readLate();", "int readLate() { return note(late); }", "int late = 5;", "{ note(this.early); }"),
-            List.of("history.size()", "private final Map<String, Written> history = new HashMap<>();", "private record Written(String text) {}"),
-            List.of("pick(2)", "static final int ONE = 1;", "static final int TWO = 1 + 1;", "String pick(int n) { return switch (n) { case ONE -> \"one\"; case TWO -> \"two\"; default -> \"\"; }; }"),
-            List.of("callback.apply(1)", "final Doubler callback = this::twice;", "interface Doubler { int apply(int n); }", "private int twice(int n) { return 2 * n; }"),
-            List.of("holds()", "synchronized boolean holds() { notifyAll(); return Thread.holdsLock(this) && !holdsClass(); }", "static boolean holdsClass() { return Thread.holdsLock(Log.class); }"),
-            List.of("shown()", "String shown() { return show(1) + show(\"a\") + show(1L) + show(List.of()); }", "String show(int n) { return \"int\" + show(\"\" + n); }", "String show(String s) { return \"text\"; }", "String show(Object o) { return \"object\"; }"),
-            List.of("codec.encode()", "class Codec { private int calls = note(\"codec\"); int encode() { return helper(this); } }", "final Codec codec = new Codec();", "int helper(Codec c) { return c.calls; }"),
-            List.of("Shape.class.getPermittedSubclasses().length", "sealed interface Shape {}", "record Dot() implements Shape {}", "enum Line implements Shape { ONE }"),
-            List.of("caught()", "int caught() { try { return risky(); } catch (Failure e) { return -1; } }", "int risky() throws Failure { throw new Failure(); }", "static final class Failure extends Exception {}"),
-            List.of("new Path(1).n()", "record Path(int n) {}", "@SuppressWarnings({\"a\"}) protected transient volatile long unused = note(\"unused\");"),
+            List.of(
+                    "late",
+                    "int early = readLate();",
+                    "int readLate() { return note(late); }",
+                    "int late = 5;",
+                    "{ note(this.early); }"),
+            List.of(
+                    "history.size()",
+                    "private final Map<String, Written> history = new HashMap<>();",
+                    "private record Written(String text) {}"),
+            List.of(
+                    "pick(2)",
+                    "static final int ONE = 1;",
+                    "static final int TWO = 1 + 1;",
+                    "String pick(int n) { return switch (n) { case ONE -> \"one\"; case TWO -> \"two\"; default -> \"\"; }; }"),
+            List.of(
+                    "callback.apply(1)",
+                    "final Doubler callback = this::twice;",
+                    "interface Doubler { int apply(int n); }",
+                    "private int twice(int n) { return 2 * n; }"),
+            List.of(
+                    "holds()",
+                    "synchronized boolean holds() { notifyAll(); return Thread.holdsLock(this) && !holdsClass(); }",
+                    "static boolean holdsClass() { return Thread.holdsLock(Log.class); }"),
+            List.of(
+                    "shown()",
+                    "String shown() { return show(1) + show(\"a\") + show(1L) + show(List.of()); }",
+                    "String show(int n) { return \"int\" + show(\"\" + n); }",
+                    "String show(String s) { return \"text\"; }",
+                    "String show(Object o) { return \"object\"; }"),
+            List.of(
+                    "codec.encode()",
+                    "class Codec { private int calls = note(\"codec\"); int encode() { return helper(this); } }",
+                    "final Codec codec = new Codec();",
+                    "int helper(Codec c) { return c.calls; }"),
+            List.of(
+                    "Shape.class.getPermittedSubclasses().length",
+                    "sealed interface Shape {}",
+                    "record Dot() implements Shape {}",
+                    "enum Line implements Shape { ONE }"),
+            List.of(
+                    "caught()",
+                    "int caught() { try { return risky(); } catch (Failure e) { return -1; } }",
+                    "int risky() throws Failure { throw new Failure(); }",
+                    "static final class Failure extends Exception {}"),
+            List.of(
+                    "new Path(1).n()",
+                    "record Path(int n) {}",
+                    "@SuppressWarnings({\"a\"}) protected transient volatile long unused = note(\"unused\");"),
             List.of("blank", "final String blank;", "{ this.blank = \"b\" + note(\"blank\"); }"));
 
-    private static final List<String> SEPARATORS = List.of("\n", "\n\n", "\n// a comment\n", " ", "\n/** Javadoc. */\n");
+    private static final List<String> SEPARATORS =
+            List.of("\n", "\n\n", "\n// a comment\n", " ", "\n/** Javadoc. */\n");
 
     private static String program(int seed) {
         // Consecutive seeds would begin with almost the same number.
@@ -72,7 +115,8 @@ final class ShuffledMembersIT {
         List<Integer> seeds = IntStream.range(FIRST, FIRST + PROGRAMS).boxed().toList();
         compileWithJavac(seeds, folder);
         try (ProgramSession session = new ProgramSession();
-                URLClassLoader loader = new URLClassLoader(new URL[] {folder.toUri().toURL()})) {
+                URLClassLoader loader =
+                        new URLClassLoader(new URL[] {folder.toUri().toURL()})) {
             for (int seed : seeds) {
                 Class<?> plain = loader.loadClass("Plain" + seed);
                 Object expected =

@@ -129,43 +129,55 @@ final class ProgramCompilerTest {
     }
 
     @Test
-void aMissingBraceOfAOneLineMethodIsPlacedInThatLine() {
- assertThat(errors("int a() { return 1;\n\nvoid b() {\n    a();\n}\n")).singleElement().asString().startsWith("1:");
-}
+    void aMissingBraceOfAOneLineMethodIsPlacedInThatLine() {
+        assertThat(errors("int a() { return 1;\n\nvoid b() {\n    a();\n}\n"))
+                .singleElement()
+                .asString()
+                .startsWith("1:");
+    }
 
-@Test
-void whatJavacAcceptsInAClassHasNoError() {
- assertThat(errors("var all = new HashMap<String, Later>();\nRunnable r = this::f;\nstatic {}\nvoid f() { all.clear(); notify(); }\nrecord Later() {}\nf()")).isEmpty();
-}
+    @Test
+    void whatJavacAcceptsInAClassHasNoError() {
+        assertThat(
+                        errors(
+                                "var all = new HashMap<String, Later>();\nRunnable r = this::f;\nstatic {}\nvoid f() { all.clear(); notify(); }\nrecord Later() {}\nf()"))
+                .isEmpty();
+    }
 
-@Test
-void anErrorInAFieldDoesNotMakeValidJavaAnError() {
- assertThat(errors("int n = true;\nvoid f() { synchronized (this) {} }")).containsExactly("1:true");
- assertThat(errors("var n = gone();\nvoid f() { n.length(); }")).containsExactly("1:gone");
-}
+    @Test
+    void anErrorInAFieldDoesNotMakeValidJavaAnError() {
+        assertThat(errors("int n = true;\nvoid f() { synchronized (this) {} }")).containsExactly("1:true");
+        assertThat(errors("var n = gone();\nvoid f() { n.length(); }")).containsExactly("1:gone");
+    }
 
-@Test
-void codeThatOnlyJShellAcceptsGetsAWarning() {
- String text = "final int calls = 0;\nvoid f() { calls++; }";
+    @Test
+    void codeThatOnlyJShellAcceptsGetsAWarning() {
+        String text = "final int calls = 0;\nvoid f() { calls++; }";
 
- assertThat(errors(text)).isEmpty();
- assertThat(COMPILER.snippetWarnings("a.jsh", text, List.of())).singleElement().satisfies(warning -> {
-  assertThat(warning.line()).isEqualTo(2);
-  assertThat(warning.message()).contains("final variable calls");
-  assertThat(warning.isError()).isFalse();
- });
-}
+        assertThat(errors(text)).isEmpty();
+        assertThat(COMPILER.snippetWarnings("a.jsh", text, List.of()))
+                .singleElement()
+                .satisfies(warning -> {
+                    assertThat(warning.line()).isEqualTo(2);
+                    assertThat(warning.message()).contains("final variable calls");
+                    assertThat(warning.isError()).isFalse();
+                });
+    }
 
-@Test
-void completesTheMembersOfThisAndOfAVarField() {
- String text = "void f() {\n    this.la\n}\nprivate var late = new Stat();\n";
+    @Test
+    void completesTheMembersOfThisAndOfAVarField() {
+        String text = "void f() {\n    this.la\n}\nprivate var late = new Stat();\n";
 
- assertThat(COMPILER.complete(text, text.indexOf(".la") + 3, List.of())).extracting(Completion::text).containsExactly("late");
- String onField = text.replace("this.la", "late.getVe");
- assertThat(COMPILER.complete(onField, onField.indexOf("getVe") + 5, List.of())).extracting(Completion::text).containsExactly("getVersion()");
-}
+        assertThat(COMPILER.complete(text, text.indexOf(".la") + 3, List.of()))
+                .extracting(Completion::text)
+                .containsExactly("late");
+        String onField = text.replace("this.la", "late.getVe");
+        assertThat(COMPILER.complete(onField, onField.indexOf("getVe") + 5, List.of()))
+                .extracting(Completion::text)
+                .containsExactly("getVersion()");
+    }
 
-@Test
+    @Test
     void aMethodThatIsDeletedIsGone() {
         String caller = "synchronized void a() { b(); }\r\n";
 

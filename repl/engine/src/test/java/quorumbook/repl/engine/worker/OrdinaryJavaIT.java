@@ -93,19 +93,21 @@ final class OrdinaryJavaIT {
     }
 
     @Test
-void varTakesAClassThatIsNotPublic() {
- open("Store.java", "class Store { String read(String path) { return path; } }");
+    void varTakesAClassThatIsNotPublic() {
+        open("Store.java", "class Store { String read(String path) { return path; } }");
 
- assertThat(type("var z = new Store()\nz.read(\"/a\")")).endsWith("==> \"/a\"");
-}
+        assertThat(type("var z = new Store()\nz.read(\"/a\")")).endsWith("==> \"/a\"");
+    }
 
-@Test
-void aCallerThatAChangedHelperHasBrokenNamesItsError() {
- assertThat(type("int helper() { return 1; }\nint put() { return helper(); }\nString helper() { return null; }\nput()"))
- .contains("put no longer compiles: incompatible types");
-}
+    @Test
+    void aCallerThatAChangedHelperHasBrokenNamesItsError() {
+        assertThat(
+                        type(
+                                "int helper() { return 1; }\nint put() { return helper(); }\nString helper() { return null; }\nput()"))
+                .contains("put no longer compiles: incompatible types");
+    }
 
-@Test
+    @Test
     void kafkaFindsAClassByItsWrittenName() throws Exception {
         type("package depot;\npublic record Crate(int weight) {}\nimport depot.Crate;\nclass Typed {}");
         open("Plain.java", "public class Plain {}");

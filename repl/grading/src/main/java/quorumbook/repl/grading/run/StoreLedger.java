@@ -81,7 +81,9 @@ public record StoreLedger(Store store, Book book, String sandbox, Duration timeL
 
     private boolean isFailureToRejudge(AttemptResult result) {
         return result.failsOrdinaryCheck()
-                && rejudgingVersion.filter(running -> !running.equals(result.engine().version())).isPresent();
+                && rejudgingVersion
+                        .filter(running -> !running.equals(result.engine().version()))
+                        .isPresent();
     }
 
     /** A submission that has not passed the ordinary check would not reach the extended one in another run either. */
@@ -92,7 +94,8 @@ public record StoreLedger(Store store, Book book, String sandbox, Duration timeL
     /** For a run whose workers each choose their own sandbox. */
     public Optional<AttemptResult> finishedInAnySandbox(Paper paper) {
         return Stream.of(Engine.CONTAINER, Engine.NO_SANDBOX)
-                .flatMap(each -> new StoreLedger(store, book, each, timeLimit, rejudgingVersion).finished(paper).stream())
+                .flatMap(each ->
+                        new StoreLedger(store, book, each, timeLimit, rejudgingVersion).finished(paper).stream())
                 .findFirst();
     }
 

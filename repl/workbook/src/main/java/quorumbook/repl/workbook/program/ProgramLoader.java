@@ -212,13 +212,13 @@ final class ProgramLoader {
     }
 
     /** The file has that declaration now. A snippet may have taken the place of its member. */
-void noteTyped(LessonId lesson, ParsedInput typed) {
- noteDefined(lesson, List.of(typed));
- loaded = Optional.empty();
-}
+    void noteTyped(LessonId lesson, ParsedInput typed) {
+        noteDefined(lesson, List.of(typed));
+        loaded = Optional.empty();
+    }
 
-/** These declarations are in the file, so the session's versions of them are no helpers. */
-private void noteDefined(LessonId lesson, List<ParsedInput> declarations) {
+    /** These declarations are in the file, so the session's versions of them are no helpers. */
+    private void noteDefined(LessonId lesson, List<ParsedInput> declarations) {
         Predicate<ParsedInput> isAmong = each -> declarations.stream().anyMatch(each::redefines);
         fromFile(lesson).removeIf(isAmong);
         inSession().stream().filter(isAmong).forEach(fromFile(lesson)::add);

@@ -77,26 +77,36 @@ public final class SourceEdits {
                     .orElse(program.startOfComments(program.placed().get(0)));
         }
         Predicate<ParsedInput> isMember = each -> program.declarations().contains(each) || each.isInitializerBlock();
- int end = matching(program, isMember).mapToInt(Placed::end).max().orElse((int) program.text().lines().count());
- if (!isInitializer(typed)) {
-  return end;
- }
- int firstMember = matching(program, isMember.and(each -> !each.isImport())).map(program::startOfComments).findFirst().orElse(end);
- // A statement may prepare a variable that the typed code uses.
- boolean usesPreparedVariable = program.declarations().stream()
-  .filter(each -> each.isVariable() && typed.needs(each))
-  .anyMatch(variable -> program.inputs().stream().anyMatch(each -> !isMember.test(each) && each.needs(variable)));
- int usual = usesPreparedVariable ? (int) program.text().lines().count()
-  : matching(program, isMember.and(SourceEdits::isInitializer)).mapToInt(Placed::end).max().orElse(firstMember);
- return matching(program, each -> each.needs(typed) && (isInitializer(each) || !isMember.test(each)))
-  .mapToInt(program::startOfComments).reduce(usual, Math::min);
-}
+        int end = matching(program, isMember).mapToInt(Placed::end).max().orElse((int)
+                program.text().lines().count());
+        if (!isInitializer(typed)) {
+            return end;
+        }
+        int firstMember = matching(program, isMember.and(each -> !each.isImport()))
+                .map(program::startOfComments)
+                .findFirst()
+                .orElse(end);
+        // A statement may prepare a variable that the typed code uses.
+        boolean usesPreparedVariable = program.declarations().stream()
+                .filter(each -> each.isVariable() && typed.needs(each))
+                .anyMatch(variable ->
+                        program.inputs().stream().anyMatch(each -> !isMember.test(each) && each.needs(variable)));
+        int usual = usesPreparedVariable
+                ? (int) program.text().lines().count()
+                : matching(program, isMember.and(SourceEdits::isInitializer))
+                        .mapToInt(Placed::end)
+                        .max()
+                        .orElse(firstMember);
+        return matching(program, each -> each.needs(typed) && (isInitializer(each) || !isMember.test(each)))
+                .mapToInt(program::startOfComments)
+                .reduce(usual, Math::min);
+    }
 
-private static boolean isInitializer(ParsedInput input) {
- return input.isVariable() || input.isInitializerBlock();
-}
+    private static boolean isInitializer(ParsedInput input) {
+        return input.isVariable() || input.isInitializerBlock();
+    }
 
-/**
+    /**
      * Members may stand in any order, except that fields are initialized from the top down. So this moves up the variables that an
      * initializer now needs. Nothing moves down, so no use loses its declaration.
      */

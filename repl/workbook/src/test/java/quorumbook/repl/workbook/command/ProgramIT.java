@@ -198,8 +198,8 @@ class ProgramIT extends AtThePrompt {
     }
 
     @Test
-void aPastedClassBodyJoinsTheFileAndIsHandedInAsItWasChecked() throws Exception {
- String fields = """
+    void aPastedClassBodyJoinsTheFileAndIsHandedInAsItWasChecked() throws Exception {
+        String fields = """
                 private final Map<String, Written> history = new HashMap<>();
                 var client = zk
                 static final List<ACL> ACLS = new ArrayList<>();
@@ -207,44 +207,50 @@ void aPastedClassBodyJoinsTheFileAndIsHandedInAsItWasChecked() throws Exception 
                 int any;
                 { any = -1; }
                 """;
- String put = PUT.replace("try {", "this.history.put(path, new Written(text));\n    try {").replace("zk.", "client.").replace("-1", "any").replace("ZooDefs.Ids.OPEN_ACL_UNSAFE", "ACLS");
+        String put = PUT.replace("try {", "this.history.put(path, new Written(text));\n    try {")
+                .replace("zk.", "client.")
+                .replace("-1", "any")
+                .replace("ZooDefs.Ids.OPEN_ACL_UNSAFE", "ACLS");
 
- assertThat(type(fields + put + READ + "record Written(String text) {}")).doesNotContain("Error", "however", "not written", "does not");
- assertThat(type("put(\"/mine\", \"a\")\nhistory")).contains("{/mine=Written[text=a]}");
- assertThat(type(READ.replace("return null", "return (String) null"))).containsOnlyOnce("fields have their initial values");
- assertThat(type("history.size() + any")).contains("==> -1").doesNotContain("initial values");
- assertThat(type("/check")).contains("Solved").doesNotContain("does not run");
+        assertThat(type(fields + put + READ + "record Written(String text) {}"))
+                .doesNotContain("Error", "however", "not written", "does not");
+        assertThat(type("put(\"/mine\", \"a\")\nhistory")).contains("{/mine=Written[text=a]}");
+        assertThat(type(READ.replace("return null", "return (String) null")))
+                .containsOnlyOnce("fields have their initial values");
+        assertThat(type("history.size() + any")).contains("==> -1").doesNotContain("initial values");
+        assertThat(type("/check")).contains("Solved").doesNotContain("does not run");
 
- SubmittedProgram submission = SubmittedProgram.of(workbook.lesson().submission());
- assertThat(submission.program()).contains("\nstatic { ACLS", "\n{ any = -1; }");
- assertThat(submission.typed()).doesNotContain("ACLS", "any = -1");
-}
+        SubmittedProgram submission = SubmittedProgram.of(workbook.lesson().submission());
+        assertThat(submission.program()).contains("\nstatic { ACLS", "\n{ any = -1; }");
+        assertThat(submission.typed()).doesNotContain("ACLS", "any = -1");
+    }
 
-@Test
-void aTrialLineRunsOnceInAnAttempt() throws IOException {
- String trial = "String made = zk.create(\"/once\", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);\n";
- Files.writeString(file, trial + PUT + READ);
- assertThat(type("made")).contains("\"/once\"");
+    @Test
+    void aTrialLineRunsOnceInAnAttempt() throws IOException {
+        String trial =
+                "String made = zk.create(\"/once\", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);\n";
+        Files.writeString(file, trial + PUT + READ);
+        assertThat(type("made")).contains("\"/once\"");
 
- Files.writeString(file, trial + READ + PUT);
+        Files.writeString(file, trial + READ + PUT);
 
- assertThat(type("/check")).contains("Solved").doesNotContain("NodeExists");
-}
+        assertThat(type("/check")).contains("Solved").doesNotContain("NodeExists");
+    }
 
-@Test
-void aDeletedFileIsNamedAndCanBeBroughtBack() throws IOException {
- Files.writeString(file, PUT + READ);
- type("read(\"/none\")");
- Files.delete(file);
+    @Test
+    void aDeletedFileIsNamedAndCanBeBroughtBack() throws IOException {
+        Files.writeString(file, PUT + READ);
+        type("read(\"/none\")");
+        Files.delete(file);
 
- String shown = type("read(\"/none\")");
+        String shown = type("read(\"/none\")");
 
- assertThat(shown).containsOnlyOnce("java-client.jsh was deleted");
- type(shown.replaceFirst("(?s).*(/open\\s\\S+).*", "$1"));
- assertThat(file).hasContent(PUT + READ);
-}
+        assertThat(shown).containsOnlyOnce("java-client.jsh was deleted");
+        type(shown.replaceFirst("(?s).*(/open\\s\\S+).*", "$1"));
+        assertThat(file).hasContent(PUT + READ);
+    }
 
-@Test
+    @Test
     void codeThatTheDiskRefusesIsCheckedAndWrittenLater() throws IOException {
         Path lock = folder.resolve("data/programs/.lock");
         Files.delete(lock);

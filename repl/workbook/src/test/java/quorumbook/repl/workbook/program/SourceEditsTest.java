@@ -38,10 +38,10 @@ class SourceEditsTest {
 
     @Test
     void aVariableStandsBeforeItsUseButAfterTheVariablesThatItNeeds() {
-assertThat(with("// uses n\nint f() { return n; }\n", "int n = 1"))
+        assertThat(with("// uses n\nint f() { return n; }\n", "int n = 1"))
                 .isEqualTo("int n = 1;\n\n// uses n\nint f() { return n; }\n");
         assertThat(with("int n = 1;\nint k = 2;\n", "int n = k;")).isEqualTo("int k = 2;\n\nint n = k;\n");
-}
+    }
 
     @Test
     void theImplementationThatWasTypedLastComesLast() {
@@ -91,12 +91,13 @@ assertThat(with("// uses n\nint f() { return n; }\n", "int n = 1"))
 
     @Test
     void noMemberMovesForTheSakeOfAMethodOrAType() {
- String rest = "\nvoid g(int n) {}\nint n;\nenum State { NEW }\n";
+        String rest = "\nvoid g(int n) {}\nint n;\nenum State { NEW }\n";
 
- assertThat(with("// about f\nvoid f() {}" + rest, "void f() { g(n + State.NEW.ordinal()); }")).isEqualTo("// about f\nvoid f() { g(n + State.NEW.ordinal()); }" + rest);
-}
+        assertThat(with("// about f\nvoid f() {}" + rest, "void f() { g(n + State.NEW.ordinal()); }"))
+                .isEqualTo("// about f\nvoid f() { g(n + State.NEW.ordinal()); }" + rest);
+    }
 
-@Test
+    @Test
     void localVariablesAndMembersAreNotNeededFromOutside() {
         assertThat(ParsedInput.of("void f(int path) { { int a = path; } var stat = a; map.put(stat, read()); }")
                         .uses())
@@ -119,23 +120,27 @@ assertThat(with("// uses n\nint f() { return n; }\n", "int n = 1"))
 
     @Test
     void aVariableMovesAboveTheInitializerThatNowNeedsIt() {
- assertThat(with("int f() { return 1; }\nint n = f();\nint k = 2;\n", "int f() { return k; }")).containsSubsequence("int f()", "int k", "int n");
-}
+        assertThat(with("int f() { return 1; }\nint n = f();\nint k = 2;\n", "int f() { return k; }"))
+                .containsSubsequence("int f()", "int k", "int n");
+    }
 
-@Test
-void aVariableStaysBelowTheStatementThatPreparesIt() {
- String rest = "Properties p = new Properties();\np.put(\"a\", \"b\");\nvar out = new Out(p);\n";
+    @Test
+    void aVariableStaysBelowTheStatementThatPreparesIt() {
+        String rest = "Properties p = new Properties();\np.put(\"a\", \"b\");\nvar out = new Out(p);\n";
 
- assertThat(with("void send() {}\n" + rest, "void send() { out.flush(); }")).isEqualTo("void send() { out.flush(); }\n" + rest);
- assertThat(with("int n = size();\nint size() { return 0; }\n" + rest, "int size() { return out.size(); }")).containsSubsequence("p.put", "var out");
-}
+        assertThat(with("void send() {}\n" + rest, "void send() { out.flush(); }"))
+                .isEqualTo("void send() { out.flush(); }\n" + rest);
+        assertThat(with("int n = size();\nint size() { return 0; }\n" + rest, "int size() { return out.size(); }"))
+                .containsSubsequence("p.put", "var out");
+    }
 
-@Test
-void aMethodThatSharesItsLineWithAnImportIsReplaced() {
- assertThat(with("import java.io.*; int f() { return 1; }\n", "int f() { return 2; }")).isEqualTo("import java.io.*; int f() { return 2; }\n");
-}
+    @Test
+    void aMethodThatSharesItsLineWithAnImportIsReplaced() {
+        assertThat(with("import java.io.*; int f() { return 1; }\n", "int f() { return 2; }"))
+                .isEqualTo("import java.io.*; int f() { return 2; }\n");
+    }
 
-@Test
+    @Test
     void aCorrectedImportReplacesTheWrongOne() {
         assertThat(with("import java.awt.List;\nimport java.sql.*;\n", "import java.util.List"))
                 .isEqualTo("import java.util.List;\nimport java.sql.*;\n");
