@@ -100,7 +100,7 @@ class ProgramIT extends AtThePrompt {
         assertThat(type("extra()")).contains("cannot find symbol");
         assertThat(type("/check")).contains("Solved");
         assertThat(workbook.solutions().of(CLIENT).orElseThrow().lines().skip(2).toList())
-                .isEqualTo(right.lines().skip(2).toList());
+                .isEqualTo((right + "// /check: passed").lines().skip(2).toList());
         assertThat(type("/compare")).contains("Your solution\n" + PUT + READ);
     }
 
