@@ -44,7 +44,8 @@ class WatchCommandIT extends AtThePrompt {
         // What the run before created would be in the way.
         assertThat(screen.text()).doesNotContain("Node already exists");
         assertThat(workbook.solutions().of(workbook.lesson().id()))
-                .contains("// zookeeper/tree, answered for draw 1\n// /answer opened: no\n" + RIGHT);
+                .contains("// zookeeper/tree, answered for draw 1\n// /answer opened: no\n" + RIGHT
+                        + "// /check: passed\n");
 
         save(file, "int x = ;\n" + RIGHT);
         shows("illegal start of expression");
