@@ -16,7 +16,6 @@ import quorumbook.labs.ExtendedCheck;
 import quorumbook.labs.Lab;
 import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.labs.history.History;
-import quorumbook.labs.kit.RequiredMethods;
 import quorumbook.repl.proof.Answer;
 import quorumbook.repl.proof.AnswerRun;
 
@@ -76,7 +75,7 @@ final class LiveTests {
                     .sum();
             String name = lab.id().toString();
             all.add(other(Kind.SANDBOX, name, seconds + seconds(table, "sandbox", name), ""));
-            if (!RequiredMethods.of(lab).isEmpty()) {
+            if (PointsIT.covers(lab)) {
                 all.add(other(Kind.POINTS, name, seconds(table, "points", name), ""));
             }
         }

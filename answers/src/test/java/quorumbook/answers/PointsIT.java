@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.TestFactory;
 import quorumbook.labs.Lab;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.io.AtomicFiles;
+import quorumbook.labs.kit.Drill;
 import quorumbook.labs.kit.Project;
 import quorumbook.labs.kit.RequiredMethods;
 import quorumbook.lessons.LessonId;
@@ -31,12 +31,24 @@ import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.proof.Answer;
 
-/** Grades programs live, because a scoring run's searches are decided on the servers. {@link ScoringRunTest} has the other exercises. */
+/** Grades live what a scoring run decides on the servers: a program's searches, and a second trial. {@link ScoringRunTest} has the rest. */
 class PointsIT {
     private static final long SEED = 4711;
     private static final Path WORK = Answers.FOLDER.resolve("target/points");
 
     private static final Map<String, String> POINTS_OF_WRONG_ANSWERS = Map.ofEntries(
+            Map.entry("kafka/n-minus-one/leaves-a-broker-down", "9"),
+            Map.entry("kafka/min-in-sync/omits-a-prediction", "8"),
+            Map.entry("kafka/growing-lag/leaves-the-application-stopped", "7.5"),
+            Map.entry("kafka/listeners/does-not-restart", "7.5"),
+            Map.entry("zookeeper/missing-server/does-not-start-the-server", "7.5"),
+            Map.entry("zookeeper/on-disk/does-not-start-the-server", "9"),
+            Map.entry("zookeeper/first-watch/creates-the-znode-to-watch-it", "7"),
+            Map.entry("zookeeper/naming/sends-no-request", "0"),
+            Map.entry("zookeeper/persistent-watches/forgets-the-first-load", "8"),
+            Map.entry("zookeeper/size-limit/pads-the-last-chunk", "8"),
+            Map.entry("zookeeper/membership/accepts-the-old-sessions-znode", "8"),
+            Map.entry("zookeeper/membership/polls-and-accepts-the-old-znode", "7"),
             Map.entry("zookeeper/sync/decodes-null-data", "8"),
             Map.entry("zookeeper/sync/trims-the-text", "8"),
             Map.entry("zookeeper/sync/trusts-its-follower", "3.5"),
@@ -56,8 +68,7 @@ class PointsIT {
         List<String> only = List.of(System.getProperty("answers", "").split(","));
         List<Submission> submissions =
                 Answers.labs(System.getProperty("points.labs", System.getProperty("lab", ""))).stream()
-                        .filter(lab -> !RequiredMethods.of(lab).isEmpty())
-                        .flatMap(lab -> submissions(lab).stream())
+                        .flatMap(lab -> Stream.concat(withoutWork(lab).stream(), wrongAnswers(lab)))
                         .filter(each -> only.contains("") || only.contains(each.name()))
                         .toList();
         List<AttemptResult> results = submissions.isEmpty() ? List.of() : grade(submissions);
@@ -65,7 +76,15 @@ class PointsIT {
                 .map(each -> dynamicTest(each.lab().id() + "/" + each.name(), () -> assertPoints(each, results)));
     }
 
-    private static List<Submission> submissions(Lab lab) {
+    static boolean covers(Lab lab) {
+        return !RequiredMethods.of(lab).isEmpty()
+                || POINTS_OF_WRONG_ANSWERS.keySet().stream().anyMatch(id -> id.startsWith(lab.id() + "/"));
+    }
+
+    private static List<Submission> withoutWork(Lab lab) {
+        if (RequiredMethods.of(lab).isEmpty()) {
+            return List.of();
+        }
         LessonId id = LessonId.of(lab.id().toString());
         String starter = Project.stageBefore(lab).isPresent()
                 ? answer(lab, "previous-stage").text()
@@ -78,17 +97,22 @@ class PointsIT {
                 .stream()
                 .map(run -> run.source().strip())
                 .collect(Collectors.joining("\n"));
-        List<Submission> all = new ArrayList<>(List.of(
+        return List.of(
                 new Submission(lab, "starter", starter, "0"),
                 new Submission(lab, "empty-methods", emptyMethods(lab), "0"),
-                new Submission(lab, "examples", "// The lesson's examples.\n" + examples, "0")));
-        for (Answer wrong : Answers.wrong(lab)) {
-            String points = POINTS_OF_WRONG_ANSWERS.get(wrong.id());
-            if (points != null) {
-                all.add(new Submission(lab, wrong.name(), wrong.text(), points));
-            }
-        }
-        return all;
+                new Submission(lab, "examples", "// The lesson's examples.\n" + examples, "0"));
+    }
+
+    private static Stream<Submission> wrongAnswers(Lab lab) {
+        return Answers.wrong(lab).stream()
+                .filter(wrong -> POINTS_OF_WRONG_ANSWERS.containsKey(wrong.id()))
+                .map(wrong -> {
+                    String draw = lab.isForOneDraw()
+                            ? "// %s, answered for draw %d\n".formatted(lab.id(), wrong.seed())
+                            : "";
+                    return new Submission(
+                            lab, wrong.name(), draw + wrong.text(), POINTS_OF_WRONG_ANSWERS.get(wrong.id()));
+                });
     }
 
     private static Answer answer(Lab lab, String name) {

@@ -5,24 +5,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
 import quorumbook.labs.ScoringRun;
 import quorumbook.labs.Verdict.Outcome;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
-import quorumbook.labs.kit.RequiredMethods;
 import quorumbook.repl.proof.Answer;
 import quorumbook.repl.proof.AnswerFolder;
 
-/** The scoring run of a state or an experiment needs no servers, so it can follow any recording. */
+/** The rules of partial credit, on the recordings of all typed exercises. */
 class ScoringRunTest {
     @Test
-    void everyExerciseWithSeveralStepsGivesPartialCredit() {
-        assertThat(Answers.selectedLabs())
-                .filteredOn(lab ->
-                        lab.checks().stream().filter(check -> !check.isSafety()).count() > 2)
-                .allMatch(lab -> lab.scoringRun().isPresent());
+    void everyExerciseGivesPartialCredit() {
+        assertThat(Answers.selectedLabs()).allMatch(lab -> lab.scoringRun().isPresent());
     }
 
     @Test
@@ -34,6 +36,9 @@ class ScoringRunTest {
 
             assertThat(checks(scored, Outcome.FAIL)).as(answer.id()).containsAll(checks(trial, Outcome.FAIL));
             assertThat(checks(scored, Outcome.UNKNOWN)).as(answer.id()).isEmpty();
+            assertThat(RecordedPoints.of(answer.lab(), trial.history()))
+                    .as(answer.id())
+                    .isLessThan(10);
         }
     }
 
@@ -42,16 +47,14 @@ class ScoringRunTest {
         for (Answer answer : wrongAnswersWithoutAProgram()) {
             if (answer.name().startsWith(AnswerFolder.NOTHING_DONE)
                     || answer.name().matches(".*only.*the-lesson.*")) {
-                History history = withScoringRun(answer);
+                History history = RecordedPoints.history(answer);
                 List<Event> withoutPredictions = history.events().stream()
                         .filter(event -> !(event instanceof Event.Predicted))
                         .toList();
 
-                assertThat(Report.of(answer.lab(), new History(history.given(), withoutPredictions))
-                                .judged())
+                assertThat(RecordedPoints.of(answer.lab(), new History(history.given(), withoutPredictions)))
                         .as(answer.id())
-                        .noneMatch(each -> each.verdict().outcome() == Outcome.PASS
-                                && !each.check().isSafety());
+                        .isZero();
             }
         }
     }
@@ -86,17 +89,140 @@ class ScoringRunTest {
         assertThat(checks(report, Outcome.UNKNOWN)).hasSize(5);
     }
 
+    @Test
+    void aMissingPredictionCostsWhatAWrongOneCosts() throws IOException {
+        SoftAssertions all = new SoftAssertions();
+        for (Answer model : RecordedPoints.typedAnswers().stream()
+                .filter(each -> each.name().equals("answer"))
+                .toList()) {
+            Lab lab = model.lab();
+            History right = RecordedPoints.history(model);
+            for (String question : lab.questions().keySet()) {
+                double ifWrong = RecordedPoints.of(lab, withWrongAnswer(lab, right, question));
+                all.assertThat(RecordedPoints.of(lab, withoutAnswer(right, question)))
+                        .as("%s without %s", lab.id(), question)
+                        .isEqualTo(ifWrong)
+                        .isBetween(6.0, 9.9);
+            }
+        }
+        all.assertAll();
+    }
+
+    @Test
+    void aMissingPredictionNeverRaisesThePointsOfAnotherMistake() throws IOException {
+        SoftAssertions all = new SoftAssertions();
+        for (Answer answer : wrongAnswersWithoutAProgram()) {
+            History history = RecordedPoints.history(answer);
+            double before = RecordedPoints.of(answer.lab(), history);
+            for (String question : answer.lab().questions().keySet()) {
+                all.assertThat(RecordedPoints.of(answer.lab(), withoutAnswer(history, question)))
+                        .as("%s without %s", answer.id(), question)
+                        .isLessThanOrEqualTo(before);
+            }
+        }
+        all.assertAll();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "zookeeper/node-kinds",
+                "zookeeper/first-start",
+                "zookeeper/later-election",
+                "zookeeper/epoch-beats-zxid",
+                "zookeeper/zab",
+                "kafka/topics-and-order",
+                "kafka/controller-election",
+                "kafka/n-minus-one",
+                "kafka/high-watermark",
+                "kafka/crash-recovery"
+            })
+    void followingTheStepsEarnsLessThanHalfWhereTheIdeaIsInThePredictions(String exercise) throws IOException {
+        Answer model = Answers.withIds(List.of(exercise + "/answer")).get(0);
+        History right = RecordedPoints.history(model);
+        History wrong = right;
+        for (String question : model.lab().questions().keySet()) {
+            wrong = withAnswer(
+                    wrong,
+                    question,
+                    withWrongAnswer(model.lab(), right, question)
+                            .prediction(question)
+                            .orElseThrow()
+                            .answer());
+        }
+        assertThat(RecordedPoints.of(model.lab(), wrong)).isStrictlyBetween(0.0, 5.0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "zookeeper/split-brain/skips-a-restart, 5",
+        "zookeeper/node-kinds/omits-the-last-prediction, 8",
+        "zookeeper/node-kinds/session-closed-too-early, 8",
+        "zookeeper/later-election/no-election, 8.5",
+        "zookeeper/epoch-beats-zxid/answers-afterwards, 3",
+        "zookeeper/acl/overwrites-the-secret, 4.5",
+        "zookeeper/tree/starts-over-by-deleting-the-root, 0",
+        "kafka/min-in-sync/only-guesses, 0",
+        "kafka/topics-and-order/adds-no-partitions, 8",
+        "kafka/unclean-election/leaves-the-setting-on, 9",
+        "kafka/racks/forgets-the-offsets-topic, 9"
+    })
+    void aMistakeCostsItsShare(String id, double points) throws IOException {
+        Answer answer = Answers.withIds(List.of(id)).get(0);
+        assertThat(RecordedPoints.of(answer.lab(), RecordedPoints.history(answer)))
+                .isEqualTo(points);
+    }
+
+    @Test
+    void aScoringRunOfAnEarlierReleaseKeepsItsVerdicts() throws IOException {
+        Answer answer =
+                Answers.withIds(List.of("kafka/min-in-sync/only-guesses")).get(0);
+        History earlier = ScoringRun.appended(
+                RecordedPoints.history(answer), List.of(ScoringRun.BEGUN.event(Instant.EPOCH, true)));
+        assertThat(checks(Report.of(answer.lab(), earlier), Outcome.PASS)).contains("one-failure-is-tolerated");
+        assertThat(checks(Report.of(answer.lab(), withScoringRun(answer)), Outcome.SKIPPED))
+                .contains("one-failure-is-tolerated");
+    }
+
+    private static History withoutAnswer(History history, String question) {
+        return new History(
+                history.given(),
+                history.events().stream()
+                        .filter(event -> !(event instanceof Event.Predicted answer
+                                && answer.question().equals(question)))
+                        .toList());
+    }
+
+    private static History withWrongAnswer(Lab lab, History right, String question) {
+        return Stream.concat(
+                        lab.exampleAnswer(right.given(), question).stream(),
+                        Stream.of("yes", "no", "none", "1", "2", "zxid", "read", "at-once", "topic", "rejected"))
+                .filter(answer -> lab.isReadable(right.given(), question, answer))
+                .map(answer -> withAnswer(right, question, answer))
+                .filter(history -> Report.of(lab, history).outcome() == Outcome.FAIL)
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("Add a wrong answer to " + question));
+    }
+
+    private static History withAnswer(History history, String question, String answer) {
+        return new History(
+                history.given(),
+                history.events().stream()
+                        .map(event -> event instanceof Event.Predicted old
+                                        && old.question().equals(question)
+                                ? new Event.Predicted(old.at(), question, answer, old.situation())
+                                : event)
+                        .toList());
+    }
+
     private static List<Answer> wrongAnswersWithoutAProgram() {
-        return Answers.selectedLabs().stream()
-                .filter(lab -> RequiredMethods.of(lab).isEmpty())
-                .flatMap(lab -> Answers.of(lab).stream())
+        return RecordedPoints.typedAnswers().stream()
                 .filter(answer -> !answer.isRight())
                 .toList();
     }
 
     private static History withScoringRun(Answer answer) throws IOException {
-        return ScoringRun.appended(
-                Answers.recording(answer).run().history(), List.of(ScoringRun.BEGUN.event(Instant.EPOCH, true)));
+        return RecordedPoints.withScoringRun(RecordedPoints.history(answer));
     }
 
     private static List<String> checks(Report report, Outcome outcome) {

@@ -48,6 +48,7 @@
         @else
             @template.report.row(name = check.verdict() == Outcome.PASS ? Texts.of("seen") : Texts.of("skipped"), text = check.why())
         @endif
+        @template.report.row(Texts.of("points"), part.scored().whyThesePoints(check.id()).orElse(""))
     </dl>
     @if(!example.isEmpty())<pre tabindex="0" role="region" aria-label="${Texts.of("The failing case")}">${example}</pre>@endif
 </li>

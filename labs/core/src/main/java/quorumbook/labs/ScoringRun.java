@@ -3,6 +3,7 @@ package quorumbook.labs;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Note;
@@ -25,6 +26,11 @@ public interface ScoringRun {
 
     /** The verdicts that give the points. At least one is a fail. */
     List<Report.Judged> judge(Report failed, History whole);
+
+    /** By the check's id, for the checks that earn points without having passed. */
+    default Map<String, PartialShare> partialShares(Report scored) {
+        return Map.of();
+    }
 
     static boolean isIn(History history) {
         return BEGUN.in(history).isPresent();

@@ -31,7 +31,7 @@ public record Operations(List<Operation> all, Optional<String> contradiction) {
                         begun.operation(),
                         begun.client(),
                         begun.request(),
-                        new Outcome.Unknown("no answer yet"),
+                        new Outcome.Unknown("no reply yet"),
                         index,
                         events.size());
                 if (open.putIfAbsent(begun.operation(), operation) != null) {

@@ -25,6 +25,11 @@ public final class Checks {
                 .findFirst();
     }
 
+    /** Whether the event says that a method of the task is missing or does not compile. */
+    public static boolean saysNotCallable(Event event) {
+        return NOT_CALLABLE.stream().anyMatch(note -> note.matches(event));
+    }
+
     /** Ends the check as failed if the last trial called something that the learner has not defined. */
     public static void requireCallable(Evidence evidence, String signatures) {
         whyNotCallable(evidence.lastTrial()).ifPresent(why -> {

@@ -2,9 +2,12 @@ package quorumbook.labs.kit;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
 import quorumbook.labs.Lab;
+import quorumbook.labs.PartialShare;
 import quorumbook.labs.Report;
 import quorumbook.labs.ScoringRun;
 import quorumbook.labs.history.Event;
@@ -19,7 +22,8 @@ record ExerciseScoring(Lab lab, ProgramTrial program, PartialCredit credit) impl
 
     @Override
     public int shares(Check check) {
-        return check.isSafety() ? 0 : credit.shares.getOrDefault(check.id(), 1);
+        boolean guardsAgainstDamage = check.isSafety() && !credit.harmless.contains(check.id());
+        return guardsAgainstDamage ? 0 : credit.shares.getOrDefault(check.id(), 1);
     }
 
     @Override
@@ -27,9 +31,14 @@ record ExerciseScoring(Lab lab, ProgramTrial program, PartialCredit credit) impl
         int begin = bench.history().events().size();
         Trial trial = new Trial(lab, bench);
         trial.note(BEGUN, true);
-        OpenClaims claims = new OpenClaims(trial, credit, failed);
+        trial.note(ScoringVerdicts.REVISION, (long) credit.earlier.size());
+        Optional<History> withSecondTrial = Optional.empty();
+        OpenClaims claims = new OpenClaims(trial, credit, failed, program.searches);
         ScoringSearches searches = new ScoringSearches(trial, claims, failed);
         try (AutoCloseable cleanUp = trial::close) {
+            if (lab.programs() == 0) {
+                withSecondTrial = SecondTrial.run(trial, credit, failed);
+            }
             for (PartialCredit.Script script : credit.scripts) {
                 runScript(trial, claims, script);
             }
@@ -40,7 +49,7 @@ record ExerciseScoring(Lab lab, ProgramTrial program, PartialCredit credit) impl
             Unexpected.log("The scoring run of " + lab.id() + " ended early.", e);
             trial.note(TROUBLE, TrialNotes.explain(lab, e));
         }
-        List<Event> journal = bench.history().events();
+        List<Event> journal = withSecondTrial.orElseGet(bench::history).events();
         List<Event> events = new ArrayList<>(journal.subList(begin, journal.size()));
         events.addAll(trial.output().events());
         return events;
@@ -58,6 +67,13 @@ record ExerciseScoring(Lab lab, ProgramTrial program, PartialCredit credit) impl
 
     @Override
     public List<Report.Judged> judge(Report failed, History whole) {
-        return new ScoringVerdicts(credit, program.claims, failed, whole).all();
+        int revision = ScoringVerdicts.REVISION.in(whole).orElse(0L).intValue();
+        PartialCredit declared = revision < credit.earlier.size() ? credit.earlier.get(revision) : credit;
+        return new ScoringVerdicts(lab, declared, program.claims, failed, whole).all();
+    }
+
+    @Override
+    public Map<String, PartialShare> partialShares(Report scored) {
+        return ScoringRun.isIn(scored.history()) ? new PartialShares(lab, credit, scored).all() : Map.of();
     }
 }

@@ -17,6 +17,10 @@ public interface Judge {
         }
     }
 
+    default boolean passes(Evidence evidence) {
+        return verdict(evidence) instanceof Verdict.Pass;
+    }
+
     /** Passes if both pass. The other judge is asked only if this one passes. */
     default Judge and(Judge other) {
         return evidence -> Verdicts.firstFailure(() -> judge(evidence), () -> other.judge(evidence));

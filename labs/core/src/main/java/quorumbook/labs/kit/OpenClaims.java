@@ -1,9 +1,11 @@
 package quorumbook.labs.kit;
 
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
+import quorumbook.labs.search.run.Strategy;
 
 /** The claims that a scoring run still has to decide. The threads of its cases read this. */
 final class OpenClaims {
@@ -11,7 +13,7 @@ final class OpenClaims {
     private final Set<String> open = ConcurrentHashMap.newKeySet();
     private final Set<String> failed;
 
-    OpenClaims(Trial trial, PartialCredit credit, Report report) {
+    OpenClaims(Trial trial, PartialCredit credit, Report report, List<Search> searches) {
         this.credit = credit;
         this.failed = trial.failedClaims;
         credit.basicWork.forEach(basic -> open.add(basic.id()));
@@ -24,6 +26,15 @@ final class OpenClaims {
                 failed.add(each.check().id());
             }
         }
+        // A claim passes in the trial although an earlier failure has kept its addedLater() search from running.
+        Evidence evidence = Evidence.of(report.history());
+        searches.stream()
+                .filter(search -> search.spec.strategy() instanceof Strategy.Systematic)
+                .filter(search -> search.mayBeAbsent && !Phases.hasBegun(evidence, search.phase()))
+                .flatMap(Search::claims)
+                .map(Claim::id)
+                .filter(claim -> !failed.contains(claim))
+                .forEach(open::add);
         open.removeAll(credit.judges.keySet());
     }
 

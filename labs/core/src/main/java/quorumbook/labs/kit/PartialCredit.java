@@ -5,7 +5,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import quorumbook.labs.Check;
 import quorumbook.labs.Verdict;
@@ -26,6 +30,18 @@ public final class PartialCredit {
     final List<Search> searches = new ArrayList<>();
     final List<Script> scripts = new ArrayList<>();
     Exercise.Step<Trial> beforeSearches = trial -> {};
+    final Set<String> harmless = new HashSet<>();
+    final Map<String, List<UsualResult<?>>> predictions = new HashMap<>();
+    final Map<String, List<Judge>> parts = new HashMap<>();
+    final Map<String, Judge> excuses = new HashMap<>();
+    final Map<String, Work> work = new HashMap<>();
+    final Set<String> finishedByLastStep = new HashSet<>();
+    LastStep lastStep = bench -> false;
+
+    /** The declarations before each call of {@link #revised}, oldest first. */
+    final List<PartialCredit> earlier = new ArrayList<>();
+
+    record Work(String missing, Predicate<Evidence> isDone) {}
 
     /** The check earns its share only if at least one of the others holds. */
     record Condition(String check, List<String> anyOf) {}
@@ -106,6 +122,96 @@ public final class PartialCredit {
         return this;
     }
 
+    /** For a check that only says whether questions were answered, or in time. A missing answer costs its own prediction instead. */
+    public PartialCredit withoutShare(String check) {
+        shares.put(check, 0);
+        return this;
+    }
+
+    /** For a safety check whose failure is no damage, such as a server that was left stopped. It costs these shares, and not all. */
+    public PartialCredit harmless(int count, String safetyCheck) {
+        harmless.add(safetyCheck);
+        return shares(count, safetyCheck);
+    }
+
+    /**
+     * The result that the experiment has when it is done as the task describes. Each question of a check earns an equal part of its
+     * share if it was answered so in time, whether or not the experiment has run.
+     */
+    public <T> PartialCredit predicts(String check, Question<T> question, T result) {
+        return predictsFrom(check, question, evidence -> result);
+    }
+
+    /** The same for a result that depends on the given values or on the set-up. */
+    public <T> PartialCredit predictsFrom(String check, Question<T> question, Function<Evidence, T> result) {
+        predictions.computeIfAbsent(check, any -> new ArrayList<>()).add(new UsualResult<>(question, result));
+        return this;
+    }
+
+    /**
+     * Adds a step that earns an equal part of the check's share if the check does not pass. It must be false on the untouched lab. If all
+     * parts are right, the mistake counts as one more part.
+     */
+    public PartialCredit part(String check, Predicate<Evidence> isDone) {
+        parts.computeIfAbsent(check, any -> new ArrayList<>()).add(when(isDone));
+        return this;
+    }
+
+    /** One {@link #part} for each item. */
+    public <T> PartialCredit parts(String check, List<T> items, BiPredicate<Evidence, T> isDone) {
+        items.forEach(item -> part(check, evidence -> isDone.test(evidence, item)));
+        return this;
+    }
+
+    /** The check keeps its whole share in this case. The condition must imply that the same mistake costs another check. */
+    public PartialCredit excused(String check, Predicate<Evidence> condition) {
+        excuses.put(check, when(condition));
+        return this;
+    }
+
+    /**
+     * For a check that also holds if nothing is done: it earns its share only if the history shows this work.
+     *
+     * @param missing completes "it earns no points, because …"
+     */
+    public PartialCredit onlyAfter(String check, Predicate<Evidence> isDone, String missing) {
+        work.put(check, new Work(missing, isDone));
+        return this;
+    }
+
+    /**
+     * The grader takes this step if the learner has forgotten it, and runs the trial again for the checks that were skipped.
+     *
+     * @param checks if one of these has failed, and passes after the step, it earns three quarters of its share
+     */
+    public PartialCredit lastStep(LastStep step, String... checks) {
+        lastStep = step;
+        finishedByLastStep.addAll(List.of(checks));
+        return this;
+    }
+
+    /**
+     * What is declared after this call does not apply to the scoring runs that were stored without it, so their receipts keep their
+     * verdicts. Shares and parts do not need it, because a result stores them.
+     */
+    public PartialCredit revised() {
+        PartialCredit before = new PartialCredit();
+        before.independent.addAll(independent);
+        before.judges.putAll(judges);
+        before.conditions.addAll(conditions);
+        before.basicWork.addAll(basicWork);
+        before.work.putAll(work);
+        predictions.forEach((check, results) -> before.predictions.put(check, List.copyOf(results)));
+        earlier.add(before);
+        return this;
+    }
+
+    Optional<String> missingWork(String check, Evidence evidence) {
+        return Optional.ofNullable(work.get(check))
+                .filter(each -> !when(each.isDone()).passes(evidence))
+                .map(Work::missing);
+    }
+
     List<Condition> conditionsOf(String check) {
         return conditions.stream().filter(each -> each.check().equals(check)).toList();
     }
@@ -115,6 +221,8 @@ public final class PartialCredit {
         Set<String> named = new HashSet<>(shares.keySet());
         named.addAll(independent);
         named.addAll(judges.keySet());
+        Stream.of(predictions.keySet(), parts.keySet(), excuses.keySet(), work.keySet(), finishedByLastStep)
+                .forEach(named::addAll);
         for (Condition condition : conditions) {
             named.add(condition.check());
             named.addAll(condition.anyOf());
@@ -133,7 +241,11 @@ public final class PartialCredit {
 
     /** For {@link #ifSkipped}: passes if the learner has done something to each of these servers, and is skipped otherwise. */
     public static Judge actedOn(List<NodeId> servers) {
-        return evidence ->
-                evidence.actions().nodes().containsAll(servers) ? new Verdict.Pass("") : new Verdict.Skipped("");
+        return when(evidence -> evidence.actions().nodes().containsAll(servers));
+    }
+
+    /** For {@link #ifSkipped}: passes if the condition holds, and is skipped otherwise. */
+    public static Judge when(Predicate<Evidence> condition) {
+        return evidence -> condition.test(evidence) ? new Verdict.Pass("") : new Verdict.Skipped("");
     }
 }

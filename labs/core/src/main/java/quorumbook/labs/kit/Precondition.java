@@ -1,6 +1,7 @@
 package quorumbook.labs.kit;
 
 import quorumbook.labs.Check;
+import quorumbook.labs.ScoringRun;
 
 /**
  * What must be true before an {@link Exercise.Builder#experiment experiment} is worth running. If it is not, the trial ends early, and
@@ -18,10 +19,11 @@ public interface Precondition {
         };
     }
 
-    /** The learner has predicted the result, which the experiment would give away. */
+    /** The learner has predicted the result, which the experiment would give away. A grader's scoring run does not ask for that. */
     @SuppressWarnings("deprecation") // This is its successor.
     static Precondition answered(Question<?>... questions) {
-        return trial -> trial.isAnswered(questions);
+        return trial ->
+                trial.isAnswered(questions) || ScoringRun.isIn(trial.bench().history());
     }
 
     /** @param read records the state that these checks judge */

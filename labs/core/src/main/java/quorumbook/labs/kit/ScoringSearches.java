@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
@@ -37,6 +38,7 @@ final class ScoringSearches {
     private final Map<Search, Long> casesPassed = new HashMap<>();
     private final Map<Search, String> errors = new HashMap<>();
     private final Set<String> chargedExceptions = ConcurrentHashMap.newKeySet();
+    private final LongAdder requests = new LongAdder();
 
     ScoringSearches(Trial trial, OpenClaims claims, Report failed) {
         this.trial = trial;
@@ -63,6 +65,10 @@ final class ScoringSearches {
             runRound(round);
         }
         claimsToTry().forEach(this::recordResult);
+        ofTrial.events(Trial.REQUESTS).forEach(each -> requests.add(Trial.REQUESTS.read(each)));
+        if (!casesPassed.isEmpty() && errors.isEmpty() && requests.sum() == 0) {
+            trial.note(ScoringVerdicts.NO_REQUEST, true);
+        }
     }
 
     private Stream<Claim> claimsToTry() {
@@ -94,7 +100,10 @@ final class ScoringSearches {
         CaseTally tally = new CaseTally(
                 trial.bench().clock(), deadline, (index, passed) -> casesPassed.put(round.get(index), passed));
         try (TrialSearches runner = new TrialSearches(trial)) {
-            Optional<SearchRunner.Failure> failure = runner.runForPoints(round, tally, this::excuseKnownMistake);
+            Optional<SearchRunner.Failure> failure = runner.runForPoints(round, tally, (search, mode, result) -> {
+                requests.add(result.requests());
+                return excuseKnownMistake(search, mode, result);
+            });
             failure.ifPresent(found -> recordFailure(round.get(found.search()), found.result()));
         } catch (NotRunnableException e) {
             recordMissingMethod(round.get(tally.currentSearch()), e);

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import quorumbook.labs.Check;
 import quorumbook.labs.Corrections;
+import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
 import quorumbook.labs.Report.Judged;
 import quorumbook.labs.ScoringRun;
@@ -27,6 +28,14 @@ final class ScoringVerdicts {
 
     static final Note<Long> CASES_PASSED = Note.number("cases passed");
 
+    /** How often the exercise's credit had been {@linkplain PartialCredit#revised revised}. Absent up to 1.7.0. */
+    static final Note<Long> REVISION = Note.number("revision of the partial credit");
+
+    static final Note<Boolean> NO_REQUEST = Note.flag("the program sent no request");
+
+    private final Lab lab;
+    private final Evidence whole;
+    private final Optional<Report> second;
     private final PartialCredit credit;
     private final List<Claim> claims;
     private final Report failed;
@@ -36,7 +45,10 @@ final class ScoringVerdicts {
     /** Before the conditions of {@link PartialCredit#onlyWith} are applied. */
     private final Map<String, Judged> judged = new HashMap<>();
 
-    ScoringVerdicts(PartialCredit credit, List<Claim> claims, Report failed, History whole) {
+    ScoringVerdicts(Lab lab, PartialCredit credit, List<Claim> claims, Report failed, History whole) {
+        this.lab = lab;
+        this.whole = Evidence.of(whole);
+        this.second = SecondTrial.in(lab, whole);
         this.credit = credit;
         this.claims = claims;
         this.failed = failed;
@@ -80,7 +92,7 @@ final class ScoringVerdicts {
                 Verdict found = ((Judge) evidence -> ofSection(check.id(), evidence)).verdict(section);
                 verdict = Optional.of(found instanceof Verdict.Pass ? found : trouble.orElse(found));
             } else if (inTrial.verdict() instanceof Verdict.Skipped) {
-                verdict = fromTheTrial(check).or(() -> trouble);
+                verdict = ofSkipped(check);
             }
         } catch (RuntimeException e) {
             verdict = Optional.of(Verdict.unknown(
@@ -122,8 +134,49 @@ final class ScoringVerdicts {
                 : claim.judge().orElseThrow().judge(section);
     }
 
+    private Optional<Verdict> ofSkipped(Check check) {
+        Optional<Verdict> repeated = second.stream()
+                .flatMap(report -> report.judged().stream())
+                .filter(each -> each.check().id().equals(check.id()))
+                .map(Judged::verdict)
+                .findFirst();
+        return repeated.filter(this::countsFromSecondTrial)
+                .or(() -> ofPredictions(check))
+                .or(() -> fromTheTrial(check, failed.history()))
+                .or(() -> second.flatMap(report -> fromTheTrial(check, report.history()))
+                        .filter(this::countsFromSecondTrial))
+                .or(() -> trouble)
+                .or(() -> repeated.filter(Verdict.Unknown.class::isInstance))
+                .or(() -> whyTheExperimentDidNotRun(check));
+    }
+
+    private boolean countsFromSecondTrial(Verdict verdict) {
+        return verdict instanceof Verdict.Pass || (verdict instanceof Verdict.Fail && trouble.isEmpty());
+    }
+
+    private Optional<Verdict> ofPredictions(Check check) {
+        return credit.predictions.getOrDefault(check.id(), List.of()).stream()
+                .map(result -> result.judge(lab))
+                .reduce(Judge::and)
+                .map(all -> Corrections.judge(
+                        check.judgedBy(history -> all.verdict(Evidence.of(history))), failed.history()));
+    }
+
+    /** The trial says only that it has ended early. */
+    private Optional<Verdict> whyTheExperimentDidNotRun(Check check) {
+        if (lab.programs() > 0 || check.needs().isPresent() || !TrialNotes.endedEarly(failed.history())) {
+            return Optional.empty();
+        }
+        return second.orElse(failed).judged().stream()
+                .filter(each -> each.verdict() instanceof Verdict.Fail)
+                .findFirst()
+                .map(cause -> skipped(
+                        "the experiment for this check was not run, because the check \"{0}\" failed",
+                        cause.check().claim()));
+    }
+
     /** Empty unless what the trial has recorded decides the check. */
-    private Optional<Verdict> fromTheTrial(Check check) {
+    private Optional<Verdict> fromTheTrial(Check check, History trial) {
         Judge other = credit.judges.get(check.id());
         boolean canBeJudged = other != null
                 || credit.independent.contains(check.id())
@@ -132,7 +185,7 @@ final class ScoringVerdicts {
             return Optional.empty();
         }
         Check chosen = other == null ? check : check.judgedBy(history -> other.verdict(Evidence.of(history)));
-        return Optional.of(Corrections.judge(chosen, failed.history()))
+        return Optional.of(Corrections.judge(chosen, trial))
                 .filter(verdict -> verdict instanceof Verdict.Pass || isNewFailure(verdict));
     }
 
@@ -145,6 +198,11 @@ final class ScoringVerdicts {
     private Judged withConditions(Judged each) {
         if (each.verdict() instanceof Verdict.Fail) {
             return each;
+        }
+        Optional<String> missingWork = missingWork(each.check().id());
+        if (holds(each) && missingWork.isPresent()) {
+            return replaced(
+                    each.check(), skipped("this check holds, but it earns no points, because {0}", missingWork.get()));
         }
         Judged result = each;
         for (PartialCredit.Condition condition :
@@ -161,11 +219,24 @@ final class ScoringVerdicts {
                 String needed = others.stream()
                         .map(other -> Message.of("\"{0}\"", other.check().claim()))
                         .collect(Texts.joining(" or "));
-                return replaced(each.check(), skipped("this check earns points only together with {0}", needed));
+                return replaced(
+                        each.check(),
+                        skipped(
+                                "this check can hold without any work, so it earns points only together with {0}",
+                                needed));
             }
             result = replaced(each.check(), doubt.get());
         }
         return result;
+    }
+
+    private Optional<String> missingWork(String check) {
+        boolean isProvedByCases = claims.stream()
+                .anyMatch(claim -> claim.id().equals(check) && claim.judge().isEmpty());
+        if (isProvedByCases && whole.has(NO_REQUEST)) {
+            return Optional.of(Message.of("your program sent no request to the servers"));
+        }
+        return credit.missingWork(check, whole);
     }
 
     private static boolean holds(Judged each) {

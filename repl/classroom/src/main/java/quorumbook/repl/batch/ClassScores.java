@@ -57,7 +57,7 @@ public record ClassScores(
                 grades.results().stream().map(each -> each.result()).toList()));
         findings.addAll(newerJava(grades));
         step.next("comparing the programs");
-        SubmissionReview review = new SubmissionReview(grades, new StoredAttempts(store, request.book()));
+        SubmissionReview review = new SubmissionReview(grades, new StoredAttempts(store, request.book()), rubric);
         findings.addAll(review.remarks());
         for (String id : group.overrides().exercises()) {
             if (!exercises.assigned().contains(id)) {

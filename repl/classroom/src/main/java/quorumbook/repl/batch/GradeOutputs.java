@@ -52,7 +52,7 @@ public record GradeOutputs(GradeRequest request, StoredAttempts attempts) {
                 .count();
         if (unknown > 0) {
             notes.add(
-                    "To judge the unknown results again (%d), repeat this command when the machine is less busy. One that has come twice for the same reason needs --rejudge."
+                    "To judge the unknown results again (%d), repeat this command when the machine is less busy. If a result was unknown twice for the same reason, add --rejudge."
                             .formatted(unknown));
         }
         if (open > 0) {

@@ -151,6 +151,11 @@ public record GradeRelease(ClassRecords classroom, ClassGrades grades, StoredAtt
         scored.points().capped().ifPresent(why -> notes.add(sentence(why)));
         notes.addAll(scored.adjustment().notes());
         notes.addAll(pointsOfChecks(scored));
+        checks.stream()
+                .filter(check ->
+                        check.verdict() == Outcome.SKIPPED && check.needs().isEmpty())
+                .forEach(check ->
+                        notes.add(Sentence.of(Feedback.SKIPPED, check.id(), SafeText.line(check.why(), LONGEST_TEXT))));
         return new Feedback.GradedExercise(
                 scored.result().exercise(),
                 grade(Score.of(scored)),

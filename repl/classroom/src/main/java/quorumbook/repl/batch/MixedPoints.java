@@ -1,6 +1,8 @@
 package quorumbook.repl.batch;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -17,13 +19,16 @@ final class MixedPoints {
                 .filter(AttemptResult::failsOrdinaryCheck)
                 .collect(Collectors.groupingBy(AttemptResult::exercise, TreeMap::new, Collectors.toList()))
                 .forEach((exercise, failed) -> {
+                    String latest = Collections.max(failed, Comparator.comparing(AttemptResult::gradedAt))
+                            .engine()
+                            .version();
                     List<String> earlier = failed.stream()
-                            .filter(result -> !result.hasShares())
+                            .filter(result -> !result.engine().version().equals(latest))
                             .map(AttemptResult::learner)
                             .toList();
-                    if (!earlier.isEmpty() && earlier.size() < failed.size()) {
+                    if (!earlier.isEmpty()) {
                         remarks.add(Message.of(
-                                "{0}: the partial points of {1} follow earlier rules than those of the other learners. To judge them by the same rules, repeat this command with --rejudge. Their points may rise or fall.",
+                                "{0}: the partial points of {1} come from an earlier release than those of the other learners, and its rules may differ. To judge them by the same rules, repeat this command with --rejudge. Their points may rise or fall.",
                                 exercise, Remarks.some(earlier)));
                     }
                 });

@@ -123,6 +123,11 @@ final class SamePrograms {
                 : Optional.empty();
     }
 
+    /** The size of the code that is neither the starter's nor the lesson's. */
+    int ownTokens(String submission) {
+        return ownTokens(tokens(submission));
+    }
+
     private int ownTokens(List<String> tokens) {
         BitSet quoted = new BitSet();
         for (int at = 0; at + QUOTED_RUN <= tokens.size(); at++) {

@@ -21,10 +21,11 @@ import quorumbook.repl.grading.report.SubmissionMark;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.rubric.Adjustment;
+import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.run.BareProgram;
 
-/** Reads the submitted texts for copies, opened answers, incomplete files and verdicts that differ from the prompt's. It takes the versions that count, so a learner's two laptops are no copy. */
+/** Reads the submitted texts for copies, opened answers, incomplete files, doubtful points and verdicts that differ from the prompt's. It takes the versions that count, so a learner's two laptops are no copy. */
 final class SubmissionReview {
     private final List<String> remarks = new ArrayList<>();
 
@@ -32,7 +33,7 @@ final class SubmissionReview {
     private final Map<String, Set<SubmissionMark>> marks = new HashMap<>();
     private final Map<String, List<Sentence>> notes = new HashMap<>();
 
-    SubmissionReview(ClassGrades grades, StoredAttempts attempts) throws IOException {
+    SubmissionReview(ClassGrades grades, StoredAttempts attempts, Rubric rubric) throws IOException {
         Set<String> overridden = grades.results().stream()
                 .filter(each -> each.is(Adjustment.Flag.OVERRIDDEN))
                 .map(each -> each.result().attempt())
@@ -42,7 +43,12 @@ final class SubmissionReview {
             if (!texts.isEmpty()) {
                 texts.forEach((result, text) -> compareWithPrompt(result, text, attempts.book(), overridden));
                 findIncomplete(exercise, texts, attempts);
-                findCopies(exercise, texts, SamePrograms.of(attempts.book(), exercise, texts.values()));
+                SamePrograms programs = SamePrograms.of(attempts.book(), exercise, texts.values());
+                findCopies(exercise, texts, programs);
+                PointsReview points = new PointsReview(exercise, attempts, rubric, programs);
+                texts.forEach((result, text) -> points.of(result, text)
+                        .filter(any -> !overridden.contains(result.attempt()))
+                        .ifPresent(mark -> mark(result, mark)));
             }
         }
     }

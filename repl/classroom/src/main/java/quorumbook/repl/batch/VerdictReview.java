@@ -26,9 +26,9 @@ record VerdictReview(SubmissionMark mark, String remark, Sentence note) {
                 case LOST_PASS ->
                     "{0}: the work of {1} says that it passed /check at the prompt, and it fails here. Look at their page before you release the grades. If the work is right, set its points in overrides.csv.";
                 case WORSE ->
-                    "{0}: the work of {1} fails checks here that, by its last line, passed at the prompt. Look at their page before you release the grades.";
+                    "{0}: the work of {1} says that some checks passed at the prompt, and they fail here. Look at their page before you release the grades.";
                 case BETTER ->
-                    "{0}: the work of {1} passes checks here that, by its last line, failed at the prompt. The result of the grader counts.";
+                    "{0}: the work of {1} says that some checks failed at the prompt, and they pass here. The result of the grader counts.";
             };
             return new VerdictReview(
                     kind == Disagreement.LOST_PASS ? SubmissionMark.LOST_PASS : SubmissionMark.OTHER_VERDICT,

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.cluster.Folders;
@@ -160,6 +161,71 @@ class GradeOutputsTest {
         assertThat(later.wantsAPerson()).isTrue();
         assertThat(later.notes()).hasSize(2).first().asString().contains("repeat this command", "--rejudge");
         assertThat(later.notes()).last().asString().startsWith("Points are open in 1 of the results");
+    }
+
+    @Test
+    void theReportBeginsWithRealAttemptsThatGotFewPointsUntilTheirPointsAreSet() throws IOException {
+        try (Store store = Store.open(temp)) {
+            List<AttemptResult> run = List.of(
+                    keepFailed(store, "ana", "zookeeper/tree", "zk deleteall $root\n", "it is gone"),
+                    keepFailed(store, "ben", "zookeeper/tree", "// Nothing yet.\n", "it is missing"),
+                    keepFailed(store, "cem", "kafka/min-in-sync", "/predict acks-1 no\n", "it was acknowledged"),
+                    keepFailed(
+                            store,
+                            "dia",
+                            "zookeeper/naming",
+                            Files.readString(Path.of(
+                                    System.getProperty("quorumbook.home"), "answers/zookeeper/naming/answer.jsh")),
+                            "it threw at /a-1",
+                            "it threw at /a-2"));
+            GradeRequest.Formats none = new GradeRequest.Formats(List.of(), List.of(), false);
+
+            assertThat(write(temp, store, run, Optional.empty(), none).wantsAPerson())
+                    .isFalse();
+            assertThat(Files.readString(temp.resolve("index.html")))
+                    .containsSubsequence(
+                            "learners/ana.html#zookeeper-tree",
+                            "few points",
+                            "ana,zookeeper/tree,0,",
+                            "one cause",
+                            "dia,zookeeper/naming,0,",
+                            "<table")
+                    .doesNotContain("ben,zookeeper/tree", "cem,kafka/min-in-sync");
+
+            Files.writeString(
+                    temp.resolve("overrides.csv"), "student,exercise,points,comment\nana,zookeeper/tree,0,\n");
+            write(temp, store, run, Optional.empty(), none);
+            assertThat(Files.readString(temp.resolve("index.html")))
+                    .contains("dia,zookeeper/naming,0,")
+                    .doesNotContain("few points");
+        }
+    }
+
+    @Test
+    void failuresOfAnEarlierReleaseBesideNewOnesGetARemark() {
+        AttemptResult earlier = of("ana", "zookeeper/tree", Outcome.FAIL);
+        earlier = earlier.withChecks(List.of(earlier.checks().get(0).withShares(Optional.of(1))));
+        AttemptResult later = new Handmade("ben", "zookeeper/tree")
+                .fail("it-holds", "a", "b")
+                .done()
+                .at(NOON.plusSeconds(1));
+
+        assertThat(MixedPoints.remarks(List.of(earlier, later)))
+                .singleElement()
+                .asString()
+                .contains("points of ana come", "--rejudge");
+        assertThat(MixedPoints.remarks(List.of(earlier, earlier.of("ben")))).isEmpty();
+    }
+
+    private static AttemptResult keepFailed(
+            Store store, String learner, String exercise, String text, String... reasons) throws IOException {
+        Handmade result =
+                new Handmade(learner, exercise).attempt(UUID.randomUUID()).submitted(Sha256.of(text));
+        for (int each = 0; each < reasons.length; each++) {
+            result.fail("check-" + each, "it works", reasons[each], 0);
+        }
+        store.keep(RunRecord.withoutEvidence(result.done()), new RunInput("", Optional.of(text), Optional.empty()));
+        return result.done();
     }
 
     /** All files but receipts and the index, by their names. */

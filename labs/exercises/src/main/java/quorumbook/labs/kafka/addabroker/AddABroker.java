@@ -88,7 +88,12 @@ public final class AddABroker extends Exercise {
                 .shares(2, "leaders-are-balanced")
                 .independent("topic-was-kept", "replicas-are-balanced", "leaders-are-balanced", "throttle-was-removed")
                 .onlyWith("topic-was-kept", "replicas-are-balanced", "leaders-are-balanced")
-                .onlyWith("throttle-was-removed", "replicas-are-balanced", "leaders-are-balanced"));
+                .onlyWith("throttle-was-removed", "replicas-are-balanced", "leaders-are-balanced")
+                .part(
+                        "replicas-are-balanced",
+                        e -> Placement.replicas(e.all(Event.PartitionSeen.class))
+                                        .get(BROKERS - 1)
+                                > 0));
     }
 
     private static void setUp(Bench bench) throws Exception {

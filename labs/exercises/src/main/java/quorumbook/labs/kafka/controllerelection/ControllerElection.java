@@ -76,13 +76,25 @@ public final class ControllerElection extends Exercise {
     @Override
     protected Optional<PartialCredit> partialCredit() {
         return Optional.of(new PartialCredit()
-                .shares(2, "another-took-over", "deleted-by-hand", "you-know-who-is-next")
+                .shares(4, "you-know-who-is-next", "you-foretold-the-waits")
+                .shares(3, "deleted-by-hand", "you-foretold-the-leader")
+                .shares(2, "controller-was-killed", "another-took-over", "you-foretold-the-epoch")
+                .withoutShare("answers-were-sealed-in-time")
                 .independent(
                         "deleted-by-hand",
                         "you-know-who-is-next",
                         "you-foretold-the-waits",
                         "you-foretold-the-epoch",
-                        "you-foretold-the-leader"));
+                        "you-foretold-the-leader")
+                .revised()
+                .predicts("you-know-who-is-next", RULE, "first")
+                .predicts("you-foretold-the-waits", AFTER_KILL, Wait.SESSION)
+                .predicts("you-foretold-the-waits", AFTER_DELETE, Wait.AT_ONCE)
+                .predicts("you-foretold-the-epoch", EPOCH, 2L)
+                .predicts(
+                        "you-foretold-the-leader",
+                        NEW_LEADER,
+                        replicas(FIRST_CONTROLLER - 1).get(1)));
     }
 
     @Override

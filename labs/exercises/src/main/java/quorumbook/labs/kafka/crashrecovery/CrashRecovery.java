@@ -1,5 +1,6 @@
 package quorumbook.labs.kafka.crashrecovery;
 
+import static quorumbook.labs.kit.Precondition.answered;
 import static quorumbook.labs.kit.Precondition.holds;
 import static quorumbook.labs.kit.Verdicts.firstFailureOf;
 import static quorumbook.labs.kit.Verdicts.pass;
@@ -19,6 +20,7 @@ import quorumbook.labs.kafka.crashrecovery.OutageScript.Topic;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.LastStep;
 import quorumbook.labs.kit.Measurement;
 import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
@@ -88,12 +90,22 @@ public final class CrashRecovery extends Exercise {
                 .experiment(
                         trial -> new OutageScript(trial).run(),
                         holds(trial -> trial.note(DOWN, Replication.brokersDown(trial.bench())), ALL_RUN),
-                        holds(Topics.record("$safe"), SHAPE, ANSWERED)));
+                        holds(Topics.record("$safe"), SHAPE),
+                        answered(CASES.stream().map(Case::question).toArray(Question<?>[]::new))));
     }
 
     @Override
     protected Optional<PartialCredit> partialCredit() {
-        return Optional.of(new PartialCredit().shares(4, "losses-were-predicted", "topic-survives"));
+        PartialCredit credit = new PartialCredit()
+                .shares(11, "losses-were-predicted")
+                .shares(7, "topic-survives")
+                .harmless(1, ALL_RUN.id())
+                .withoutShare(ANSWERED.id())
+                .revised()
+                .onlyWith(ALL_RUN.id(), SHAPE.id())
+                .lastStep(LastStep::startBrokers);
+        CASES.forEach(each -> credit.predicts("losses-were-predicted", each.question(), each.loses()));
+        return Optional.of(credit);
     }
 
     private static Case question(

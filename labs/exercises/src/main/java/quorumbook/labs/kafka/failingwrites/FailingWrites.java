@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.common.config.ConfigResource;
 import quorumbook.labs.Bench;
@@ -23,6 +24,8 @@ import quorumbook.labs.kit.Drill;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Failure;
 import quorumbook.labs.kit.KafkaConfigs;
+import quorumbook.labs.kit.LastStep;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.TopicService;
 import quorumbook.labs.kit.Topics;
 
@@ -94,6 +97,11 @@ public final class FailingWrites extends Drill {
             seen.add(SETTING.of(key).event(now, config.get(key).value()));
         }
         return seen;
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit().lastStep(LastStep::startApplication, "writes-succeed"));
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -25,6 +26,8 @@ import quorumbook.labs.kit.Causes;
 import quorumbook.labs.kit.Drill;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.LastStep;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.TopicService;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.WorkerGroup;
@@ -131,6 +134,11 @@ public final class GrowingLag extends Drill {
                 WAITING.event(now, unbilled.size() - skipped),
                 SKIPPED.event(now, skipped),
                 TWICE.event(now, application.read(Shop.class, Shop::billedTwice)));
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit().lastStep(LastStep::startApplication, "billing-has-caught-up"));
     }
 
     @Override

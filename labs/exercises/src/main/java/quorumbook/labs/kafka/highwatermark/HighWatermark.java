@@ -11,6 +11,7 @@ import quorumbook.labs.Check;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.KRaft;
+import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.kit.AnswerType;
@@ -44,9 +45,18 @@ public final class HighWatermark extends Exercise {
     @Override
     protected Optional<PartialCredit> partialCredit() {
         return Optional.of(new PartialCredit()
-                .shares(4, "reading-was-predicted", "truncation-was-predicted")
-                .shares(2, "kafka2-took-over")
-                .independent("reading-was-predicted", "truncation-was-predicted"));
+                .shares(7, "reading-was-predicted", "truncation-was-predicted")
+                .shares(6, "kafka2-took-over")
+                .independent("reading-was-predicted", "truncation-was-predicted")
+                .revised()
+                .predictsFrom("reading-was-predicted", READABLE, e -> e.get(UnevenLogs.CONSUMED))
+                .predicts("truncation-was-predicted", TRUNCATES_TO, (long) UnevenLogs.ON_KAFKA2)
+                .part(
+                        "kafka2-took-over",
+                        e -> e.actions().nodes().stream()
+                                .limit(2)
+                                .toList()
+                                .equals(List.of(NodeId.kafka(1), NodeId.kafka(2)))));
     }
 
     @Override

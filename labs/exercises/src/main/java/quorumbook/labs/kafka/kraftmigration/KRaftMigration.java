@@ -54,9 +54,21 @@ public final class KRaftMigration extends Exercise {
     @Override
     protected Optional<PartialCredit> partialCredit() {
         return Optional.of(new PartialCredit()
-                .shares(5, "migration-is-complete")
-                .shares(3, "metadata-was-copied")
-                .shares(2, "rollback-limit-was-found"));
+                .shares(7, "migration-is-complete")
+                .shares(5, "metadata-was-copied")
+                .shares(3, "rollback-limit-was-found")
+                .harmless(5, "topic-stayed-online")
+                .revised()
+                .onlyWith("topic-stayed-online", "metadata-was-copied")
+                .part(
+                        "metadata-was-copied",
+                        e -> e.get(MigrationProbe.STATE) == State.PRE_MIGRATION
+                                && !e.get(MigrationProbe.REGISTERED).isEmpty())
+                .parts(
+                        "migration-is-complete",
+                        BROKERS,
+                        (e, broker) -> copied(e) instanceof Verdict.Pass
+                                && !e.get(MigrationProbe.IN_ZOOKEEPER_MODE).contains(broker.toString())));
     }
 
     @Override

@@ -66,22 +66,12 @@ public final class KRaftQuorum extends Exercise {
     @Override
     protected Optional<PartialCredit> partialCredit() {
         return Optional.of(new PartialCredit()
-                .shares(5, "outage-was-predicted")
-                .shares(3, "failover-was-predicted")
-                .shares(2, "voters-were-found")
-                .ifSkipped("failover-was-predicted", evidence -> usual(evidence, CREATE_WITH_TWO, true))
-                .ifSkipped(
-                        "outage-was-predicted",
-                        evidence -> firstFailure(
-                                () -> usual(evidence, CREATE_WITH_ONE, false),
-                                () -> usual(evidence, WRITE_AND_READ, true),
-                                () -> usual(evidence, NEW_LEADER, false))));
-    }
-
-    /** Another wrong or missing answer has kept the experiment from running, so this compares with its usual outcome. */
-    private static Verdict usual(Evidence evidence, Question<Boolean> question, boolean outcome) {
-        return question.answer(evidence)
-                .compare(outcome, "metadata changes need a majority of the controllers, and reads and writes do not");
+                .shares(6, "outage-was-predicted")
+                .shares(2, "failover-was-predicted", "voters-were-found")
+                .predicts("failover-was-predicted", CREATE_WITH_TWO, true)
+                .predicts("outage-was-predicted", CREATE_WITH_ONE, false)
+                .predicts("outage-was-predicted", WRITE_AND_READ, true)
+                .predicts("outage-was-predicted", NEW_LEADER, false));
     }
 
     private static Question<Boolean> yesOrNo(String id, String text) {

@@ -19,6 +19,7 @@ import quorumbook.labs.Patience;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.EditableSettings;
 import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.KRaft;
@@ -26,6 +27,8 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.LastStep;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Replication;
 import quorumbook.labs.kit.ServerConfig;
 import quorumbook.labs.kit.Topics;
@@ -147,6 +150,24 @@ public final class Listeners extends Exercise {
                         .limit(BROKERS.size())
                         .map(partition -> partition.replicaIds.get(0))
                         .toList();
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit().lastStep(Listeners::applyCorrectedFile, "both-partitions-take-writes"));
+    }
+
+    /** A broker reads its file only when it starts. */
+    private static boolean applyCorrectedFile(Bench bench) {
+        NodeId broker = NodeId.kafka(2);
+        boolean isCorrected = new ServerConfig(bench, broker)
+                .get("advertised.listeners")
+                .orElse("")
+                .matches("CLIENT://(127\\.0\\.0\\.1|localhost):\\{kafka2\\.port}");
+        if (isCorrected && bench.cluster().condition(broker) == Condition.RUNNING) {
+            bench.cluster().stop(broker);
+        }
+        return isCorrected && LastStep.startServers(bench);
     }
 
     @Override

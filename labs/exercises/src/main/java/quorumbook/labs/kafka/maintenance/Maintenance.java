@@ -28,6 +28,7 @@ import quorumbook.labs.kit.Application;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Judge;
+import quorumbook.labs.kit.LastStep;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Replication;
@@ -139,7 +140,9 @@ public final class Maintenance extends Exercise {
                 .shares(3, PREPARED, WAITED)
                 .shares(2, RESTARTED)
                 .ifSkipped(WAITED, stoppedSeveral.and(ProcedureChecks::othersWereInSync))
-                .ifSkipped(ELECTED, stoppedSeveral.and(ifInspected(Maintenance::preferredLeadersLead))));
+                .ifSkipped(ELECTED, stoppedSeveral.and(ifInspected(Maintenance::preferredLeadersLead)))
+                .lastStep(LastStep::startBrokers)
+                .parts(RESTARTED, IsrProbe.BROKERS, ProcedureChecks::wasRestartedCleanly));
     }
 
     @Override

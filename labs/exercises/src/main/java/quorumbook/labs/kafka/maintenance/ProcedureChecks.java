@@ -134,6 +134,14 @@ final class ProcedureChecks {
         return pass("{0}", evidence.actions().descriptions());
     }
 
+    static boolean wasRestartedCleanly(Evidence evidence, NodeId broker) {
+        List<Verb> verbs =
+                evidence.actions().on(broker).all().stream().map(Actions::verb).toList();
+        return !verbs.isEmpty()
+                && Collections.disjoint(verbs, FAULTS)
+                && verbs.get(verbs.size() - 1).bringsUp();
+    }
+
     static Verdict diskWasReplaced(Evidence evidence) {
         return evidence.actions().of(Verb.WIPED).nodes().contains(FAILING_DISK)
                 ? pass("kafka2 has a new disk")

@@ -9,7 +9,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
@@ -30,6 +32,7 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Measurement;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.observe.MetadataLog;
 import quorumbook.labs.probe.MetricsProbe;
@@ -37,6 +40,7 @@ import quorumbook.labs.probe.MetricsProbe;
 /** The learner makes one broker fit for 2,000 clients at once: a higher connection limit, and a quota for one noisy client. */
 public final class ManyClients extends Exercise {
     private static final int CLIENTS = 2_000;
+    private static final int FIRST_LIMIT = 500;
 
     /** The prompt's own clients, and the lab's, count towards the limit too. */
     private static final int SUFFICIENT_LIMIT = CLIENTS + 100;
@@ -65,7 +69,7 @@ public final class ManyClients extends Exercise {
                 .on(KRaft.combined(1)
                         .with(ServerSettings.DEFAULT
                                 .atFullSpeed()
-                                .with("max.connections.per.ip", 500)
+                                .with("max.connections.per.ip", FIRST_LIMIT)
                                 .withMetrics("kafka.server:type=socket-server-metrics,listener=CLIENT,*")))
                 .given(draw -> draw.word("noisy", "importer-").word("events", "events-"))
                 .experiment(ManyClients::script));
@@ -96,6 +100,8 @@ public final class ManyClients extends Exercise {
             trial.note(QUOTA.of("app"), quota);
             trial.note(QUOTA.of("noisy"), WriteQuotas.of(admin, trial.given("noisy")));
             if (delay > 0 || quota != WriteQuotas.NONE) {
+                // The crowd would be throttled, but a raised limit still earns points.
+                noteLimits(trial);
                 return;
             }
 
@@ -168,6 +174,21 @@ public final class ManyClients extends Exercise {
                 .ifPresent(count -> lines.add(
                         Message.of("The broker's connection-count metric showed {0}.", Measurement.grouped(count))));
         return lines;
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        Predicate<Evidence> hasQuota = e -> e.get(QUOTA.of("noisy")) != WriteQuotas.NONE;
+        return Optional.of(new PartialCredit()
+                .shares(9, "all-clients-are-served")
+                .shares(8, "noisy-client-is-throttled")
+                .harmless(3, "others-are-not-throttled")
+                .onlyAfter("others-are-not-throttled", hasQuota, "the noisy client has no quota either")
+                .part("noisy-client-is-throttled", hasQuota)
+                .parts(
+                        "all-clients-are-served",
+                        List.of(FIRST_LIMIT + 1, CLIENTS, SUFFICIENT_LIMIT),
+                        (e, least) -> e.get(HIGHEST_LIMIT) >= least));
     }
 
     @Override

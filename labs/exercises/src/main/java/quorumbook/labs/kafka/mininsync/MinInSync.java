@@ -63,8 +63,15 @@ public final class MinInSync extends Exercise {
     @Override
     protected Optional<PartialCredit> partialCredit() {
         return Optional.of(new PartialCredit()
-                .shares(4, "single-copy-is-rejected")
-                .shares(3, "writes-were-predicted", "one-failure-is-tolerated"));
+                .shares(4, "writes-were-predicted")
+                .shares(3, "one-failure-is-tolerated", "single-copy-is-rejected")
+                .revised()
+                .onlyAfter(
+                        "one-failure-is-tolerated",
+                        e -> e.get(PauseScript.MINIMUM) > 1,
+                        "the topic still has the min.insync.replicas that it began with")
+                .predicts("writes-were-predicted", SLOW_FOLLOWER, "delayed")
+                .predicts("writes-were-predicted", ACKS_1, true));
     }
 
     @Override

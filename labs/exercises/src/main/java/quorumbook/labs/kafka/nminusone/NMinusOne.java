@@ -6,18 +6,24 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
 import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.KRaft;
+import quorumbook.labs.cluster.Verb;
+import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.LastStep;
 import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 
@@ -74,7 +80,14 @@ public final class NMinusOne extends Exercise {
                     "in-sync-1", "One broker was killed. Which ones are in sync, once it has left the ISR?", NUMBERS),
             new Question<>("in-sync-2", "A second one was killed. Which ones are in sync now?", NUMBERS));
 
-    record Row(Question<List<Boolean>> question, boolean writes, Topic topic) {}
+    record Row(Question<List<Boolean>> question, boolean writes, Topic topic) {
+        List<Boolean> usualResult() {
+            int needed = writes ? topic.minimum() : 1;
+            return IntStream.rangeClosed(0, BROKERS)
+                    .mapToObj(dead -> BROKERS - dead >= needed)
+                    .toList();
+        }
+    }
 
     /** The two topics, named after their min.insync.replicas. */
     enum Topic {
@@ -134,10 +147,29 @@ public final class NMinusOne extends Exercise {
 
     @Override
     protected Optional<PartialCredit> partialCredit() {
-        return Optional.of(new PartialCredit()
-                .shares(4, "table-is-as-foretold")
-                .shares(2, "two-died-by-your-hand", "loss-is-as-foretold")
-                .independent("minimum-is-as-asked", "two-died-by-your-hand"));
+        Predicate<Evidence> triedIt = e -> e.actions().first().isPresent()
+                && !e.all(Event.PartitionSeen.class).isEmpty();
+        String notTried = "you have not killed a broker that has the topics of the task";
+        PartialCredit credit = new PartialCredit()
+                .shares(10, "table-is-as-foretold")
+                .shares(4, "two-died-by-your-hand")
+                .shares(2, "loss-is-as-foretold")
+                .harmless(2, ALL_RUN.id())
+                .withoutShare("table-is-filled-in")
+                .independent("minimum-is-as-asked", "two-died-by-your-hand")
+                .revised()
+                .lastStep(LastStep::startBrokers)
+                .onlyAfter(ALL_RUN.id(), triedIt, notTried)
+                .onlyAfter("two-died-by-your-hand", triedIt, notTried)
+                .parts(
+                        "two-died-by-your-hand",
+                        List.of(1, 2),
+                        (e, count) ->
+                                Set.copyOf(e.actions().of(Verb.KILLED).nodes()).size() >= count)
+                .parts("two-died-by-your-hand", List.of(1, 2), SetUpChecks::namedTheSurvivors)
+                .predicts("loss-is-as-foretold", LOST, 0L);
+        TABLE.forEach(row -> credit.predicts("table-is-as-foretold", row.question(), row.usualResult()));
+        return Optional.of(credit);
     }
 
     private static Row row(String id, boolean writes, Topic topic, String text) {

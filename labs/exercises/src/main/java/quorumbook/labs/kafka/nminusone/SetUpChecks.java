@@ -111,6 +111,14 @@ final class SetUpChecks {
         return pass("you killed two, the second when the first had left the ISR");
     }
 
+    /** Whether the answer after so many failures lists the brokers that still ran. */
+    static boolean namedTheSurvivors(Evidence evidence, int dead) {
+        Prediction<List<String>> answer =
+                NMinusOne.IN_SYNC.get(dead - 1).readAtStep(evidence, each -> followsKill(evidence, each, dead));
+        List<String> down = Replicas.DOWN.in(answer.event()).orElse(List.of());
+        return down.size() == dead && answer.value().equals(Replicas.alive(down));
+    }
+
     private static boolean followsKill(Evidence evidence, Event.Predicted answer, int dead) {
         return Replicas.DOWN.in(answer).orElse(List.of()).size() == dead
                 && evidence.before(answer).actions().last().map(Actions::verb).equals(Optional.of(Verb.KILLED));

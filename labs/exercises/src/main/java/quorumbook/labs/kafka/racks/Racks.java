@@ -66,7 +66,31 @@ public final class Racks extends Exercise {
         return Optional.of(new PartialCredit()
                 .shares(5, "rack-can-fail")
                 .shares(3, "broker-is-retired")
-                .shares(2, "three-replicas"));
+                .shares(2, "three-replicas")
+                .revised()
+                .ifSkipped(
+                        "rack-can-fail",
+                        PartialCredit.when(e -> Shop.WRITTEN.stream().allMatch(topic -> isOnAllRacks(e, topic)))
+                                .and(e -> pass("each partition that is written to has replicas in the racks b and c")))
+                .parts("rack-can-fail", Shop.WRITTEN, Racks::isOnAllRacks)
+                .parts(
+                        RETIRED.id(),
+                        Shop.TOPICS,
+                        (e, topic) -> isPlaced(e, topic, brokers -> !brokers.contains(Shop.RETIRED.number()))));
+    }
+
+    /** Only kafka4 and kafka5 are outside rack a. */
+    private static boolean isOnAllRacks(Evidence evidence, String topic) {
+        return evidence.get(Shop.MINIMUM.of(topic)) == 2
+                && isPlaced(evidence, topic, brokers -> brokers.size() >= 3 && brokers.containsAll(List.of(4, 5)));
+    }
+
+    private static boolean isPlaced(Evidence evidence, String topic, Predicate<List<Integer>> isRight) {
+        List<List<Integer>> placements = inspected(evidence).all(Event.PartitionSeen.class).stream()
+                .filter(each -> each.topic().equals(topic))
+                .map(Racks::brokers)
+                .toList();
+        return !placements.isEmpty() && placements.stream().allMatch(isRight);
     }
 
     @Override

@@ -57,7 +57,11 @@ public final class Retention extends Exercise {
         return Optional.of(new PartialCredit()
                 .shares(3, "old-clicks-expire", "outdated-addresses-disappear")
                 .shares(2, "first-offset-was-predicted", "customer-is-deleted")
-                .independent("customer-is-deleted"));
+                .independent("customer-is-deleted")
+                .revised()
+                .predicts("first-offset-was-predicted", FIRST_OFFSET, Clicks.FIRST_KEPT)
+                .part("outdated-addresses-disappear", e -> e.get(Addresses.RETENTION) < 0)
+                .part("customer-is-deleted", e -> e.get(Addresses.OF_CUSTOMER).contains(Addresses.TOMBSTONE)));
     }
 
     /** A negative {@code retention.ms} means for ever, as a policy without {@code delete} does. */

@@ -80,6 +80,26 @@ final class OrderChecks {
         return pass("each key's records count up in each partition");
     }
 
+    /** Needs no answer to moving-keys: each key has records where it belongs with the first and with the final number of partitions. */
+    static boolean wasWrittenBeforeAndAfter(Evidence evidence) {
+        Event.LogSeen log = evidence.last(Event.LogSeen.class);
+        return TopicsAndOrder.keys(evidence.given()).stream()
+                .allMatch(key -> Stream.of("partitions", "more")
+                        .map(count ->
+                                TopicsAndOrder.partition(key, evidence.given().number(count)))
+                        .allMatch(chosen -> log.of(key).stream().anyMatch(entry -> entry.partition() == chosen)));
+    }
+
+    /** Needs no answer to moving-keys. */
+    static boolean allEventsCountUp(Evidence evidence) {
+        List<List<Event.LogEntry>> byKey = TopicsAndOrder.keys(evidence.given()).stream()
+                .map(evidence.last(Event.LogSeen.class)::of)
+                .toList();
+        byKey.forEach(
+                entries -> requireCounting(entries, inLog(evidence, "each key's records count up in each partition")));
+        return byKey.stream().allMatch(entries -> entries.size() >= MIN_EVENTS);
+    }
+
     /** The values must be 1 to n, and rise within each partition. */
     private static void requireCounting(List<Event.LogEntry> entries, Failure failure) {
         List<String> values = entries.stream().map(Event.LogEntry::value).toList();

@@ -11,7 +11,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.function.IntToLongFunction;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
@@ -74,19 +76,53 @@ public final class TopicsAndOrder extends Exercise {
 
     @Override
     protected Optional<PartialCredit> partialCredit() {
+        Predicate<Evidence> movesAreUnanswered =
+                e -> MOVING_KEYS.answers(e).stream().noneMatch(answer -> isInTime(e.history(), answer));
         return Optional.of(new PartialCredit()
                 .shares(
-                        2,
+                        3,
                         "partitions-were-foretold",
                         "moves-were-foretold",
                         "order-is-per-partition",
                         "moved-keys-lost-their-order")
+                .shares(
+                        2,
+                        "topic-has-its-shape",
+                        "every-event-has-a-key",
+                        "partitions-were-added-later",
+                        "events-count-up")
                 .independent(
                         "partitions-were-foretold",
                         "partitions-were-added-later",
                         "events-count-up",
                         "moves-were-foretold",
-                        "moved-keys-lost-their-order"));
+                        "moved-keys-lost-their-order")
+                .revised()
+                .onlyAfter(
+                        "partitions-were-added-later",
+                        e -> e.last(Event.TopicSeen.class).partitions().size()
+                                > e.given().number("partitions"),
+                        "the topic has no more partitions than at first")
+                .excused(
+                        "partitions-were-added-later",
+                        e -> movesAreUnanswered.test(e) && OrderChecks.wasWrittenBeforeAndAfter(e))
+                .excused("events-count-up", e -> movesAreUnanswered.test(e) && OrderChecks.allEventsCountUp(e))
+                .predictsFrom(
+                        "partitions-were-foretold",
+                        PARTITIONS_BEFORE,
+                        e -> keys(e.given()).stream()
+                                .collect(Collectors.toMap(
+                                        key -> key,
+                                        key -> partition(key, e.given().number("partitions")))))
+                .predictsFrom("moves-were-foretold", MOVING_KEYS, e -> keysThatMove(e.given(), true))
+                .predictsFrom("moved-keys-lost-their-order", STILL_IN_ORDER, e -> keysThatMove(e.given(), false)));
+    }
+
+    private static Set<String> keysThatMove(Given given, boolean move) {
+        return keys(given).stream()
+                .filter(key ->
+                        move == (partition(key, given.number("partitions")) != partition(key, given.number("more"))))
+                .collect(Collectors.toSet());
     }
 
     /** Draws until one key moves, one stays and two are in different partitions, so that no simple guess is right. */
@@ -97,9 +133,7 @@ public final class TopicsAndOrder extends Exercise {
             KEYS.forEach(key -> draw.word(key, key + "-"));
             Given given = draw.soFar();
             int before = given.number("partitions");
-            long moving = keys(given).stream()
-                    .filter(key -> partition(key, before) != partition(key, given.number("more")))
-                    .count();
+            long moving = keysThatMove(given, true).size();
             if (moving > 0
                     && moving < KEYS.size()
                     && keys(given).stream()

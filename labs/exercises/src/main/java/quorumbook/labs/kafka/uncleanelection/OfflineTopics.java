@@ -37,7 +37,7 @@ final class OfflineTopics {
 
     // kafka2 comes first in the assignment and has the shorter log, which shows that the election does not compare
     // logs.
-    private static final int ON_KAFKA2 = 4;
+    static final int ON_KAFKA2 = 4;
     private static final int ON_KAFKA3 = 8;
 
     private final Bench bench;

@@ -24,6 +24,7 @@ import quorumbook.labs.kit.Deadline;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.LastStep;
 import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Replication;
@@ -54,9 +55,16 @@ public final class UncleanElection extends Exercise {
     @Override
     protected Optional<PartialCredit> partialCredit() {
         return Optional.of(new PartialCredit()
-                .shares(4, "payments-lost-nothing")
-                .shares(3, "clicks-did-not-wait")
-                .shares(2, "loss-was-predicted"));
+                .shares(6, "payments-lost-nothing", "loss-was-predicted")
+                .shares(4, "clicks-did-not-wait")
+                .shares(2, "recovery-is-complete")
+                .harmless(2, "unclean-election-is-off")
+                .revised()
+                .lastStep(LastStep::startBrokers)
+                .onlyWith("payments-lost-nothing", "clicks-did-not-wait")
+                .onlyWith("unclean-election-is-off", "clicks-did-not-wait")
+                .predicts("loss-was-predicted", LOST, (long) ACKNOWLEDGED - OfflineTopics.ON_KAFKA2)
+                .predicts("loss-was-predicted", RESTORED, false));
     }
 
     @Override

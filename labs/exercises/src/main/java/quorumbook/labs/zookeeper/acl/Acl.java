@@ -8,6 +8,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
@@ -54,7 +55,44 @@ public final class Acl extends Exercise {
 
     @Override
     protected Optional<PartialCredit> partialCredit() {
-        return Optional.of(new PartialCredit().shares(3, "secret-is-protected").shares(2, "secret-cannot-be-deleted"));
+        Predicate<Evidence> restrictedOne = e -> isRestricted(e, "$vault") || isRestricted(e, "$vault/secret");
+        String unchanged = "you have not restricted any rights";
+        return Optional.of(new PartialCredit()
+                .shares(10, "secret-is-protected")
+                .shares(8, "secret-cannot-be-deleted")
+                .harmless(1, "public-is-readable")
+                .harmless(1, "app-reads-the-secret")
+                .revised()
+                .onlyAfter("public-is-readable", restrictedOne, unchanged)
+                .onlyAfter("app-reads-the-secret", restrictedOne, unchanged)
+                .onlyAfter("secret-is-protected", Acl::secretHasItsValue, "you have overwritten the secret")
+                .parts("secret-is-protected", goals(""), (e, goal) -> isMet(e, "$vault/secret", "", goal))
+                .parts("secret-cannot-be-deleted", goals("r"), (e, goal) -> isMet(e, "$vault", "r", goal)));
+    }
+
+    private static List<Map.Entry<String, String>> goals(String forAnyone) {
+        return List.of(Map.entry(ANYONE, forAnyone), Map.entry(APP, "r"), Map.entry(OPS, "cdrwa"));
+    }
+
+    /** The rights of ops and app count only once all other clients have no more than they should. */
+    private static boolean isMet(Evidence evidence, String path, String forAnyone, Map.Entry<String, String> goal) {
+        return rights(evidence, ANYONE, path).filter(forAnyone::contains).isPresent()
+                && rights(evidence, goal.getKey(), path).equals(Optional.of(goal.getValue()));
+    }
+
+    private static boolean secretHasItsValue(Evidence evidence) {
+        return LOGINS.keySet().stream()
+                .flatMap(user ->
+                        evidence.find(VALUE.of(user + " on " + evidence.given().fill("$vault/secret"))).stream())
+                .allMatch(evidence.given("key")::equals);
+    }
+
+    private static boolean isRestricted(Evidence evidence, String path) {
+        return !rights(evidence, ANYONE, path).orElse("cdrwa").equals("cdrwa");
+    }
+
+    private static Optional<String> rights(Evidence evidence, String user, String path) {
+        return evidence.find(RIGHTS.of(user + " on " + evidence.given().fill(path)));
     }
 
     private static String id(String login) {
@@ -129,8 +167,7 @@ public final class Acl extends Exercise {
 
     private static Verdict table(Evidence evidence, String template, String forAnyone) {
         String path = evidence.given().fill(template);
-        for (Map.Entry<String, String> goal :
-                List.of(Map.entry(ANYONE, forAnyone), Map.entry(APP, "r"), Map.entry(OPS, "cdrwa"))) {
+        for (Map.Entry<String, String> goal : goals(forAnyone)) {
             Failure failure = evidence.expected(
                             "on {0}, {1} has these rights: {2}", path, goal.getKey(), spelled(goal.getValue()))
                     .see("zk getAcl {0}", path);

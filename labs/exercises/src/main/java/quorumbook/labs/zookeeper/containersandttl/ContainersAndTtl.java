@@ -75,7 +75,9 @@ public final class ContainersAndTtl extends Exercise {
     @Override
     protected Optional<PartialCredit> partialCredit() {
         return Optional.of(new PartialCredit()
-                .shares(2, "jobs-is-a-container", "server-deleted-jobs", "token-has-its-ttl", "server-deleted-token")
+                .shares(3, "unused-container-was-predicted", "reads-were-predicted", "child-was-predicted")
+                .shares(3, "jobs-is-a-container", "server-deleted-jobs", "token-has-its-ttl")
+                .shares(2, "server-deleted-token")
                 .independent("server-deleted-jobs", "server-deleted-token"));
     }
 

@@ -66,15 +66,20 @@ public final class EpochBeatsZxid extends Exercise {
     @Override
     protected Optional<PartialCredit> partialCredit() {
         return Optional.of(new PartialCredit()
-                .shares(3, "leader-was-predicted")
-                .shares(2, "first-and-third-elected", "reason-was-predicted", "write-was-predicted")
+                .shares(3, "first-and-third-elected", "leader-was-predicted")
+                .shares(2, "reason-was-predicted", "write-was-predicted")
+                .withoutShare("predicted-in-time")
                 .independent("predicted-in-time")
                 .onlyWith(
                         "predicted-in-time",
                         "first-and-third-elected",
                         "leader-was-predicted",
                         "reason-was-predicted",
-                        "write-was-predicted"));
+                        "write-was-predicted")
+                .revised()
+                .predicts("leader-was-predicted", LEADER, Optional.of(FIRST))
+                .predicts("reason-was-predicted", DECIDER, "epoch")
+                .predicts("write-was-predicted", SURVIVES, false));
     }
 
     private static List<Event> inspect(Bench bench) throws KeeperException, InterruptedException {

@@ -38,9 +38,12 @@ public final class FirstStart extends Exercise {
 
     @Override
     protected Optional<PartialCredit> partialCredit() {
+        Optional<NodeId> third = Optional.of(NodeId.zk(3));
         return Optional.of(new PartialCredit()
+                .shares(6, "two-are-no-majority", "later-ones-follow")
                 .shares(3, "third-start-decides")
-                .shares(2, "two-are-no-majority", "later-ones-follow")
+                .shares(2, "servers-started-in-order", "third-server-leads-all")
+                .withoutShare("answers-were-sealed-in-time")
                 .independent(
                         "servers-began-empty",
                         "answers-were-sealed-in-time",
@@ -58,7 +61,14 @@ public final class FirstStart extends Exercise {
                         "servers-started-in-order",
                         "two-are-no-majority",
                         "third-start-decides",
-                        "later-ones-follow"));
+                        "later-ones-follow")
+                .revised()
+                .independent("third-server-leads-all")
+                .predicts("two-are-no-majority", QUESTIONS.get(0), Optional.empty())
+                .predicts("two-are-no-majority", QUESTIONS.get(1), Optional.empty())
+                .predicts("third-start-decides", QUESTIONS.get(2), third)
+                .predicts("later-ones-follow", QUESTIONS.get(3), third)
+                .predicts("later-ones-follow", QUESTIONS.get(4), third));
     }
 
     private static Question<Optional<NodeId>> after(int started, String text) {

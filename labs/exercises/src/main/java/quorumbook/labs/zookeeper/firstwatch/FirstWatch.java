@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZKUtil;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Note;
+import quorumbook.labs.history.Znode;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
@@ -57,8 +59,24 @@ public final class FirstWatch extends Exercise {
 
     @Override
     protected Optional<PartialCredit> partialCredit() {
-        return Optional.of(
-                new PartialCredit().shares(2, "price-is-watched", "orders-are-watched", "opening-is-watched"));
+        return Optional.of(new PartialCredit()
+                .shares(4, "price-is-watched", "orders-are-watched", "opening-is-watched")
+                .shares(2, "two-sets-were-predicted", "created-child-was-predicted", "deleted-child-was-predicted")
+                .harmless(2, IN_PLACE.id())
+                .revised()
+                .onlyWith(IN_PLACE.id(), "price-is-watched", "orders-are-watched", "opening-is-watched")
+                .lastStep(FirstWatch::deleteOtherZnodes));
+    }
+
+    private static boolean deleteOtherZnodes(Bench bench) throws KeeperException, InterruptedException {
+        Subtree shop = new Subtree(TreeWalk.see(bench.zooKeeper(), bench.given().value("shop"), bench.clock()));
+        List<Znode> others = shop.children().stream()
+                .filter(child -> !List.of("price", "orders").contains(shop.name(child)))
+                .toList();
+        for (Znode other : others) {
+            ZKUtil.deleteRecursive(bench.zooKeeper(), other.path());
+        }
+        return !others.isEmpty();
     }
 
     private static void script(Trial trial) throws Exception {

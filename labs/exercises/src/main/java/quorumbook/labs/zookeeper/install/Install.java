@@ -27,7 +27,9 @@ public final class Install extends Exercise {
     @Override
     protected Optional<PartialCredit> partialCredit() {
         return Optional.of(new PartialCredit()
-                .shares(2, "files-name-their-places", "server-lines-are-one-list", "myid-tells-who")
+                .shares(5, "server-lines-are-one-list", "files-name-their-places")
+                .shares(4, "myid-tells-who")
+                .shares(3, "settings-are-those-of-the-table")
                 .independent("server-lines-are-one-list", "myid-tells-who", "settings-are-those-of-the-table"));
     }
 

@@ -92,8 +92,10 @@ public final class LaterElection extends Exercise {
     @Override
     protected Optional<PartialCredit> partialCredit() {
         return Optional.of(new PartialCredit()
+                .shares(5, "you-foretold-the-leader", "you-know-why-not-the-fourth")
                 .shares(3, "two-missed-one-transaction")
-                .shares(2, "you-foretold-the-leader", "you-know-why-not-the-fourth", "you-know-why-not-the-first")
+                .shares(2, "second-server-leads", "you-know-why-not-the-first")
+                .withoutShare("answers-were-sealed-in-time")
                 .independent(
                         "two-missed-one-transaction",
                         "third-and-fifth-are-down",
@@ -101,7 +103,11 @@ public final class LaterElection extends Exercise {
                         "you-foretold-the-leader",
                         "you-know-why-not-the-fourth",
                         "you-know-why-not-the-first")
-                .onlyWith("third-and-fifth-are-down", "two-missed-one-transaction", "second-server-leads"));
+                .onlyWith("third-and-fifth-are-down", "two-missed-one-transaction", "second-server-leads")
+                .revised()
+                .predicts("you-foretold-the-leader", NEXT_LEADER, Optional.of(NodeId.zk(2)))
+                .predicts("you-know-why-not-the-fourth", TWO_OR_FOUR, Decider.ZXID)
+                .predicts("you-know-why-not-the-first", ONE_OR_TWO, Decider.SID));
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -29,6 +30,8 @@ import quorumbook.labs.kit.Drill;
 import quorumbook.labs.kit.Ensembles;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.LastStep;
+import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.ServerConfig;
 import quorumbook.labs.kit.Verdicts;
 import quorumbook.labs.observe.CurrentEpochs;
@@ -104,6 +107,13 @@ public final class MissingServer extends Drill {
         ServerConfig config = new ServerConfig(bench, MISSING);
         config.set("server.30", config.get("server.3").orElseThrow());
         config.unset("server.3");
+    }
+
+    @Override
+    protected Optional<PartialCredit> partialCredit() {
+        return Optional.of(new PartialCredit()
+                .lastStep(LastStep::startServers, "three-servers-vote")
+                .part("three-servers-vote", e -> e.get(EnsembleState.SERVING).size() == EnsembleState.SERVERS.size()));
     }
 
     @Override

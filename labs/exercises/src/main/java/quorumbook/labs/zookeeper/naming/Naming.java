@@ -4,6 +4,7 @@ import static quorumbook.labs.kit.Disturbance.lostReply;
 import static quorumbook.labs.kit.Disturbance.lostRequest;
 
 import java.util.Optional;
+import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Disturbance;
@@ -53,8 +54,20 @@ public final class Naming extends Exercise {
 
     @Override
     protected Optional<PartialCredit> partialCredit() {
-        return Optional.of(
-                new PartialCredit().shares(3, UNIQUE, LISTS_THE_LIVING).shares(2, ONE_ENTRY));
+        return Optional.of(new PartialCredit()
+                .shares(3, UNIQUE, LISTS_THE_LIVING)
+                .shares(2, ONE_ENTRY)
+                .revised()
+                .onlyIf("register writes to the tree", Naming::registerWrites, UNIQUE));
+    }
+
+    private static void registerWrites(Case run) throws Exception {
+        Directory directory = new Directory(run);
+        Worker instance = directory.register(directory.newInstance());
+        run.expect(
+                instance.link().requests(RequestKind.WRITE) > 0,
+                "register writes to the tree",
+                "none of its writes was applied");
     }
 
     private static Builder withHeadlines(Builder exercise) {

@@ -7,28 +7,74 @@ import static quorumbook.labs.kit.Verdicts.unknownThen;
 
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.kit.Deadline;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Failure;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Prediction;
+import quorumbook.labs.kit.Verdicts;
 import quorumbook.labs.zookeeper.nodekinds.Siblings.Child;
 import quorumbook.labs.zookeeper.nodekinds.Siblings.Kind;
 
 /** The children at the moment of the answer to left-after-close, and what became of them. */
-record KindChecks(Evidence evidence, Event.Predicted answer, Siblings siblings, List<Child> children) {
+record KindChecks(Evidence evidence, Siblings siblings, List<Child> children) {
+    static final Set<Kind> STAYING = Set.of(Kind.PERSISTENT, Kind.PERSISTENT_SEQUENTIAL);
+
     private static final String BEING_REMOVED = "the session has ended, and its znodes are still being removed";
 
     static KindChecks of(Evidence evidence) {
         Siblings siblings = Siblings.of(evidence);
-        Event.Predicted answer = NodeKinds.LEFT_AFTER_CLOSE
+        return new KindChecks(evidence, siblings, siblings.at(answer(evidence, siblings)));
+    }
+
+    /** For partial credit, which must not depend on an answer. */
+    static KindChecks atTheEnd(Evidence evidence) {
+        Siblings siblings = Siblings.of(evidence);
+        return new KindChecks(evidence, siblings, siblings.notDeletedByHand(evidence));
+    }
+
+    private static Event.Predicted answer(Evidence evidence, Siblings siblings) {
+        return NodeKinds.LEFT_AFTER_CLOSE
                 .answerAtStep(evidence, each -> kinds(siblings.at(each)).size() == Kind.values().length)
                 .orElseThrow(() -> stopWith(NodeKinds.LEFT_AFTER_CLOSE.unanswered(evidence)));
-        return new KindChecks(evidence, answer, siblings, siblings.at(answer));
+    }
+
+    static boolean isAnsweredBeforeClose(Evidence evidence) {
+        return NodeKinds.LEFT_AFTER_CLOSE
+                .lastAnswer(evidence, beforeClose(evidence))
+                .isPresent();
+    }
+
+    /** An answer is late if the last ephemeral znode had been created and was gone again. */
+    private static Deadline beforeClose(Evidence evidence) {
+        KindChecks end = atTheEnd(evidence);
+        Optional<String> last = end.children.stream()
+                .filter(Child::isEphemeral)
+                .map(Child::name)
+                .reduce((earlier, later) -> later);
+        return new Deadline(
+                "the session was closed",
+                answer ->
+                        last.filter(name -> end.siblings.wasGone(answer, name)).isEmpty());
+    }
+
+    static Verdict usualResultWasPredicted(Evidence evidence) {
+        Deadline deadline = beforeClose(evidence);
+        return Verdicts.firstFailure(
+                () -> deadline.metBy(evidence, NodeKinds.LEFT_AFTER_CLOSE),
+                () -> NodeKinds.LEFT_AFTER_CLOSE
+                        .answer(evidence, deadline)
+                        .compare(STAYING, "the end of a session removes only its ephemeral znodes"));
+    }
+
+    boolean has(Kind kind) {
+        return kinds(children).contains(kind);
     }
 
     Verdict fourKindsAtOnce() {
@@ -37,6 +83,7 @@ record KindChecks(Evidence evidence, Event.Predicted answer, Siblings siblings, 
         if (missing.isEmpty()) {
             return pass("when you answered: {0}", children);
         }
+        Event.Predicted answer = answer(evidence, siblings);
         Failure failure = expected("one znode of each kind when you answer").at(answer);
         for (int number = siblings.base(); number < Siblings.creationsAt(answer); number++) {
             String name = siblings.created(number).orElseThrow();
@@ -56,7 +103,7 @@ record KindChecks(Evidence evidence, Event.Predicted answer, Siblings siblings, 
         return owners.size() == 1
                 ? pass("session {0} owned both", owners)
                 : expected("one ephemeralOwner for all ephemeral znodes")
-                        .at(answer)
+                        .at(answer(evidence, siblings))
                         .actual("several: {0}", owners);
     }
 
@@ -121,7 +168,7 @@ record KindChecks(Evidence evidence, Event.Predicted answer, Siblings siblings, 
     }
 
     Verdict prediction() {
-        Prediction<Set<Kind>> prediction = NodeKinds.LEFT_AFTER_CLOSE.read(evidence, answer);
+        Prediction<Set<Kind>> prediction = NodeKinds.LEFT_AFTER_CLOSE.read(evidence, answer(evidence, siblings));
         // The tree is read before the sessions, and a session may end between the two reads.
         require(
                 children.stream().noneMatch(child -> child.isEphemeral() && isThere(child) && !isAlive(child.owner())),

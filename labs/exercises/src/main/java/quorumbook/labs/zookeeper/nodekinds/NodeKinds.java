@@ -19,6 +19,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
@@ -70,11 +71,33 @@ public final class NodeKinds extends Exercise {
 
     @Override
     protected Optional<PartialCredit> partialCredit() {
+        Judge predicted = KindChecks::usualResultWasPredicted;
         return Optional.of(new PartialCredit()
-                .shares(3, "four-kinds-at-once")
-                .shares(2, "ephemerals-left-with-their-session")
+                .shares(4, "deleted-numbers-are-not-reused", "plain-znodes-are-counted", "you-foretold-what-stays")
+                .shares(3, "four-kinds-at-once", "ephemerals-left-with-their-session")
                 .independent("ephemerals-had-one-session", "persistent-ones-stayed", "you-foretold-what-stays")
-                .onlyWith("persistent-ones-stayed", "four-kinds-at-once", "ephemerals-had-one-session"));
+                .onlyWith("persistent-ones-stayed", "four-kinds-at-once", "ephemerals-had-one-session")
+                .revised()
+                .parts(
+                        "four-kinds-at-once",
+                        List.of(Siblings.Kind.values()),
+                        (e, kind) -> KindChecks.atTheEnd(e).has(kind))
+                .excused(
+                        "four-kinds-at-once",
+                        e -> !KindChecks.isAnsweredBeforeClose(e)
+                                && Stream.of(Siblings.Kind.values()).allMatch(KindChecks.atTheEnd(e)::has))
+                .ifSkipped(
+                        "ephemerals-had-one-session",
+                        e -> KindChecks.atTheEnd(e).oneSession())
+                .ifSkipped(
+                        "ephemerals-left-with-their-session",
+                        e -> KindChecks.atTheEnd(e).leftWithTheirSession())
+                .ifSkipped(
+                        "persistent-ones-stayed",
+                        PartialCredit.when(e -> KindChecks.STAYING.stream().anyMatch(KindChecks.atTheEnd(e)::has))
+                                .and(e -> KindChecks.atTheEnd(e).persistentOnesStayed()))
+                .ifSkipped("you-foretold-what-stays", predicted)
+                .excused("you-foretold-what-stays", predicted::passes));
     }
 
     /** Reads 7, 0000000007, 5+2 and task-0000000007. The possessive quantifier keeps a long sum from overflowing the stack. */

@@ -3,10 +3,14 @@ package quorumbook.labs.zookeeper.nodekinds;
 import static quorumbook.labs.kit.Verdicts.stopWith;
 import static quorumbook.labs.kit.Verdicts.unknownThen;
 
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import quorumbook.labs.history.Event;
@@ -110,6 +114,41 @@ record Siblings(String parent, int base, List<String> names) {
                                 Long.parseLong(stat.get(1))))
                         .stream())
                 .toList();
+    }
+
+    boolean wasGone(Event.Predicted prediction, String name) {
+        return base + names.lastIndexOf(name) < creationsAt(prediction) && !wasThere(prediction, name);
+    }
+
+    /** The children that still exist, and those that the end of a session has removed. */
+    List<Child> notDeletedByHand(Evidence evidence) {
+        Map<Long, Long> sessionByLastZxid = new HashMap<>();
+        for (Event.Noted noted : evidence.all(Event.Noted.class)) {
+            NodeKinds.SESSION_END
+                    .subjectOf(noted)
+                    .ifPresent(hex -> sessionByLastZxid.put(
+                            NodeKinds.SESSION_END.read(noted),
+                            Long.parseUnsignedLong(hex.substring("0x".length()), 16)));
+        }
+        List<Child> children = new ArrayList<>();
+        for (String name : names.stream().distinct().toList()) {
+            String path = parent + "/" + name;
+            Map<Event.Change, Long> lastZxid = new EnumMap<>(Event.Change.class);
+            evidence.all(Event.ZnodeChanged.class).stream()
+                    .filter(event -> event.path().equals(path))
+                    .forEach(event -> lastZxid.put(event.change(), event.zxid()));
+            evidence.tree()
+                    .find(path)
+                    .map(Znode::ephemeralOwner)
+                    .or(() -> Optional.ofNullable(lastZxid.get(Event.Change.DELETED))
+                            .map(sessionByLastZxid::get))
+                    .ifPresent(owner -> children.add(child(
+                            name,
+                            base + names.lastIndexOf(name),
+                            owner,
+                            Objects.requireNonNull(lastZxid.get(Event.Change.CREATED)))));
+        }
+        return children;
     }
 
     private Child child(String name, int number, long owner, long czxid) {

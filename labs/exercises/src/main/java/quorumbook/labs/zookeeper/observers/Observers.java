@@ -64,8 +64,19 @@ public final class Observers extends Exercise {
     @Override
     protected Optional<PartialCredit> partialCredit() {
         return Optional.of(new PartialCredit()
-                .shares(4, "branch-is-not-needed")
-                .shares(2, "all-five-are-members", "one-down-was-predicted", "two-down-was-predicted"));
+                .shares(3, "branch-is-not-needed", "all-five-are-members")
+                .shares(2, "one-down-was-predicted", "two-down-was-predicted")
+                .revised()
+                .parts(
+                        "branch-is-not-needed",
+                        BRANCH,
+                        (e, server) -> !e.get(MembersProbe.MEMBERS).voters().contains(server))
+                .parts(
+                        "all-five-are-members",
+                        BRANCH,
+                        (e, server) -> e.get(MembersProbe.MEMBERS).observers().contains(server))
+                .predicts("one-down-was-predicted", ONE_DOWN, "both")
+                .predicts("two-down-was-predicted", TWO_DOWN, "neither"));
     }
 
     private static boolean branchObserves(Trial trial) throws InterruptedException {

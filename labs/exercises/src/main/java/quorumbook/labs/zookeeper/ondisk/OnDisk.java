@@ -26,6 +26,7 @@ import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.LastStep;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Prediction;
@@ -56,7 +57,17 @@ public final class OnDisk extends Exercise {
     protected Optional<PartialCredit> partialCredit() {
         return Optional.of(new PartialCredit()
                 .shares(4, "accident-was-undone", "earlier-writes-were-kept")
-                .shares(2, "snapshot-was-read"));
+                .shares(2, "snapshot-was-read")
+                .lastStep(LastStep::startServers, "accident-was-undone")
+                .part("accident-was-undone", OnDisk::mostOrdersAreBack)
+                .part("earlier-writes-were-kept", OnDisk::mostOrdersAreBack));
+    }
+
+    /** True if the log was chopped close to the right transaction. */
+    private static boolean mostOrdersAreBack(Evidence evidence) {
+        List<Znode> orders = before(evidence).children();
+        List<Znode> now = evidence.since(RUNS).tree().children();
+        return 2 * orders.stream().filter(now::contains).count() > orders.size();
     }
 
     private static List<Event> inspect(Bench bench) throws Exception {

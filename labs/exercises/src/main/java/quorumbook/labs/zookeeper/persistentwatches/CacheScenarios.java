@@ -227,7 +227,14 @@ final class CacheScenarios {
 
     private void start() throws Exception {
         site.putAll("eu", "eu/rack1");
-        then(() -> worker.call(Call.of("startCache", site.root())));
+        then(() -> {
+            worker.call(Call.of("startCache", site.root()));
+            // A cache that forgets its first load loses only the first claim.
+            if (run.hasFailed(PersistentWatches.FOLLOWS)
+                    && run.evidence().reports(CACHE).isEmpty()) {
+                site.putAll("eu", "eu/rack1");
+            }
+        });
     }
 
     private void then(Trial.Action action) throws Exception {

@@ -53,10 +53,22 @@ public final class Reconfig extends Exercise {
 
     @Override
     protected Optional<PartialCredit> partialCredit() {
+        List<NodeId> changed = List.of(NodeId.zk(1), LEADER, NodeId.zk(4), NodeId.zk(5));
         return Optional.of(new PartialCredit()
                 .shares(5, "one-failure-was-always-tolerated")
                 .shares(3, "members-were-replaced")
-                .shares(2, "only-the-members-run"));
+                .shares(2, "only-the-members-run")
+                .revised()
+                .independent("only-the-members-run")
+                .parts("members-were-replaced", changed, Reconfig::hasItsNewRole)
+                .parts(
+                        "one-failure-was-always-tolerated",
+                        changed,
+                        (e, server) -> hasItsNewRole(e, server) && firstRisk(e).isEmpty()));
+    }
+
+    private static boolean hasItsNewRole(Evidence evidence, NodeId server) {
+        return evidence.get(MembersProbe.MEMBERS).voters().contains(server) == GOAL.contains(server);
     }
 
     private static void setUp(Bench bench) throws Exception {

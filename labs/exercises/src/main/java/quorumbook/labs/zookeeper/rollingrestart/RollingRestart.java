@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
@@ -63,11 +64,42 @@ public final class RollingRestart extends Exercise {
     @Override
     protected Optional<PartialCredit> partialCredit() {
         Judge touchedAll = PartialCredit.actedOn(SERVERS);
+        Judge tookSeveralInTurn = PartialCredit.when(RollingRestart::tookSeveralInTurn);
         return Optional.of(new PartialCredit()
                 .shares(3, "majority-was-kept")
                 .shares(2, "each-server-was-restarted", "one-down-at-a-time", "leader-went-last")
                 .ifSkipped("one-down-at-a-time", touchedAll.and(RollingRestart::oneDownAtATime))
-                .ifSkipped("leader-went-last", touchedAll.and(RollingRestart::leaderWentLast)));
+                .ifSkipped("leader-went-last", touchedAll.and(RollingRestart::leaderWentLast))
+                .revised()
+                .parts("each-server-was-restarted", SERVERS, RollingRestart::wasRestartedOnce)
+                .ifSkipped("one-down-at-a-time", tookSeveralInTurn.and(RollingRestart::oneDownAtATime))
+                .ifSkipped(
+                        "majority-was-kept",
+                        tookSeveralInTurn
+                                .and(PartialCredit.when(RollingRestart::tookFollowersFirst))
+                                .and(RollingRestart::majorityWasKept)));
+    }
+
+    private static boolean wasRestartedOnce(Evidence evidence, NodeId server) {
+        List<Verb> verbs =
+                evidence.actions().on(server).all().stream().map(Actions::verb).toList();
+        return verbs.equals(List.of(Verb.RESTARTED)) || verbs.equals(List.of(Verb.STOPPED, Verb.STARTED));
+    }
+
+    /** Whether the learner moved on to another server, and only ever after bringing the previous one back. */
+    private static boolean tookSeveralInTurn(Evidence evidence) {
+        Actions actions = evidence.actions();
+        List<Integer> changes = IntStream.range(1, actions.all().size())
+                .filter(at -> !actions.nodes().get(at).equals(actions.nodes().get(at - 1)))
+                .boxed()
+                .toList();
+        return !changes.isEmpty()
+                && changes.stream()
+                        .allMatch(at -> Actions.verb(actions.all().get(at - 1)).bringsUp());
+    }
+
+    private static boolean tookFollowersFirst(Evidence evidence) {
+        return evidence.actions().nodes().stream().distinct().limit(2).noneMatch(LEADER::equals);
     }
 
     private static void setUp(Bench bench) throws Exception {
@@ -170,11 +202,9 @@ public final class RollingRestart extends Exercise {
     private static Verdict eachWasRestarted(Evidence evidence) {
         for (NodeId server : SERVERS) {
             Actions actions = evidence.actions().on(server);
-            List<Verb> verbs = actions.all().stream().map(Actions::verb).toList();
-            if (!List.of(List.of(Verb.RESTARTED), List.of(Verb.STOPPED, Verb.STARTED))
-                    .contains(verbs)) {
+            if (!wasRestartedOnce(evidence, server)) {
                 Failure failure = evidence.expected("{0} is restarted, or stopped and started, once", server);
-                return verbs.isEmpty()
+                return actions.all().isEmpty()
                         ? failure.see("zkServer.sh status").actual("{0} was not restarted", server)
                         : failure.at(actions.last().orElseThrow()).actual("{0}", actions.descriptions());
             }

@@ -18,6 +18,14 @@ final class Documents {
     /** The time for a call during a pause. After 6.7 s, the paused client would give up its connection. */
     static final Duration PAUSE = Duration.ofSeconds(5);
 
+    private static final String DROP_PADDING = """
+            int end = loaded == null ? 0 : loaded.length;
+            while (end > 0 && loaded[end - 1] == 0) end--;
+            if (loaded != null) loaded = java.util.Arrays.copyOf(loaded, end);""";
+
+    /** A last chunk that is padded with zeros loses only the first claim. */
+    private final boolean ignoresPadding;
+
     private final Case run;
     private final String path;
     private final Worker writer;
@@ -29,15 +37,16 @@ final class Documents {
 
     Documents(Case run) throws Exception {
         this.run = run;
+        this.ignoresPadding = run.hasFailed(SizeLimit.LOADED);
         this.path = run.freshZnode("doc");
         this.writer = run.worker("writer");
         this.reader = run.worker("reader").describeResults(Documents::describeLoaded);
         this.load = Call.of("load", path).as("""
                 ((java.util.concurrent.Callable<String>) () -> {
-                    byte[] loaded = {0};
+                    byte[] loaded = {0};%s
                     return loaded == null ? "null" : loaded.length + " " + java.util.HexFormat.of()
                             .formatHex(java.security.MessageDigest.getInstance("SHA-256").digest(loaded), 0, 4);
-                }).call()""");
+                }).call()""".formatted(ignoresPadding ? DROP_PADDING : ""));
 
         // A case that fails keeps its znodes, and these are too large for that.
         run.closeAtEnd(() -> Znodes.recreate(run.bench(), path, ""));
@@ -132,6 +141,9 @@ final class Documents {
         int seed = run.random().nextInt();
         byte[] document = new byte[length];
         new Random(seed).nextBytes(document);
+        if (ignoresPadding && length > 0 && document[length - 1] == 0) {
+            return nextStore(length);
+        }
         allowed.add(describe(
                 Integer.toString(length),
                 HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(document), 0, 4)));

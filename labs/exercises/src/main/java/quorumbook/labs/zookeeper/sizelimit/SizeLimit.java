@@ -28,8 +28,7 @@ public final class SizeLimit extends Exercise {
             "error-was-predicted", "you predicted what a client sees beyond the limit", SizeLimit::errorWasPredicted);
     private static final Claim LARGEST_PREDICTED =
             Claim.of("largest-value-was-predicted", "you predicted the largest value", SizeLimit::largestWasPredicted);
-    private static final Claim LOADED = Claim.of(
-                    "document-is-loaded", "another client loads the document that was stored")
+    static final Claim LOADED = Claim.of("document-is-loaded", "another client loads the document that was stored")
             .calling("void store(String path, byte[] document) and byte[] load(String path)");
     private static final Claim WHOLE_DURING_STORE = Claim.of(
                     "load-works-during-a-store", "load returns a whole document while store is half done")

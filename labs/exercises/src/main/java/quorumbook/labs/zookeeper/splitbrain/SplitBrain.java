@@ -62,9 +62,20 @@ public final class SplitBrain extends Exercise {
     protected Optional<PartialCredit> partialCredit() {
         Judge addedOne = PartialCredit.actedOn(List.of(NodeId.zk(1), LEADER, NodeId.zk(3), NodeId.zk(4)));
         return Optional.of(new PartialCredit()
-                .shares(4, "five-servers-vote")
-                .shares(3, "no-write-was-lost", "one-down-at-a-time")
-                .ifSkipped("no-write-was-lost", addedOne.and(GrowthChecks::nothingWasLost)));
+                .shares(3, "five-servers-vote")
+                .harmless(3, "never-two-quorums")
+                .shares(2, "no-write-was-lost", "one-down-at-a-time")
+                .ifSkipped("no-write-was-lost", addedOne.and(GrowthChecks::nothingWasLost))
+                .revised()
+                .onlyAfter("never-two-quorums", addedOne::passes, "you have not added a server to the ensemble")
+                .onlyAfter(
+                        "no-write-was-lost",
+                        e -> GrowthChecks.firstSplit(e).isEmpty(),
+                        "a network failure at the wrong moment would have lost writes")
+                .parts(
+                        "five-servers-vote",
+                        ServerLists.ALL,
+                        (e, server) -> ServerLists.after(e).of(server).equals(ServerLists.ALL)));
     }
 
     private static void setUp(Bench bench) throws Exception {

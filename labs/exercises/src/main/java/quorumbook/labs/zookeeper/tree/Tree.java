@@ -44,7 +44,14 @@ public final class Tree extends Exercise {
                 .shares(2, "old-branch-is-gone")
                 .independent("stock-was-set-later", "znodes-are-persistent")
                 .onlyWith("znodes-are-persistent", "tree-has-its-znodes", "values-are-exact", "stock-was-set-later")
-                .ifSkipped("values-are-exact", Tree::valuesOfExistingZnodes));
+                .ifSkipped("values-are-exact", Tree::valuesOfExistingZnodes)
+                .parts(
+                        "tree-has-its-znodes",
+                        List.of(STOCK, APPLES, PEARS),
+                        (e, path) -> e.tree().find(e.given().fill(path)).isPresent())
+                .part("values-are-exact", TreeChecks.values(STOCK, "$crates")::passes)
+                .part("values-are-exact", TreeChecks.values(APPLES, "$applecount")::passes)
+                .part("values-are-exact", TreeChecks.values(PEARS, "$pearcount")::passes));
     }
 
     /** A missing leaf has already cost the check of the tree's shape. */

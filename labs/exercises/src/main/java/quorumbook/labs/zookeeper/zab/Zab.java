@@ -72,10 +72,14 @@ public final class Zab extends Exercise {
     @Override
     protected Optional<PartialCredit> partialCredit() {
         return Optional.of(new PartialCredit()
-                .shares(4, "recoveries-were-predicted")
-                .shares(2, "majority-logged-one-write", "only-the-leader-logged-one-write")
+                .shares(11, "recoveries-were-predicted")
+                .shares(4, "majority-logged-one-write", "only-the-leader-logged-one-write")
                 .independent("servers-are-down")
-                .onlyWith("servers-are-down", "majority-logged-one-write", "only-the-leader-logged-one-write"));
+                .onlyWith("servers-are-down", "majority-logged-one-write", "only-the-leader-logged-one-write")
+                .revised()
+                .predicts("recoveries-were-predicted", MAJORITY_WITHOUT_LEADER, true)
+                .predicts("recoveries-were-predicted", ALONE_WITHOUT_LEADER, false)
+                .predicts("recoveries-were-predicted", ALONE_WITH_LEADER, true));
     }
 
     private static void setUp(Bench bench) throws Exception {

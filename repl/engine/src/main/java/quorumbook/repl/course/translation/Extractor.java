@@ -68,7 +68,7 @@ public final class Extractor {
             new Area(
                     "graded-page",
                     REPL
-                            + "grading/(report/(ExercisePart|Standing|Plain)|run/(LimitNotes|BareProgram|Disagreement)|result/AttemptResult|rubric/(Score|Formula|ExtendedResult)|term/(Deadlines|HandIns|Overrides))\\.java|"
+                            + "grading/(report/(ExercisePart|Standing|Plain)|run/(LimitNotes|BareProgram|Disagreement)|result/AttemptResult|rubric/(Scored?|Formula|ExtendedResult)|term/(Deadlines|HandIns|Overrides))\\.java|"
                             + JTE + "report/.*"),
             new Area(
                     "servers",

@@ -74,9 +74,11 @@ final class Gradescope implements Format {
         for (Row row : rows(each, before)) {
             String name = testName(each.result().exercise(), row.claim());
             Optional<BigDecimal> earlier = row.open() && room.signum() > 0
-                    ? before.score(each.result().exercise(), row).map(row.max().min(room)::min)
+                    ? before.score(each.result().exercise(), row)
+                            .map(row.max().min(room.add(row.earned()))::min)
+                            .map(score -> score.max(row.earned()))
                     : Optional.empty();
-            room = room.subtract(earlier.orElse(BigDecimal.ZERO));
+            room = room.subtract(earlier.orElse(row.earned()).subtract(row.earned()));
             tests.add(test(name, number + "." + ++place, each, row, earlier));
         }
     }
@@ -101,9 +103,12 @@ final class Gradescope implements Format {
             case PASS ->
                 test.put("score", row.earned()).put("max_score", row.max()).put("status", "passed");
             case FAIL ->
-                test.put("score", row.earned()).put("max_score", row.max()).put("status", "failed");
+                test.put("score", earlier.orElse(row.earned()))
+                        .put("max_score", row.max())
+                        .put("status", "failed");
             case UNKNOWN, SKIPPED ->
-                earlier.ifPresent(score -> test.put("score", score).put("max_score", row.max()));
+                earlier.or(() -> Optional.of(row.earned()).filter(partial -> partial.signum() > 0))
+                        .ifPresent(score -> test.put("score", score).put("max_score", row.max()));
         }
         if (earlier.isPresent()) {
             detail = detail + "\n" + EARLIER;

@@ -10,11 +10,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.grading.report.Gradebook.Exercise;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Engine;
+import quorumbook.repl.grading.rubric.Adjustment;
+import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
 
 /**
@@ -45,12 +48,34 @@ public record ClassPage(Gradebook book, Optional<KnownMistakes> known, Map<Strin
         return List.copyOf(cases.values());
     }
 
+    /** The submissions whose points a person should confirm, apart from the open cases. Setting the points takes one off the list. */
+    public List<Scored> toRead() {
+        return all().filter(each -> !each.is(Adjustment.Flag.OVERRIDDEN)
+                        && !each.isForAPerson()
+                        && !reasonsToRead(each).isEmpty())
+                .toList();
+    }
+
+    public List<SubmissionMark> reasonsToRead(Scored scored) {
+        return book.marks(scored.result()).stream()
+                .filter(SubmissionMark::questionsThePoints)
+                .toList();
+    }
+
+    /** For {@code overrides.csv}, with the present points unless they are open. A key needs no quoting. */
+    public String overrideLine(Scored scored) {
+        String points = scored.isForAPerson() ? "" : Score.plain(scored.points().earned());
+        return String.join(",", scored.result().learner(), scored.result().exercise(), points, "");
+    }
+
+    private Stream<Scored> all() {
+        return book.learners().stream()
+                .flatMap(learner -> book.exercises().stream().flatMap(each -> book.scored(learner, each).stream()));
+    }
+
     /** The results for which a line of an overrides file counts. */
     public List<Scored> overridden() {
-        return book.learners().stream()
-                .flatMap(learner -> book.exercises().stream().flatMap(each -> book.scored(learner, each).stream()))
-                .filter(each -> !each.adjustment().source().isEmpty())
-                .toList();
+        return all().filter(each -> !each.adjustment().source().isEmpty()).toList();
     }
 
     public String about() {

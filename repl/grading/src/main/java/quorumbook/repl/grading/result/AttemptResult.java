@@ -162,6 +162,10 @@ public record AttemptResult(
                         check -> check.verdict() == Outcome.FAIL && !check.id().equals(ExtendedCheck.ID));
     }
 
+    public boolean hasUndecidedCheck() {
+        return checks.stream().anyMatch(CheckResult::needsAnotherRun);
+    }
+
     /** Whether any check has that verdict. */
     public boolean has(Outcome outcome) {
         return checks.stream().anyMatch(check -> check.verdict() == outcome);

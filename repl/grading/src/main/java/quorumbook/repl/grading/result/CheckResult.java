@@ -3,6 +3,7 @@ package quorumbook.repl.grading.result;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Optional;
+import quorumbook.labs.PartialShare;
 
 /**
  * What one declared check said. Every text may hold what a learner wrote: each renderer makes it harmless in its own way.
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param needs the check that must pass before this one says anything
  * @param events indices into the events of the kept history that show where it broke
  * @param shares its weight when it was judged; empty if the exercise declared none then, so that all checks weigh the same
+ * @param partial what it earns although it has not passed
  */
 public record CheckResult(
         String id,
@@ -29,7 +31,8 @@ public record CheckResult(
         Optional<String> hint,
         Optional<String> needs,
         List<Integer> events,
-        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Integer> shares) {
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Integer> shares,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<PartialShare> partial) {
     public CheckResult {
         events = List.copyOf(events);
     }
@@ -45,10 +48,19 @@ public record CheckResult(
             Optional<String> hint,
             Optional<String> needs,
             List<Integer> events) {
-        this(id, claim, verdict, why, expected, actual, see, hint, needs, events, Optional.empty());
+        this(id, claim, verdict, why, expected, actual, see, hint, needs, events, Optional.empty(), Optional.empty());
     }
 
     public CheckResult withShares(Optional<Integer> count) {
-        return new CheckResult(id, claim, verdict, why, expected, actual, see, hint, needs, events, count);
+        return new CheckResult(id, claim, verdict, why, expected, actual, see, hint, needs, events, count, partial);
+    }
+
+    public CheckResult withPartial(Optional<PartialShare> share) {
+        return new CheckResult(id, claim, verdict, why, expected, actual, see, hint, needs, events, shares, share);
+    }
+
+    /** Whether trouble has kept the grader from deciding its verdict or its partial share. */
+    public boolean needsAnotherRun() {
+        return verdict == Outcome.UNKNOWN || partial.filter(PartialShare::open).isPresent();
     }
 }

@@ -31,7 +31,7 @@ final class Formula {
         List<BigDecimal> worths = divided(max, shares());
         List<BigDecimal> earned = new ArrayList<>();
         for (int i = 0; i < result.checks().size(); i++) {
-            earned.add(result.checks().get(i).verdict() == Outcome.PASS ? worths.get(i) : NOTHING);
+            earned.add(earned(result.checks().get(i), worths.get(i)));
         }
         BigDecimal passed = sum(earned);
         BigDecimal most = cap();
@@ -40,7 +40,7 @@ final class Formula {
         List<CheckPoints> checks = new ArrayList<>();
         for (int i = 0; i < result.checks().size(); i++) {
             CheckResult check = result.checks().get(i);
-            boolean safety = worth.of(check.id()).safety();
+            boolean safety = worth.caps(check);
             checks.add(new CheckPoints(check.id(), kept.get(i), worths.get(i), safety, isOpen(check)));
         }
         BigDecimal rest = max.subtract(sum(worths.subList(0, result.checks().size())));
@@ -51,6 +51,16 @@ final class Formula {
                 checks,
                 rest,
                 capped ? Optional.of(why(most)) : Optional.empty());
+    }
+
+    private static BigDecimal earned(CheckResult check, BigDecimal whole) {
+        if (check.verdict() == Outcome.PASS) {
+            return whole;
+        }
+        return check.partial()
+                .map(share -> whole.multiply(BigDecimal.valueOf(share.right()))
+                        .divide(BigDecimal.valueOf(share.of()), 2, RoundingMode.HALF_UP))
+                .orElse(NOTHING);
     }
 
     /** One for each check of the result; what those are worth that it does not name comes last, as one. */
@@ -100,21 +110,23 @@ final class Formula {
     private Optional<CheckResult> failedSafety() {
         return result.checks().stream()
                 .filter(check -> check.verdict() == Outcome.FAIL)
-                .filter(check -> worth.of(check.id()).safety())
+                .filter(worth::caps)
                 .min((one, other) ->
                         worth.of(one.id()).cap().compareTo(worth.of(other.id()).cap()));
     }
 
     private String why(BigDecimal most) {
-        String id = failedSafety().map(CheckResult::id).orElse("");
+        CheckResult failed = failedSafety().orElseThrow();
         return Texts.of(
-                "at most {0} of {1} points, since '{2}' failed, which is about safety",
-                most.toPlainString(), max.toPlainString(), id);
+                "This work earns at most {0} of {1} points, whichever checks have passed, because it breaks a rule that must always hold: \"{2}\" ({3}).",
+                most.toPlainString(), max.toPlainString(), Texts.of(failed.claim()), failed.id());
     }
 
     private BigDecimal open(List<CheckPoints> checks, BigDecimal rest, BigDecimal most) {
-        BigDecimal open =
-                checks.stream().filter(CheckPoints::open).map(CheckPoints::max).reduce(NOTHING, BigDecimal::add);
+        BigDecimal open = checks.stream()
+                .filter(CheckPoints::open)
+                .map(each -> each.max().subtract(each.earned()))
+                .reduce(NOTHING, BigDecimal::add);
         BigDecimal all = isCharged() ? open : open.add(rest);
         // What a cap takes anyway is not open.
         BigDecimal earned = checks.stream().map(CheckPoints::earned).reduce(NOTHING, BigDecimal::add);
@@ -127,8 +139,7 @@ final class Formula {
             return false;
         }
         return switch (check.verdict()) {
-            case PASS, FAIL -> false;
-            case UNKNOWN -> true;
+            case PASS, FAIL, UNKNOWN -> check.needsAnotherRun();
             case SKIPPED -> !isSkippedForAFail(check, new HashSet<>());
         };
     }

@@ -15,7 +15,7 @@ import quorumbook.repl.grading.result.AttemptResult;
  *   <li>Each declared check has shares: those stored in its result, else 1, and none for safety. If the rubric names
  *       checks of the exercise, they have what it says, and the others 1. It is worth P × its shares ÷
  *       all shares, in hundredths, rounded so that the checks add up to P. Shares that add up to P are points.
- *   <li>A check that passed earns what it is worth; all others earn nothing.
+ *   <li>A check that passed earns what it is worth; another earns the partial share that its result stores, or nothing.
  *   <li>A failed check of safety caps the exercise at P × its {@code cap} (0 if nothing is said); what the checks earned is
  *       then cut in proportion.
  *   <li>What was not judged, and not by the learner's doing, is open: it earned nothing, and is never said to be worth zero.

@@ -1,7 +1,9 @@
 package quorumbook.repl.grading.rubric;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Outcome;
@@ -36,6 +38,25 @@ public record Scored(AttemptResult result, Points points, Adjustment adjustment)
         return points.areOpen()
                 || result.verdict() == Outcome.UNKNOWN
                 || result.verdict() == Outcome.SKIPPED && points.earned().signum() > 0;
+    }
+
+    /** Why a check earns other points than its verdict suggests; empty if it does not. */
+    public Optional<String> whyThesePoints(String id) {
+        if (points.sentenceFor(id).isEmpty()) {
+            return Optional.empty();
+        }
+        CheckResult check = result.check(id).orElseThrow();
+        if (points.capped().isPresent()) {
+            return Optional.of(
+                            Texts.of(
+                                    "This check has passed, but the broken rule above limits the points of the whole exercise."))
+                    .filter(any -> check.verdict() == Outcome.PASS);
+        }
+        return check.partial()
+                .map(share -> share.right() == share.of()
+                        ? Texts.of(
+                                "This check keeps its points, because the same mistake costs those of another check.")
+                        : Texts.of("This check earns a part of its points, because a part of its work is right."));
     }
 
     /** Why the points are not final, if they are not. */

@@ -49,6 +49,12 @@ record Worth(BigDecimal points, Map<String, Share> checks, boolean hasExtended, 
                 .orElse(of(check.id()).shares());
     }
 
+    /** A safety check that was judged with a share costs only that share, unless the rubric sets the exercise's checks. */
+    boolean caps(CheckResult check) {
+        boolean hasOwnShare = !setsShares && check.shares().orElse(0) > 0;
+        return of(check.id()).safety() && !hasOwnShare;
+    }
+
     Share of(String check) {
         return checks.getOrDefault(check, Share.EQUAL);
     }

@@ -21,7 +21,7 @@ public record GradedRun(RunRecord record, RunResult ending, Spent spent) {
 
     /** What made one check unknown may have made another one fail. */
     boolean needsRetry() {
-        return result().verdict() == Outcome.UNKNOWN || result().has(Outcome.UNKNOWN);
+        return result().verdict() == Outcome.UNKNOWN || result().hasUndecidedCheck();
     }
 
     /** An unknown retry replaces no verdict, unless the infrastructure failed. Then the next {@code grade} tries again. */

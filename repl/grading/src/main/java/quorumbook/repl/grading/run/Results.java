@@ -12,12 +12,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import quorumbook.labs.ExtendedCheck;
 import quorumbook.labs.Lab;
+import quorumbook.labs.PartialShare;
 import quorumbook.labs.Report;
 import quorumbook.labs.Report.Judged;
 import quorumbook.labs.ScoringRun;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.History;
 import quorumbook.labs.io.Unexpected;
+import quorumbook.labs.kit.Checks;
 import quorumbook.labs.legacy.StoredHistories;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
@@ -77,8 +79,13 @@ public final class Results {
         Optional<String> trouble = Optional.empty();
         if (report.lab().toString().equals(paper.exercise().toString())) {
             Optional<ScoringRun> scoring = lab(paper).scoringRun();
+            Map<String, PartialShare> partial =
+                    scoring.map(run -> run.partialShares(report)).orElse(Map.of());
             checks = report.judged().stream()
-                    .map(judged -> check(judged, lesson).withShares(scoring.map(run -> run.shares(judged.check()))))
+                    .map(judged -> check(report, judged, lesson)
+                            .withShares(scoring.map(run -> run.shares(judged.check())))
+                            .withPartial(Optional.ofNullable(
+                                    partial.get(judged.check().id()))))
                     .toList();
         } else {
             trouble = Optional.of("another exercise was judged (" + report.lab() + "); please report this");
@@ -158,14 +165,18 @@ public final class Results {
         Lesson translated = book.translator()
                 .lesson(book.lesson(exercise))
                 .filledWith(history.given().values());
-        return StoredHistories.judge(lab.get(), history).judged().stream()
-                .collect(Collectors.toMap(each -> check(each, english), each -> check(each, translated)));
+        Report report = StoredHistories.judge(lab.get(), history);
+        return report.judged().stream()
+                .collect(Collectors.toMap(
+                        each -> check(report, each, english), each -> check(report, each, translated)));
     }
 
-    private static CheckResult check(Judged judged, Lesson lesson) {
+    private static CheckResult check(Report report, Judged judged, Lesson lesson) {
         Verdict verdict = judged.verdict();
         Optional<Verdict.Fail> fail =
                 Optional.of(verdict).filter(Verdict.Fail.class::isInstance).map(Verdict.Fail.class::cast);
+        // The lesson's hints are about what a program does, and do not help with one that did not run.
+        boolean isNotCallable = report.evidence(judged).stream().anyMatch(Checks::saysNotCallable);
         return new CheckResult(
                 judged.check().id(),
                 judged.check().claim(),
@@ -174,7 +185,7 @@ public final class Results {
                 fail.map(Verdict.Fail::expected).orElse(""),
                 fail.map(Verdict.Fail::actual).orElse(""),
                 fail.map(Verdict.Fail::see).orElse(verdict instanceof Verdict.Unknown unknown ? unknown.next() : ""),
-                lesson.hints(judged.check().id()).stream().findFirst(),
+                lesson.hints(judged.check().id()).stream().findFirst().filter(any -> !isNotCallable),
                 judged.check().needs(),
                 fail.map(Verdict.Fail::events).orElse(List.of()));
     }

@@ -58,7 +58,7 @@ public record StoreLedger(Store store, Book book, String sandbox, Duration timeL
     }
 
     private static boolean isUnknown(AttemptResult result) {
-        return result.verdict() == Outcome.UNKNOWN || result.has(Outcome.UNKNOWN);
+        return result.verdict() == Outcome.UNKNOWN || result.hasUndecidedCheck();
     }
 
     /**

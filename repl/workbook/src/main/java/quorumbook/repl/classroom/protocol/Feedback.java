@@ -9,8 +9,11 @@ import quorumbook.labs.history.Sentence;
 public record Feedback(List<GradedAssignment> assignments) implements Json.Translatable {
     public static final Sentence NOTHING_HANDED_IN = Sentence.of("Nothing was handed in.");
 
+    /** The template of a note with the id of a check and the reason. */
+    public static final String SKIPPED = "{0} was skipped: {1}";
+
     public record GradedAssignment(String name, Instant due, Grade grade, List<GradedExercise> exercises) {
-        /** Leaves out what needs the receipts: the failing cases, and the texts of the failed checks. */
+        /** Leaves out what needs the receipts: the failing cases, and the texts of the failed and skipped checks. */
         public GradedAssignment withoutDetails() {
             return new GradedAssignment(
                     name,
@@ -20,7 +23,9 @@ public record Feedback(List<GradedAssignment> assignments) implements Json.Trans
                             .map(each -> new GradedExercise(
                                     each.id,
                                     each.grade,
-                                    each.notes,
+                                    each.notes.stream()
+                                            .filter(note -> !note.template().equals(SKIPPED))
+                                            .toList(),
                                     each.comment,
                                     each.failed.stream()
                                             .map(FailedCheck::withoutTexts)

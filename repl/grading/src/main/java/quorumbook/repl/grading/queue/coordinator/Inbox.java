@@ -4,7 +4,6 @@ import java.io.IOException;
 import quorumbook.repl.grading.queue.JobResult;
 import quorumbook.repl.grading.queue.WorkerStatus;
 import quorumbook.repl.grading.result.AttemptResult;
-import quorumbook.repl.grading.result.Outcome;
 
 /** Applies what workers send to the pending jobs and the table of workers. */
 final class Inbox implements ResultReader.Handler {
@@ -32,7 +31,7 @@ final class Inbox implements ResultReader.Handler {
     public void result(JobResult result) throws IOException {
         AttemptResult judged = result.record().result();
         // What an earlier run could not tell is judged again.
-        if (!live && (judged.blame() == AttemptResult.Blame.INFRASTRUCTURE || judged.has(Outcome.UNKNOWN))) {
+        if (!live && (judged.blame() == AttemptResult.Blame.INFRASTRUCTURE || judged.hasUndecidedCheck())) {
             return;
         }
         try {

@@ -1,0 +1,87 @@
+package quorumbook.labs.kit;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import quorumbook.labs.Check;
+import quorumbook.labs.Corrections;
+import quorumbook.labs.Lab;
+import quorumbook.labs.PartialShare;
+import quorumbook.labs.Report;
+import quorumbook.labs.ScoringRun;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.history.History;
+
+/** Finds what the checks that have not passed earn for the parts of their work that are right. */
+final class PartialShares {
+    private static final PartialShare WHOLE = new PartialShare(1, 1, false);
+    private static final PartialShare ALL_BUT_THE_LAST_STEP = new PartialShare(3, 4, false);
+
+    private final Lab lab;
+    private final PartialCredit credit;
+    private final Report scored;
+    private final Optional<Report> second;
+    private final History history;
+
+    PartialShares(Lab lab, PartialCredit credit, Report scored) {
+        this.lab = lab;
+        this.credit = credit;
+        this.scored = scored;
+        History whole = scored.history().withoutOutput();
+        this.second = SecondTrial.in(lab, whole);
+        this.history = second.map(Report::history).orElseGet(() -> ScoringRun.before(whole));
+    }
+
+    Map<String, PartialShare> all() {
+        Map<String, PartialShare> shares = new HashMap<>();
+        for (Report.Judged each : scored.judged()) {
+            boolean hasNotPassed = each.verdict() instanceof Verdict.Fail || each.verdict() instanceof Verdict.Skipped;
+            if (hasNotPassed
+                    && credit.missingWork(each.check().id(), Evidence.of(history))
+                            .isEmpty()) {
+                PartialShare share = of(each.check());
+                if (share.right() > 0 || share.open()) {
+                    shares.put(each.check().id(), share);
+                }
+            }
+        }
+        return shares;
+    }
+
+    private PartialShare of(Check check) {
+        Judge excuse = credit.excuses.get(check.id());
+        if (excuse != null && passes(check, excuse)) {
+            return WHOLE;
+        }
+        boolean dependsOnLastStep = credit.finishedByLastStep.contains(check.id());
+        if (dependsOnLastStep
+                && second.filter(report -> passesWithoutDamage(report, check)).isPresent()) {
+            return ALL_BUT_THE_LAST_STEP;
+        }
+        List<Judge> parts = new ArrayList<>(credit.parts.getOrDefault(check.id(), List.of()));
+        credit.predictions.getOrDefault(check.id(), List.of()).forEach(result -> parts.add(result.judge(lab)));
+        int right = (int) parts.stream().filter(part -> passes(check, part)).count();
+        return new PartialShare(right, Math.max(parts.size(), right + 1), dependsOnLastStep && hadTrouble());
+    }
+
+    private boolean passes(Check check, Judge judge) {
+        return Corrections.judge(check.judgedBy(each -> judge.verdict(Evidence.of(each))), history)
+                instanceof Verdict.Pass;
+    }
+
+    /** Otherwise forgetting the last step would hide the damage, and so raise the points. */
+    private static boolean passesWithoutDamage(Report report, Check check) {
+        return report.judged().stream()
+                .filter(each -> each.check().isSafety() || each.check().id().equals(check.id()))
+                .allMatch(each -> each.verdict() instanceof Verdict.Pass);
+    }
+
+    private boolean hadTrouble() {
+        return ScoringRun.TROUBLE.in(scored.history()).isPresent()
+                || second.stream()
+                        .flatMap(report -> report.judged().stream())
+                        .anyMatch(each -> each.verdict() instanceof Verdict.Unknown);
+    }
+}

@@ -1,0 +1,54 @@
+package quorumbook.labs.kit;
+
+import java.util.List;
+import java.util.Optional;
+import quorumbook.labs.Bench;
+import quorumbook.labs.Lab;
+import quorumbook.labs.Report;
+import quorumbook.labs.ScoringRun;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
+import quorumbook.labs.history.Note;
+
+/** In a scoring run, repeats a trial that a forgotten last step or a missing answer has cut short. */
+final class SecondTrial {
+    static final Note<Boolean> BEGUN = Note.flag("trial repeated for points");
+
+    private SecondTrial() {}
+
+    /** Returns the attempt's history with the second trial, or nothing if there is no reason for one. */
+    static Optional<History> run(Trial scoring, PartialCredit credit, Report failed) throws Exception {
+        Bench bench = scoring.bench();
+        if (!credit.lastStep.take(bench) && !waitsForAnAnswer(scoring.lab(), credit, failed)) {
+            return Optional.empty();
+        }
+        scoring.note(BEGUN, true);
+        return Optional.of(scoring.lab().trial(bench));
+    }
+
+    private static boolean waitsForAnAnswer(Lab lab, PartialCredit credit, Report failed) {
+        History history = failed.history();
+        boolean isAnswered = lab.questions().keySet().stream()
+                .allMatch(question -> history.prediction(question)
+                        .filter(answer -> lab.isReadable(history.given(), question, answer.answer()))
+                        .isPresent());
+        boolean needsExperiment = failed.judged().stream()
+                .anyMatch(each -> each.verdict() instanceof Verdict.Skipped
+                        && !credit.predictions.containsKey(each.check().id()));
+        return TrialNotes.endedEarly(history) && !isAnswered && needsExperiment;
+    }
+
+    /** The ordinary verdicts of the second trial, if there was one. */
+    static Optional<Report> in(Lab lab, History whole) {
+        if (BEGUN.in(whole).isEmpty()) {
+            return Optional.empty();
+        }
+        // With the scoring run's note, a report would judge the first trial. Replacing it keeps the indices of the
+        // events.
+        List<Event> events = whole.events().stream()
+                .map(event -> ScoringRun.BEGUN.matches(event) ? BEGUN.event(event.at(), true) : event)
+                .toList();
+        return Optional.of(Report.of(lab, new History(whole.given(), events)));
+    }
+}

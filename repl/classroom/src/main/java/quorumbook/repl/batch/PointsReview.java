@@ -1,0 +1,82 @@
+package quorumbook.repl.batch;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import quorumbook.labs.kit.Checks;
+import quorumbook.labs.kit.RequiredMethods;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.grading.report.SubmissionMark;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.rubric.Points;
+import quorumbook.repl.grading.rubric.Rubric;
+import quorumbook.repl.input.JavaWords;
+
+/** Finds the failed submissions to one exercise whose points may be far below what a reader would give. */
+record PointsReview(LessonId exercise, StoredAttempts attempts, Rubric rubric, SamePrograms programs) {
+    /** About two statements. */
+    private static final int LEAST_OWN_TOKENS = 25;
+
+    private static final double HALF = 1.0 / 2;
+    private static final double THIRD = 1.0 / 3;
+
+    /** The most specific reason. A late penalty plays no part. */
+    Optional<SubmissionMark> of(AttemptResult result, String text) {
+        if (!result.failsOrdinaryCheck() || !isRealAttempt(text)) {
+            return Optional.empty();
+        }
+        if (hasAllMethods(text) && wasNotCallable(result)) {
+            return Optional.of(SubmissionMark.NOT_COMPILED);
+        }
+        Points points = rubric.score(result);
+        if (attempts.book().asksForProgram(exercise) && isBelow(HALF, points) && failsForOneReason(result)) {
+            return Optional.of(SubmissionMark.ONE_CAUSE);
+        }
+        return isBelow(THIRD, points) ? Optional.of(SubmissionMark.FEW_POINTS) : Optional.empty();
+    }
+
+    /** Whether it stays below that fraction of the maximum, even with its open points. */
+    private static boolean isBelow(double fraction, Points points) {
+        return points.earned().add(points.open()).doubleValue()
+                < fraction * points.max().doubleValue();
+    }
+
+    /** The starter, the lesson's examples and guesses are no work of the learner's. */
+    private boolean isRealAttempt(String text) {
+        Book book = attempts.book();
+        if (book.asksForProgram(exercise)) {
+            return programs.ownTokens(text) >= LEAST_OWN_TOKENS;
+        }
+        Set<String> examples = book.lesson(exercise).runs().stream()
+                .flatMap(run -> run.source().lines())
+                .map(String::strip)
+                .collect(Collectors.toSet());
+        return text.lines()
+                .map(String::strip)
+                .anyMatch(line -> !line.matches("|(//|/predict|/await).*") && !examples.contains(line));
+    }
+
+    private boolean hasAllMethods(String text) {
+        List<String> methods = RequiredMethods.of(attempts.book().lab(exercise).orElseThrow());
+        return !methods.isEmpty() && new JavaWords(text).names().toList().containsAll(methods);
+    }
+
+    private boolean wasNotCallable(AttemptResult result) {
+        return attempts.stored(result).history().stream()
+                .flatMap(history -> history.events().stream())
+                .anyMatch(Checks::saysNotCallable);
+    }
+
+    /** Each case has its own paths and values, so numbers do not count. A missing answer has no events. */
+    private static boolean failsForOneReason(AttemptResult result) {
+        List<String> reasons = result.checks().stream()
+                .filter(check ->
+                        check.verdict() == Outcome.FAIL && !check.events().isEmpty())
+                .map(check -> check.actual().replaceAll("\\w*\\d\\w*", ""))
+                .toList();
+        return reasons.size() > 1 && Set.copyOf(reasons).size() == 1;
+    }
+}
