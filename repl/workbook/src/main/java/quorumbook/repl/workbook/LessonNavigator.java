@@ -79,7 +79,7 @@ public final class LessonNavigator {
         Standing.Lesson was = standing.lesson(last.get().toString()).orElseThrow();
         Page page = open(last.get(), was.seed(), savedStep(last.get())).then(offerEarlierInputs());
         Page solved = solvedNote(last.get());
-        if (current.offersRestore() && host.screen().isAttended()) {
+        if (current.offer().offersRestore() && host.screen().isAttended()) {
             return Page.writing()
                     .line(Span.strong(Message.of(
                             "Welcome back. You left an exercise unfinished: {0}",
@@ -92,7 +92,7 @@ public final class LessonNavigator {
                     .done();
         }
         if (!solved.isEmpty()) {
-            current.offer("/next");
+            current.offer().set("/next");
             return solved.then(page);
         }
         boolean begun = current.session().hasLab()
@@ -162,7 +162,7 @@ public final class LessonNavigator {
                 earlier.map(Standing.Lesson::seed).orElseGet(seeds::getAsLong),
                 step.orElse(earlier.map(any -> savedStep(id)).orElse(0)));
         suspended = unfinished;
-        suspended.ifPresent(OpenLesson::saveFiles);
+        suspended.ifPresent(kept -> kept.autosave().saveFiles());
         if (suspended.isEmpty()) {
             lesson.session().start();
         }
@@ -195,8 +195,8 @@ public final class LessonNavigator {
 
     private Page returnTo(LessonId id) {
         Page page = visit(id, OptionalInt.empty(), true);
-        if (!solvedNote(id).isEmpty() && !current.hasUnfinishedWork() && !current.offersRestore()) {
-            current.offer("/next");
+        if (!solvedNote(id).isEmpty() && !current.hasUnfinishedWork() && !current.offer().offersRestore()) {
+            current.offer().set("/next");
         }
         return page;
     }
@@ -253,7 +253,7 @@ public final class LessonNavigator {
                 .filter(lesson -> lesson.id().equals(id) && (lesson.hasUnfinishedWork() || inputs.isEmpty()))
                 .findFirst();
         if (open.isPresent()) {
-            return open.get().work();
+            return open.get().handIn().work();
         }
         long seed = data.progress()
                 .standing()
@@ -265,7 +265,7 @@ public final class LessonNavigator {
         stored.session()
                 .typed()
                 .addStored(EndMarks.read(lines, new InputReader(host.interpreters()::isUnfinished).split(lines)));
-        return stored.work()
+        return stored.handIn().work()
                 .map(work ->
                         work + PromptVerdict.in(lines).map(PromptVerdict::line).orElse(""));
     }
@@ -307,8 +307,8 @@ public final class LessonNavigator {
 
     private Page offerEarlierInputs() {
         current.setEarlierInputs(data.unfinished().of(current.id()));
-        current.earlierInputs().ifPresent(current::offerRestore);
-        return current.offersRestore()
+        current.earlierInputs().ifPresent(current.offer()::offerRestore);
+        return current.offer().offersRestore()
                 ? note("You left this exercise unfinished. /restore runs your lines again.")
                 : Page.empty();
     }
@@ -332,7 +332,7 @@ public final class LessonNavigator {
                         .matches("(?i)y|yes")) {
             throw new StartDeclinedException(howToReturn(lesson));
         }
-        lesson.saveFiles();
+        lesson.autosave().saveFiles();
         suspended = Optional.empty();
     }
 

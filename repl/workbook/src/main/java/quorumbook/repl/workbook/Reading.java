@@ -153,7 +153,8 @@ public final class Reading {
                         .filter(each -> each.isSaved() && each != Command.PREDICT)
                         .isPresent();
         if (remaining.contains(text)) {
-            offer += remaining.indexOf(text) + 1;
+            // The check stays on offer, because it may have failed.
+offer += remaining.indexOf(text) + (text.equals("/check") ? 0 : 1);
             inputsSinceOffer = 0;
         } else if (isWork && ++inputsSinceOffer >= INPUTS_TO_DECLINE) {
             offer += remaining.contains("/check") ? remaining.indexOf("/check") : remaining.size();

@@ -46,7 +46,7 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
                     "/check does not take \"{0}\". Type /check, /check details or /check extended.", words.text()));
         }
         if (workbook.openProgram().isEmpty() || CheckCommand.repeatsLastReport(workbook.session(), words)) {
-            return withOffer(workbook, checkAndSave(workbook, words, workbook.lesson()::work));
+            return withOffer(workbook, checkAndSave(workbook, words, workbook.lesson().handIn()::work));
         }
         SavedProgram program = SavedProgram.withUsedVariables(workbook);
         Page unsaved = workbook.openProgram().orElseThrow().unsavedNote();
@@ -64,7 +64,7 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
         }
         // The file may be saved again during the check, and only the checked text has passed.
         Reply reply = checkAndSave(
-                workbook, words, () -> Optional.of(workbook.lesson().submission(program.source())));
+                workbook, words, () -> Optional.of(workbook.lesson().handIn().submission(program.source())));
         Page page = reply.page().then(program.warnings()).then(unsaved);
         return withOffer(workbook, new Reply(page, reply.turn(), reply.scripts()));
     }
@@ -104,7 +104,7 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
                 .then(report.isSolved() ? DueDates.extendedReminder(workbook, lesson.id()) : Page.empty());
         // An exercise that was solved from another program leaves no work here.
         Optional<String> work =
-                repeats ? Optional.empty() : checkedWork.call().map(text -> lesson.noteVerdict(text, report));
+                repeats ? Optional.empty() : checkedWork.call().map(text -> lesson.handIn().noteVerdict(text, report));
         if (work.isPresent()) {
             page = page.then(GraderLevel.warning(workbook.book(), lesson.id(), work.get()));
             if (report.isSolved()) {

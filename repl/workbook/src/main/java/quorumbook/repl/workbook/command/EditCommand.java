@@ -81,7 +81,7 @@ final class EditCommand implements CommandHandler<Workbook> {
                     "Cannot write {0} ({1}).",
                     workbook.openProgram().orElseThrow().file().path(), Submission.why(e)));
         }
-        workbook.lesson().offer("/edit");
+        workbook.lesson().offer().set("/edit");
         return Reply.done(Page.of(Span.good("Your program is the starter again. /edit opens it.")));
     }
 
@@ -97,7 +97,7 @@ final class EditCommand implements CommandHandler<Workbook> {
                 Reply.done(Page.of(Span.plain(Texts.of(
                         "The editor did not change {0}.", program.file().name()))));
             case STILL_OPEN -> {
-                workbook.lesson().offer(workbook.lesson().checkCommand());
+                workbook.lesson().offer().set(workbook.lesson().offer().checkCommand());
                 yield Reply.done(
                         workbook.screen().isInPage()
                                 ? Page.of(Span.plain("The editor saves your program as you type. /check tests it."))

@@ -27,10 +27,10 @@ final class FailureOffer {
             return Page.empty();
         }
         if (hasDesktop && !workbook.screen().isInPage()) {
-            workbook.lesson().offer(COMMAND);
+            workbook.lesson().offer().set(COMMAND);
             return Page.of(Span.strong("Press Enter to step through the failing case in your browser."));
         }
-        workbook.openProgram().ifPresent(any -> workbook.lesson().offer("/edit"));
+        workbook.openProgram().ifPresent(any -> workbook.lesson().offer().set("/edit"));
         if (workbook.screen().isInPage()) {
             return Page.empty();
         }

@@ -17,7 +17,7 @@ final class NavigationCommands {
     static Reply next(Workbook workbook) {
         Optional<Page> next = workbook.navigator().next();
         if (next.isEmpty()) {
-            workbook.lesson().offer("/progress");
+            workbook.lesson().offer().set("/progress");
         }
         return Reply.done(next.or(() -> endOfCorePath(workbook))
                 .orElse(Page.of(Span.good("That was the last lesson. /lessons shows which ones you have solved."))));

@@ -48,7 +48,7 @@ public final class PromptConversation implements Conversation, AutoCloseable {
     public Optional<String> offered() {
         return workbook.playground().isPresent()
                 ? Optional.empty()
-                : workbook.lesson().offered();
+                : workbook.lesson().offer().line();
     }
 
     @Override

@@ -66,7 +66,7 @@ final class SavedProgram {
             return Page.empty();
         }
         lesson.session().forgetReport();
-        lesson.offer("/edit");
+        lesson.offer().set("/edit");
         Screen screen = lesson.session().screen();
         if (screen.isInPage()) {
             screen.edit(program.file().path(), errors.get(0).line(), List.of());
@@ -82,7 +82,7 @@ final class SavedProgram {
         if (!errors.isEmpty()) {
             return Reply.failed(errors);
         }
-        lesson.endOffer();
+        lesson.offer().end();
         lesson.session()
                 .screen()
                 .show(Page.of(Span.good(Texts.of(

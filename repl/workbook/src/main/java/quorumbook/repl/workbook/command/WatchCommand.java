@@ -152,7 +152,7 @@ final class WatchCommand implements CommandHandler<Workbook> {
 
         private Optional<String> textUnlessEnter() {
             boolean opensPage = workbook.screen().takeEnter()
-                    && workbook.lesson().offered().equals(Optional.of(FailureOffer.COMMAND));
+                    && workbook.lesson().offer().line().equals(Optional.of(FailureOffer.COMMAND));
             return opensPage ? Optional.empty() : Optional.of(text());
         }
 

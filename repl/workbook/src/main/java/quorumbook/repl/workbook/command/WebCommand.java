@@ -59,7 +59,7 @@ final class WebCommand implements CommandHandler<Workbook>, AutoCloseable {
             return Reply.refused("Type /web, /web --no-open or /web stop.");
         }
         boolean showsFailure =
-                workbook.playground().isEmpty() && workbook.lesson().takeOffer(FailureOffer.COMMAND);
+                workbook.playground().isEmpty() && workbook.lesson().offer().take(FailureOffer.COMMAND);
         if (page.isEmpty()) {
             workbook.screen().busy("starting the page");
             page = Optional.of(LivePage.start(workbook, clicks, conversation));

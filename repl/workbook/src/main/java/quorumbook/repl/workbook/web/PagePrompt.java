@@ -133,8 +133,8 @@ final class PagePrompt {
     /** As after the terminal's editor, Enter now checks the program. */
     void programSaved() throws InterruptedException {
         Optional<CourseState> unused = ifIdle(idle -> {
-            if (workbook.lesson().takeOffer("/edit")) {
-                workbook.lesson().offer(workbook.lesson().checkCommand());
+            if (workbook.lesson().offer().take("/edit")) {
+                workbook.lesson().offer().set(workbook.lesson().offer().checkCommand());
             }
             course = CourseState.of(workbook, idle, links);
             return course;

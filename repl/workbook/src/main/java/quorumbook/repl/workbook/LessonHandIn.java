@@ -1,0 +1,81 @@
+package quorumbook.repl.workbook;
+
+import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.file.AnswerNote;
+import quorumbook.labs.Report;
+import java.util.Optional;
+import quorumbook.repl.attempt.PromptVerdict;
+import java.util.List;
+import quorumbook.repl.input.ProgramSource;
+import quorumbook.repl.workbook.handin.HandInLines;
+import quorumbook.repl.workbook.program.ProgramSubmission;
+import quorumbook.repl.input.InputReader;
+/** Writes the attempt at an open lesson as a file to hand in. */
+public final class LessonHandIn {
+    private final OpenLesson lesson;
+    private final LearnerData data;
+
+    /** The work as it was checked last, and what the check said about it. */
+    private Optional<Checked> checked = Optional.empty();
+
+    private record Checked(String work, PromptVerdict verdict) {}
+
+
+    LessonHandIn(OpenLesson lesson, LearnerData data) {
+        this.lesson = lesson;
+        this.data = data;
+    }
+
+    /** The attempt as a file to hand in. */
+    public String submission() throws InterruptedException {
+        return lesson.program().isPresent() ? submission(lesson.program().get().saved()) : submission(SubmissionInputs.of(lesson));
+    }
+
+    /** The same, with that version of the program. */
+    public String submission(ProgramSource code) {
+        return withMarks(new ProgramSubmission(
+                        lesson.program().orElseThrow(), lesson.session(), lesson.reading().examples(), HandInLines.of(lesson.session().typed()))
+                .text(code, header()));
+    }
+
+    private String submission(List<String> inputs) {
+        return withMarks(header()
+                + InputReader.write(
+                        HandInLines.withGivenNames(inputs, lesson.session().given().values())));
+    }
+
+    private String withMarks(String text) {
+        String work =
+                HandInLines.withEndMarks(text, lesson.session().typed(), lesson.session().given().values());
+        return work
+                + checked.filter(last -> Submission.isSameWork(last.work(), work))
+                        .map(last -> last.verdict().line())
+                        .orElse("");
+    }
+
+    /** Returns the work with that report's verdict. Later hand-ins have the verdict too, for as long as the work is the same. */
+    public String noteVerdict(String work, Report report) {
+        Optional<PromptVerdict> verdict = PromptVerdict.of(report, lesson.program().isEmpty());
+        checked = verdict.map(each -> new Checked(work, each));
+        String line = verdict.map(PromptVerdict::line).orElse("");
+        lesson.autosave().saveVerdict(line);
+        return PromptVerdict.removedFrom(work) + line;
+    }
+
+    private String header() {
+        boolean opened = data.progress().standing().hasOpenedAnswer(lesson.id().toString());
+        return Submission.header(lesson.id(), lesson.session()) + (opened ? AnswerNote.OPENED : AnswerNote.NOT_OPENED).line();
+    }
+
+    /** Like {@link #submission()}, but empty if there is nothing to hand in. */
+    public Optional<String> work() throws InterruptedException {
+        if (lesson.program().isPresent()) {
+            boolean hasWork = data.programs().origin(lesson.id()).isPresent()
+                    || !lesson.session().typed().all().isEmpty();
+            return hasWork ? Optional.of(submission()) : Optional.empty();
+        }
+        List<String> inputs = SubmissionInputs.of(lesson);
+        return inputs.isEmpty() ? Optional.empty() : Optional.of(submission(inputs));
+    }
+
+}

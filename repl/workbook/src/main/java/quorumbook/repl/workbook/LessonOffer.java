@@ -1,0 +1,92 @@
+package quorumbook.repl.workbook;
+
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.labs.Report;
+import quorumbook.labs.Verdict;
+import java.util.Optional;
+import quorumbook.repl.workbook.program.ProgramSubmission;
+import quorumbook.repl.input.InputReader;
+/** Decides what Enter, and the page's main button, do next in an open lesson. */
+public final class LessonOffer {
+    private final OpenLesson lesson;
+    private Optional<String> command = Optional.empty();
+    private boolean offersRestore;
+    private boolean worksOnExtended;
+
+    LessonOffer(OpenLesson lesson) {
+        this.lesson = lesson;
+    }
+
+    /** What Enter runs or begins on an empty line. */
+    public Optional<String> line() {
+        AttemptSession session = lesson.session();
+        Reading reading = lesson.reading();
+        if (command.isPresent()) {
+            return command;
+        }
+        if (lesson.isSolved() && !reading.isPastTask()) {
+            return Optional.of("/next");
+        }
+        if (!session.hasExercise() && session.serversFailedToStart()) {
+            return Optional.of("/next");
+        }
+        if (offersRestore && session.typed().all().isEmpty()) {
+            return Optional.of("/restore");
+        }
+        Optional<String> next = reading.offered(question -> !session.hasExercise()
+                || session.attemptNow().flatMap(attempt -> attempt.lockedIn(question)).isPresent());
+        boolean needsCode = next.equals(Optional.of("/check")) && lesson.program().filter(program -> !program.hasOwnCode()).isPresent();
+        return needsCode ? Optional.of("/edit") : next;
+    }
+
+    /** Enter runs this command, until the learner works on the exercise, checks it or turns to another part. */
+    public void set(String offered) {
+        command = Optional.of(offered);
+    }
+
+    /** Ends the offer of that command, and returns whether there was one. */
+    public boolean take(String offered) {
+        boolean wasOffered = command.equals(Optional.of(offered));
+        command = command.filter(any -> !wasOffered);
+        return wasOffered;
+    }
+
+    /** The check to offer after an edit: the extended one, from the learner's request for it until it passes. */
+    public String checkCommand() {
+        return worksOnExtended ? "/check extended" : "/check";
+    }
+
+    /** Offers {@code /restore}, unless the program's file has all the work. */
+    void offerRestore(String earlier) {
+        AttemptSession session = lesson.session();
+        offersRestore = lesson.program().filter(each -> new ProgramSubmission(each, session, lesson.reading().examples(),
+                                new InputReader(session.interpreters()::isUnfinished).split(earlier)).isAllInFile())
+                .isEmpty();
+    }
+
+    boolean offersRestore() {
+        return offersRestore;
+    }
+
+    public void end() {
+        endRestore();
+        endCommand();
+    }
+
+    void endRestore() {
+        offersRestore = false;
+    }
+
+    void endCommand() {
+        command = Optional.empty();
+    }
+
+    void checked(Report report) {
+        boolean hasPassed = report.outcome() == Verdict.Outcome.PASS;
+        command = Optional.of("/next").filter(any -> hasPassed);
+        lesson.session().attemptNow().ifPresent(attempt -> worksOnExtended = attempt.bench().isExtendedCheckRequested() && !hasPassed);
+        if (report.isSolved()) {
+            endRestore();
+        }
+    }
+}
