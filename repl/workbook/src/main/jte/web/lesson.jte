@@ -25,11 +25,18 @@
         <button type="button" class="button" data-dialog="hand-in" hidden="${!page.course().isSolved()}">${Texts.of("Hand in")}</button>
     </div>
     <div id="steps" class="toolbar">
-        <button type="button" class="button" data-line="/back">${Texts.of("← Back")}</button>
+        <button type="button" class="button" data-line="/back">${Texts.of("← Previous")}</button>
         <small>${Texts.of("Part {0} of {1}", lesson.step() + 1, lesson.steps())}</small>
-        <button type="button" class="link" data-line="/skip" hidden="${page.check().isPresent() || isAtEnd}">${Texts.of("Skip this lesson")}</button>
-        <button type="button" class="link" data-line="/next" hidden="${offered.equals("/next")}"
+        <%-- A control that does not apply keeps its room, so that no other moves under the pointer. --%>
+        <button type="button" class="link" data-line="/next" disabled="${offered.equals("/next")}"
                 data-text-confirm="${lesson.nextSkipsPrediction() ? Texts.of("You have not made your prediction, and the next part may give the answer away. Go on anyway?") : null}">${Texts.of("Skip this part")}</button>
-        <button id="main" type="button" class="button primary" data-line="${offered}" data-slot="${lesson.offered().map(LessonView.Item::slot).orElse(null)}" hidden="${offered.isEmpty()}">${page.mainLabel()}</button>
+        <button type="button" class="link" data-line="/skip" hidden="${page.check().isPresent()}" disabled="${isAtEnd}">${Texts.of("Skip this lesson")}</button>
+        <button id="main" type="button" class="button primary" data-line="${offered}" data-slot="${lesson.offered().map(LessonView.Item::slot).orElse(null)}">
+            <span data-for="offer">${page.mainLabel()}</span>
+            <span data-for="down">${Texts.of("Read on ↓")}</span>
+            <span data-for="up">${Texts.of("Continue above ↑")}</span>
+            <span data-for="figure">${Texts.of("Next step of the figure")}</span>
+            <span data-for="answer">${Texts.of("Lock in")}</span>
+        </button>
     </div>
 </section>

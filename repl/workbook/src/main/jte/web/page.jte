@@ -1,3 +1,4 @@
+@import quorumbook.labs.machine.Platform
 @import quorumbook.labs.text.Texts
 @import quorumbook.repl.i18n.Translator
 @param quorumbook.repl.workbook.web.PageView.Document document
@@ -22,7 +23,7 @@
     <script type="module" src="web.js"></script>
     <script type="module" src="workbook.js"></script>
 </head>
-<body data-view="${document.page().view()}">
+<body data-view="${document.page().view()}" data-next="offer" data-language="${Translator.current().language()}">
 <header class="top">
     <span class="brand">@template.book.logo()Quorumbook</span>
     <button type="button" data-dialog="contents"><span aria-hidden="true">☰</span> <span>${Texts.of("Contents")}</span></button>
@@ -32,14 +33,13 @@
     @for(String language : document.languages())
         @if(!language.equals(Translator.current().language()))<button type="button" data-line="/language ${language}" lang="${language}">${Translator.ownName(language)}</button>@endif
     @endfor
-    <form role="search" data-line="/search" data-view="prompt">@template.book.searchField()</form>
+    <form id="search" role="search">@template.book.searchField()</form>
 </header>
 <main>
     @template.web.lesson(document.page())
     @template.web.editor()
     <section id="console" class="panel" aria-label="${Texts.of("Prompt")}">
         @template.web.transcript(document.page())
-        <p id="offline" class="banner" role="alert">${Texts.of("Disconnected. Type /web in the terminal.")}</p>
         <div id="input-row">
             <div id="input" data-text-label="${Texts.of("Type a command or Java.")}" data-text-offer="${Texts.of("Or press Enter: {0}")}" data-text-completions="${Texts.of("Completions")}"></div>
             <button id="enter" type="button" class="button">Enter</button>
@@ -62,13 +62,20 @@
         </footer>
     </div>
 </main>
+<div id="offline" class="banner" role="alert">
+    <p data-for="silence"><strong>${Texts.of("The workbook does not answer.")}</strong> ${Texts.of("This page keeps trying. If Quorumbook has ended, your progress is saved. To continue in a new page, run this in a terminal:")} <code>${Platform.LAUNCHER} --web</code></p>
+    <p data-for="workbook-ended"><strong>${Texts.of("Quorumbook has ended. Your progress is saved.")}</strong> ${Texts.of("To continue in a new page, run this in a terminal:")} <code>${Platform.LAUNCHER} --web</code></p>
+    <p data-for="page-ended"><strong>${Texts.of("The page has ended.")}</strong> ${Texts.of("Type /web at Quorumbook's prompt in the terminal to open a new one.")}</p>
+</div>
+@template.web.dialog(id = "found", title = Texts.of("Search results"), content = @`<div id="found-text" class="prose"></div>`)
 @template.web.dialog(id = "contents", title = Texts.of("Contents"), content = @`@template.web.contents(document.page().course())`)
 @template.web.dialog(id = "glossary", title = Texts.of("Glossary"), content = @`<div id="glossary-text" class="prose"></div>`)
 @template.web.dialog(id = "hand-in", title = Texts.of("My class"), content = @`@template.web.handIn()`)
 <p id="message" role="status"
    data-text-frozen="${Texts.of("Frozen at {0}")}"
    data-text-live="${Texts.of("● Live")}"
-   data-text-disconnected="${Texts.of("Disconnected. Type /web in the terminal.")}"
+   data-text-disconnected="${Texts.of("Not connected")}"
+   data-text-leave="${Texts.of("Something is still running at the prompt. Stop it, and open the other lesson?")}"
    data-text-resume="${Texts.of("Go live")}"
    data-text-freeze="${Texts.of("Freeze")}"
    data-text-silent="${Texts.of("The workbook does not answer.")}"

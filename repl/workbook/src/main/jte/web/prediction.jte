@@ -14,9 +14,9 @@
                 <input name="answer" value="${field.answer()}" required autocomplete="off" autocapitalize="none" aria-label="${Texts.of("Your prediction")}">
             @endfor
         </fieldset>
-        <button class="${field.answer().isEmpty() ? "button primary" : "button"}">${field.answer().isEmpty() ? Texts.of("Lock in") : Texts.of("Change my answer")}</button>
+        <button class="button">${field.answer().isEmpty() ? Texts.of("Lock in") : Texts.of("Change my answer")}</button>
     </div>
-    @if(field.answer().isEmpty() && field.choices().isEmpty() && !field.example().isEmpty())
+    @if(item.entry().isEmpty() && field.answer().isEmpty() && field.choices().isEmpty() && !field.example().isEmpty())
         <p class="form">${Texts.of("An answer looks like this: ")} <code>${field.example()}</code></p>
     @endif
     @if(item.entry().isPresent())<div class="form">@template.web.output(item.entry().get().lines())</div>@endif

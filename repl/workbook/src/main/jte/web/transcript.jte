@@ -6,25 +6,25 @@
 @import quorumbook.repl.workbook.web.Transcript
 @param quorumbook.repl.workbook.web.PageView page
 !{PromptView prompt = page.prompt(); var result = page.check().flatMap(CheckPanel::result);}
-<div id="check" class="toolbar" hidden="${page.check().isEmpty()}" data-early="${!page.hasReadTask() && result.isEmpty()}">
-    <button type="button" class="button" data-line="/check" aria-keyshortcuts="Control+Enter">${Texts.of("Check")} <kbd>Ctrl-Enter</kbd></button>
-    <button type="button" class="button" data-line="/check extended" title="${Texts.of("Also tries the faults that this task spares you")}" hidden="${page.check().filter(CheckPanel::hasExtended).isEmpty()}">${Texts.of("Extended check")}</button>
-    <button type="button" class="button" data-line="/hint">${Texts.of("Hint")}</button>
-    <button type="button" class="button" data-line="/reset" data-text-confirm="${Texts.of("Start the exercise again on a clean cluster? Your code is kept.")}">${Texts.of("Reset")}</button>
-    <strong class="outcome ${result.map(CheckView::outcome).orElse("")}" role="status">${result.map(CheckView::summary).orElse("")}</strong>
+<div id="console-title" class="toolbar">
+    <h2>${Texts.of("Prompt")}</h2>
+    <div id="check" class="toolbar" hidden="${page.check().isEmpty()}" data-early="${!page.hasReadTask() && result.isEmpty()}">
+        <button type="button" class="button" data-line="/check" aria-keyshortcuts="Control+Enter">${Texts.of("Check")} <kbd>Ctrl-Enter</kbd></button>
+        <button type="button" class="button" data-line="/check extended" title="${Texts.of("Also tries the faults that this task spares you")}" hidden="${page.check().filter(CheckPanel::hasExtended).isEmpty()}">${Texts.of("Extended check")}</button>
+        <button type="button" class="button" data-line="/hint">${Texts.of("Hint")}</button>
+        <button type="button" class="button" data-line="/reset" data-text-confirm="${Texts.of("Start the exercise again on a clean cluster? Your code is kept.")}">${Texts.of("Reset")}</button>
+        <strong class="outcome ${result.map(CheckView::outcome).orElse("")}" role="status">${result.map(CheckView::summary).orElse("")}</strong>
+    </div>
+    <button id="enlarge" type="button" class="link" data-view="prompt">${Texts.of("Enlarge")}</button>
+    <button id="shrink" type="button" class="link" data-view="${page.view()}" hidden="${page.view().equals("prompt")}">${Texts.of("Shrink")}</button>
 </div>
-<div id="transcript" class="content" role="log" tabindex="0" aria-label="${Texts.of("Your inputs and their output")}">
-    @for(Transcript.Entry entry : prompt.visibleEntries())!{String id = "input-" + entry.id(); var check = page.check().filter(each -> each.replaces(entry));}@if(page.sent().isUnchanged(id, entry, check, prompt.openOptions(entry)))<div id="${id}" data-unchanged></div>@else
-        <div id="${id}" data-state="${entry.state()}">
-            @if(!entry.input().isEmpty())<pre class="typed"><code>${entry.input()}</code></pre>@endif
-            @if(check.isPresent())
-                @template.web.check(check.get())
-                <details hidden="${entry.lines().isEmpty()}"><summary>${Texts.of("The whole output")}</summary>@template.web.output(entry.lines())</details>
-            @else
-                @template.web.output(entry.lines(), prompt.openOptions(entry))
-            @endif
-        </div>
-    @endif@endfor
+<div id="transcript" class="content" role="log" data-reads-lines="${prompt.readsLines()}" tabindex="0" aria-label="${Texts.of("Your inputs and their output")}">
+    <details id="earlier-inputs" hidden="${prompt.earlierEntries().isEmpty()}">
+        <summary>${Texts.of("Earlier inputs")}</summary>
+        @template.web.entries(page, true)
+    </details>
+    <p id="no-inputs" class="note">${Texts.of("What you type below appears here, with its output.")}</p>
+    @template.web.entries(page, false)
     <ul id="progress" class="claims">
         @for(String claim : page.check().map(CheckPanel::passed).orElse(List.of()))
             <li class="pass"><b role="img" aria-label="pass">✓</b><div>${claim}</div></li>

@@ -20,6 +20,8 @@ import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.cli.Prompt;
+import quorumbook.repl.cli.terminal.StandardInput;
+import quorumbook.repl.cli.terminal.PageOnlyScreen;
 import quorumbook.repl.cli.terminal.InteractivePrompt;
 import quorumbook.repl.cli.terminal.InteractiveScreen;
 import quorumbook.repl.cli.terminal.LogSetup;
@@ -39,12 +41,11 @@ import quorumbook.repl.workbook.Journal;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.command.PromptConversation;
 
-/** Runs the workbook in a terminal, or on a script from standard input. */
+/** Runs the workbook in a terminal, in the page alone, or on a script from standard input. */
 final class PromptLauncher {
     /** In the playground, this command waits for the servers and prints their addresses. */
     private static final String SHOW_PLAYGROUND = "/play";
 
-    private static final String OPEN_PAGE = "/web";
     private static final String DAYS_AHEAD = "QUORUMBOOK_DAYS_AHEAD";
 
     /** System property for tests that pass through the first lesson in a terminal, and do not need its three servers. */
@@ -70,9 +71,12 @@ final class PromptLauncher {
             selectLanguage(book.languages(), start, new LanguageSetting(usual.data()), finding);
             Program program = Program.begin(places, choice);
             Optional<InteractiveScreen> terminal = found(finding);
-            return terminal.isEmpty()
-                    ? script(program, book, start)
-                    : interactive(program, book, terminal.get(), start);
+            if (terminal.isPresent()) {
+    return interactive(program, book, terminal.get(), start);
+}
+StandardInput input = new StandardInput(System.in);
+boolean hasOnlyPage = start.opensPage() && (StandardInput.isTerminal() || input.isEmpty());
+return hasOnlyPage ? pageOnly(program, book, start) : script(program, book, start, input);
         } catch (RuntimeException e) {
             found(finding).ifPresent(InteractiveScreen::close);
             throw e;
@@ -118,24 +122,11 @@ final class PromptLauncher {
         try (InteractiveScreen screen = terminal;
                 Program program = begun;
                 Workbook workbook =
-                        new Workbook(program, book, screen, Optional.of(Journal.at(places.journal())), SEEDS, () -> {
-                            sweep(program, screen);
-                            return program.clusters();
-                        });
+                        withJournal(program, book, screen);
                 PromptConversation conversation = new PromptConversation(workbook)) {
-            playground.ifPresent(workbook::startPlayground);
-            workbook.host().keepSpareCluster();
-            if (!Boolean.getBoolean(Training.TRAINEE) && !Boolean.getBoolean(DEFER_WELCOME)) {
-                workbook.host().startWelcomeEarly();
-            }
-            moveReviewClock(workbook, System.getenv().getOrDefault(DAYS_AHEAD, ""));
-            inBackground(workbook.classroom()::resume);
+            prepare(workbook, start);
             if (playground.isPresent()) {
-                return InteractivePrompt.run(
-                        conversation,
-                        screen,
-                        places.typed(),
-                        start.opensPage() ? SHOW_PLAYGROUND + "\n" + OPEN_PAGE : SHOW_PLAYGROUND);
+                return InteractivePrompt.run(conversation, screen, places.typed(), firstInput(start));
             }
             // Before the page is shown: the first answer waits for it, and another core may be idle.
             inBackground(() -> makeReady(program, workbook, screen));
@@ -143,12 +134,58 @@ final class PromptLauncher {
             if (start.opensPage()) {
                 screen.showWithoutPager(first);
                 workbook.mirror().keepForListener(first);
-                return InteractivePrompt.run(conversation, screen, places.typed(), OPEN_PAGE);
+                return InteractivePrompt.run(conversation, screen, places.typed(), firstInput(start));
             }
             screen.show(first);
             return InteractivePrompt.run(conversation, screen, places.typed());
         }
     }
+
+/** Unlike a script, it has a learner, and so it stores their progress. */
+private static int pageOnly(Program begun, Book book, Prompt.Start start) {
+    PageOnlyScreen screen = new PageOnlyScreen(PlainScreen.ofStandardStreams());
+    try (Program program = begun;
+            Workbook workbook = withJournal(program, book, screen);
+            PromptConversation conversation = PromptConversation.withoutTerminal(workbook)) {
+        program.reportTo(workbook.screen());
+        prepare(workbook, start);
+        if (start.playground().isEmpty()) {
+            inBackground(() -> makeReady(program, workbook, workbook.screen()));
+            workbook.mirror().keepForListener(workbook.navigator().resume().then(workbook.quizzes().reminder()));
+        }
+        if (conversation.submitAll(firstInput(start)) == Turn.FAILED) {
+            return Main.TROUBLE;
+        }
+        screen.serve(conversation);
+        return 0;
+    }
+}
+
+private static Workbook withJournal(Program program, Book book, Screen screen) {
+    return new Workbook(program, book, screen, Optional.of(Journal.at(program.places().journal())), SEEDS, () -> {
+        sweep(program, screen);
+        return program.clusters();
+    });
+}
+
+private static void prepare(Workbook workbook, Prompt.Start start) {
+    start.playground().ifPresent(workbook::startPlayground);
+    workbook.host().keepSpareCluster();
+    if (!Boolean.getBoolean(Training.TRAINEE) && !Boolean.getBoolean(DEFER_WELCOME)) {
+        workbook.host().startWelcomeEarly();
+    }
+    moveReviewClock(workbook, System.getenv().getOrDefault(DAYS_AHEAD, ""));
+    inBackground(workbook.classroom()::resume);
+}
+
+private static String firstInput(Prompt.Start start) {
+    String playground = start.playground().isPresent() ? SHOW_PLAYGROUND : "";
+    return start.opensPage() ? (playground + "\n" + openPage(start)).strip() : playground;
+}
+
+private static String openPage(Prompt.Start start) {
+    return "/web" + start.port().map(port -> " --port " + port).orElse("");
+}
 
     private static void moveReviewClock(Workbook workbook, String days) {
         if (days.matches("\\d{1,4}")) {
@@ -161,7 +198,7 @@ final class PromptLauncher {
         }
     }
 
-    private static int script(Program begun, Book book, Prompt.Start start) {
+    private static int script(Program begun, Book book, Prompt.Start start, StandardInput input) {
         Optional<ClusterSpec> playground = start.playground();
         PlainScreen screen = PlainScreen.ofStandardStreams();
         try (Program program = begun;
@@ -176,10 +213,10 @@ final class PromptLauncher {
                 return Main.TROUBLE;
             }
             if (start.opensPage()) {
-                conversation.submit(OPEN_PAGE);
+                conversation.submit(openPage(start));
             }
             return ScriptedRun.run(
-                    conversation, new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)));
+                    conversation, input.reader());
         }
     }
 
@@ -198,7 +235,7 @@ final class PromptLauncher {
     }
 
     /** What the first lines would otherwise wait for, the soonest first: the learner's Java, a runtime, archives. */
-    private static void makeReady(Program program, Workbook workbook, InteractiveScreen screen) {
+    private static void makeReady(Program program, Workbook workbook, Screen screen) {
         try {
             workbook.host().interpreters().warmUp();
             Backends.Chosen chosen = program.chosen();

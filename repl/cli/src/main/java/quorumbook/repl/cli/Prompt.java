@@ -15,7 +15,8 @@ public interface Prompt {
      * @param playground the cluster to begin on instead of a lesson
      * @param language the value of {@code --lang}
      * @param opensPage whether it begins with {@code /web}
+     * @param port the value of {@code --port}
      */
     record Start(
-            Optional<Path> course, Optional<ClusterSpec> playground, Optional<String> language, boolean opensPage) {}
+            Optional<Path> course, Optional<ClusterSpec> playground, Optional<String> language, boolean opensPage, Optional<Integer> port) {}
 }

@@ -1,5 +1,6 @@
 package quorumbook.repl.cli;
 
+import quorumbook.repl.workbook.web.LivePage;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -88,6 +89,21 @@ public final class Quorumbook implements Callable<Integer> {
 
     @Option(names = "--web", description = "Also open the workbook in the browser, with the lesson beside an editor.")
     private boolean web;
+
+@Option(names = "--port", paramLabel = "N", description = "The loopback port of --web. Default: QUORUMBOOK_PORT, or a free one.")
+private Optional<String> port = Optional.empty();
+
+static Optional<Integer> pagePort(CommandLine.Model.CommandSpec spec) {
+    Optional<String> port = ((Quorumbook) spec.root().userObject()).port;
+    if (port.isPresent() && !opensPage(spec)) {
+        throw Usage.wrong(spec, "--port is the port of the page, so it needs --web.");
+    }
+    try {
+        return port.map(text -> LivePage.port("--port", text));
+    } catch (IllegalArgumentException e) {
+        throw Usage.wrong(spec, String.valueOf(e.getMessage()));
+    }
+}
 
     static boolean opensPage(CommandLine.Model.CommandSpec spec) {
         return ((Quorumbook) spec.root().userObject()).web;
@@ -190,6 +206,6 @@ public final class Quorumbook implements Callable<Integer> {
     @Override
     public Integer call() {
         classPath.apply(ownSpec);
-        return prompt.open(runtime.choice(), new Prompt.Start(course, Optional.empty(), language, web));
+        return prompt.open(runtime.choice(), new Prompt.Start(course, Optional.empty(), language, web, pagePort(ownSpec)));
     }
 }

@@ -19,7 +19,8 @@ public final class Standing {
     private final Map<String, Lesson> lessons = new LinkedHashMap<>();
     private final Map<String, String> positions = new LinkedHashMap<>();
     private final Map<String, Integer> failedCompilations = new HashMap<>();
-    private final Set<String> answersOpened = new HashSet<>();
+    private final Map<String, Integer> furthestSteps = new HashMap<>();
+private final Set<String> answersOpened = new HashSet<>();
     private final Set<String> extendedPasses = new HashSet<>();
     private final List<QuizAnswer> quizAnswers = new ArrayList<>();
     private Optional<String> latest = Optional.empty();
@@ -76,6 +77,8 @@ public final class Standing {
         return extendedPasses.contains(id);
     }
 
+boolean hasReached(LessonId id, int step) { return furthestSteps.getOrDefault(id.toString(), -1) >= step; }
+
     int failedCompilations(String id) {
         return failedCompilations.getOrDefault(id, 0);
     }
@@ -106,6 +109,7 @@ public final class Standing {
         }
         if (entry.kind().equals("step")) {
             positions.remove(entry.lesson());
+furthestSteps.merge(entry.lesson(), (int) number(entry.words(), 0), Math::max);
         } else if (entry.kind().equals("position")) {
             positions.put(entry.lesson(), entry.words());
         }

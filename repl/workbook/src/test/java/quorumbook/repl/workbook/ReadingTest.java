@@ -1,5 +1,6 @@
 package quorumbook.repl.workbook;
 
+import quorumbook.lessons.figure.Figure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -46,6 +47,12 @@ class ReadingTest {
         reading.entered("zk ls /b");
         assertThat(reading.offered(question -> false)).contains("/check");
     }
+
+@Test
+void theCheckStaysOnOfferAfterItHasRun() {
+    List.of("/check", "zk create /x", "zk create /y", "/check").forEach(reading::entered);
+    assertThat(reading.offered(question -> false)).contains("/check");
+}
 
     @Test
     void theTaskIsTheSectionBeforeTheChecks() {

@@ -93,7 +93,7 @@ final class WebUpdates implements Contest {
                 new StringSerializer(),
                 new StringSerializer()));
         cleanUp.add(0, producer.get()::close);
-        LivePage live = LivePage.start(workbook, new RemoteCommands(), new PromptConversation(workbook));
+        LivePage live = LivePage.start(workbook, new RemoteCommands(), new PromptConversation(workbook), 0);
         cleanUp.add(0, live::close);
         listen(live.address().resolve("events"));
         ours(wanted);

@@ -65,8 +65,11 @@ class CourseInBrowserIT implements PageActions {
         clickOn(".example code");
         press("a", CTRL);
         insert("zk create /changed '/wipe zk1'");
-        run(() -> clickOn("#main"));
+        takeOffer();
         awaitText(".example .output", "Created /changed");
+assertThat(text("#transcript")).doesNotContain("Created /changed");
+load();
+assertThat(text(".example code")).startsWith("zk create /changed");
         enter("zk get -w /changed");
         enter("zk delete /changed");
         awaitText("#transcript", "NodeDeleted");
@@ -74,12 +77,18 @@ class CourseInBrowserIT implements PageActions {
 
         enter("zk crate /typo");
         awaitText("#input", "zk crate /typo");
-        while (!text("#main").equals("Check")) {
-            run(() -> clickOn("#main"));
+        while (!browser.value("main.dataset.line").asString().equals("/check")) {
+            takeOffer();
         }
         assertThat(text("#lesson")).contains("Created /changed", "Your turn");
-        run(() -> clickOn("#main"));
-        clickOn("#result .suggestion");
+        takeOffer();
+        awaitText("#main", "Check again");
+clickOn("#result [data-frame]");
+await("document.body.dataset.mode === 'frozen'");
+clickOn("#tabs [data-view=lesson]");
+takeOffer();
+await("document.body.dataset.mode === 'live'");
+clickOn("#result .suggestion");
         awaitText("#input", "zk ls -R /shop");
 
         enter(answer("zookeeper/tree"));
@@ -102,7 +111,7 @@ class CourseInBrowserIT implements PageActions {
         String left = "";
         while (place().startsWith("zookeeper/tree")) {
             left = place();
-            run(() -> clickOn("#main"));
+            takeOffer();
         }
         run(() -> clickOn("#steps [data-line='/back']"));
         assertThat(place()).isEqualTo(left);
@@ -142,6 +151,11 @@ class CourseInBrowserIT implements PageActions {
         press("ArrowUp");
         awaitText("#input", "return 2 * number");
     }
+
+private void takeOffer() throws InterruptedException {
+readOn();
+run(() -> clickOn("#main"));
+}
 
     private void load() throws InterruptedException {
         browser.open(address, window(1366, 768));

@@ -73,7 +73,7 @@ class WebPromptIT {
 
     static URI openPage(Tmux tmux) throws InterruptedException {
         return URI.create(Pattern.compile("http://127\\S+")
-                .matcher(see(tmux.resize(80, 24).enter("/web --no-open"), "until /web stop"))
+                .matcher(see(tmux.resize(80, 24).enter("/web --no-open"), "Keep this terminal open"))
                 .results()
                 .findFirst()
                 .orElseThrow()

@@ -1,5 +1,8 @@
 package quorumbook.repl.attempt.command;
 
+import java.util.Optional;
+import quorumbook.labs.observe.ServerSight;
+import quorumbook.labs.observe.Role;
 import java.time.Instant;
 import java.util.List;
 import quorumbook.labs.cluster.Cluster;
@@ -13,13 +16,15 @@ import quorumbook.repl.attempt.AttemptSession;
 /** Lets a lesson say {@code /kill leader}, because its author cannot know which ZooKeeper server will be elected. */
 final class LeaderWord {
     static final String LEADER = "leader";
+private static final String FOLLOWER = "follower";
 
     private LeaderWord() {}
 
-    /** The words with the leader's name in place of {@code leader}. Waits for an election that is under way. */
+    /** The words with a server's name in place of {@code leader} or {@code follower}. Waits for an election that is under way. */
     static List<String> replaceIn(List<String> words, AttemptSession session) throws InterruptedException {
         Cluster cluster = session.attempt().cluster();
-        if (!words.contains(LEADER) || cluster.connectString().isEmpty()) {
+        boolean namesRole = words.contains(LEADER) || words.contains(FOLLOWER);
+if (!namesRole || cluster.connectString().isEmpty()) {
             return words;
         }
         // Finding the leader is part of several tasks.
@@ -27,13 +32,19 @@ final class LeaderWord {
             throw new ClusterException(
                     Message.of("In an exercise, use the server's name. /cluster shows which server leads."));
         }
-        NodeId leader = AwaitCommand.settled(session, Members.of(cluster), Instant.now())
-                .last()
-                .flatMap(Observation::leader)
-                .orElseThrow(() ->
-                        new ClusterException(Message.of("No server is the leader now. /cluster shows the servers.")));
-        return words.stream()
-                .map(word -> word.equals(LEADER) ? leader.toString() : word)
-                .toList();
+        Optional<Observation> seen = AwaitCommand.settled(session, Members.of(cluster), Instant.now()).last();
+return words.stream().map(word -> switch (word) {
+    case LEADER -> name(seen.flatMap(Observation::leader), Message.of("No server is the leader now. /cluster shows the servers."));
+    case FOLLOWER -> name(seen.flatMap(LeaderWord::follower), Message.of("No server is a follower now. /cluster shows the servers."));
+    default -> word;
+}).toList();
+}
+
+private static Optional<NodeId> follower(Observation seen) {
+    return seen.servers().stream().filter(server -> server.role() == Role.FOLLOWER).map(ServerSight::node).findFirst();
+}
+
+private static String name(Optional<NodeId> server, String ifMissing) {
+    return server.orElseThrow(() -> new ClusterException(ifMissing)).toString();
     }
 }

@@ -100,10 +100,12 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
                     .filter(choices -> !choices.isEmpty())
                     .ifPresent(choices -> page.line(Span.plain(Message.of("The possible answers are {0}.", choices))));
         }
-        session.lab()
+        // The page has a field for the answer.
+String command = session.screen().isInPage() ? "" : "/predict " + question + " ";
+session.lab()
                 .exampleAnswer(session.given(), question)
                 .ifPresent(example -> page.line(
-                        Span.plain("An answer looks like this: "), Span.code("/predict " + question + " " + example)));
+                        Span.plain("An answer looks like this: "), Span.code(command + example)));
         return page.done();
     }
 

@@ -39,6 +39,13 @@ public final class PromptConversation implements Conversation, AutoCloseable {
         this.dispatcher = new InputDispatcher(commands);
     }
 
+/** For a workbook that can be reached only through its page. */
+public static PromptConversation withoutTerminal(Workbook workbook) {
+    PromptConversation conversation = new PromptConversation(workbook);
+    conversation.commands.web().noteNoTerminal();
+    return conversation;
+}
+
     @Override
     public String prompt() {
         return workbook.location().name() + "> ";

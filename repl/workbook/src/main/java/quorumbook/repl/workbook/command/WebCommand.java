@@ -1,5 +1,7 @@
 package quorumbook.repl.workbook.command;
 
+import quorumbook.labs.text.Texts;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -19,15 +21,20 @@ import quorumbook.repl.workbook.web.LivePage;
 final class WebCommand implements CommandHandler<Workbook>, AutoCloseable {
     private static final String NO_OPEN = "--no-open";
     private static final String STOP = "stop";
+private static final String PORT = "--port";
+private static final String PORT_VARIABLE = "QUORUMBOOK_PORT";
 
     private final RemoteCommands clicks;
     private final Conversation conversation;
     private volatile Optional<LivePage> page = Optional.empty();
+private boolean hasTerminal = true;
 
     WebCommand(RemoteCommands clicks, Conversation conversation) {
         this.conversation = conversation;
         this.clicks = clicks;
     }
+
+void noteNoTerminal() { hasTerminal = false; }
 
     boolean isOpen() {
         return page.isPresent();
@@ -45,26 +52,32 @@ final class WebCommand implements CommandHandler<Workbook>, AutoCloseable {
 
     @Override
     public List<String> choices(Workbook workbook, Words before) {
-        return before.isEmpty() ? List.of(NO_OPEN, STOP) : List.of();
+        return before.isEmpty() ? List.of(NO_OPEN, PORT, STOP) : List.of();
     }
 
     @Override
     public Reply run(Workbook workbook, Words words) throws InterruptedException {
         if (words.text().equals(STOP)) {
-            String message = isOpen() ? "The page has ended." : "No page is open.";
-            close();
-            return Reply.done(Page.of(Span.plain(message)));
-        }
-        if (!words.isEmpty() && !words.text().equals(NO_OPEN)) {
-            return Reply.refused("Type /web, /web --no-open or /web stop.");
-        }
+            return stop();
+}
+List<String> options = new ArrayList<>(List.of(words.text().split("[\\s=]+", -1)));
+options.remove("");
+boolean mayOpen = !options.remove(NO_OPEN);
+boolean hasPort = options.size() == 2 && options.get(0).equals(PORT);
+if (!options.isEmpty() && !hasPort) {
+    return Reply.refused("Type /web, /web --no-open, /web --port 8111 or /web stop.");
+}
+int port = hasPort ? LivePage.port(PORT, options.get(1)) : defaultPort();
+if (hasPort && page.filter(open -> open.address().getPort() != port).isPresent()) {
+    return Reply.refused("The page already has another port. Type /web stop in the terminal first.");
+}
         boolean showsFailure =
                 workbook.playground().isEmpty() && workbook.lesson().offer().take(FailureOffer.COMMAND);
         if (page.isEmpty()) {
             workbook.screen().busy("starting the page");
-            page = Optional.of(LivePage.start(workbook, clicks, conversation));
+            page = Optional.of(LivePage.start(workbook, clicks, conversation, port));
         }
-        boolean opening = words.isEmpty()
+        boolean opening = mayOpen
                 && workbook.screen().isAttended()
                 && !workbook.screen().isInPage()
                 && page.get().openInBrowser();
@@ -75,10 +88,34 @@ final class WebCommand implements CommandHandler<Workbook>, AutoCloseable {
         return Reply.done(Page.writing()
                 .line(showsFailure ? ofFailure : ofWorkbook)
                 .verbatim(Tone.CODE, page.get().address().toString())
-                .line(Span.faint("The address works on this machine only, until /web stop or /exit."))
+                .line(Span.strong(lifetime(workbook)))
+.line(Span.faint("The address works on this machine, or through a forwarded port."))
                 .line(Span.faint("Keep it to yourself: whoever opens it can run code as you."))
                 .done());
     }
+
+private String lifetime(Workbook workbook) {
+    if (!workbook.screen().isAttended()) {
+        return "The page ends with the last line of this script.";
+    }
+    return hasTerminal ? "Keep this terminal open while you use the page. /exit ends both."
+        : Texts.of("To end Quorumbook, type /exit in the page, or end process {0}.", Long.toString(ProcessHandle.current().pid()));
+}
+
+private static int defaultPort() {
+    String chosen = System.getenv().getOrDefault(PORT_VARIABLE, "");
+    return chosen.isEmpty() ? 0 : LivePage.port(PORT_VARIABLE, chosen);
+}
+
+private Reply stop() {
+    if (!hasTerminal) {
+        return Reply.refused("There is no terminal to continue in. /exit ends Quorumbook.");
+    }
+    String message = isOpen() ? "The page has ended." : "No page is open.";
+    page.ifPresent(LivePage::noteThatWorkbookContinues);
+    close();
+    return Reply.done(Page.of(Span.plain(message)));
+}
 
     @Override
     public void close() {

@@ -1,5 +1,8 @@
 package quorumbook.repl.workbook.html;
 
+import java.util.Map;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.net.http.Templates;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -38,28 +41,36 @@ public final class Markdown {
     private static final Parser PARSER = Parser.builder().extensions(TABLES).build();
     private static final Pattern LESSON = Pattern.compile("(?:\\./|\\.\\./([a-z0-9-]+)/)?([a-z0-9-]+)\\.md(?:#.*)?");
 
-    private final LessonLinks links;
+    /** A path, a name or an option that fits into a narrow column. A browser would break it at a hyphen. */
+private static final Pattern UNBROKEN = Pattern.compile("(?=.*-)\\S{1,34}");
+
+private final LessonLinks links;
     private final String track;
-    private int sections;
+    private final boolean hasPrompt;
+private int sections;
     private final HtmlRenderer renderer = HtmlRenderer.builder()
             .extensions(TABLES)
             .escapeHtml(true)
             .sanitizeUrls(true)
             .softbreak(" ")
-            .nodeRendererFactory(context -> new CodeRenderer(context.getWriter()))
+            .nodeRendererFactory(context -> codeRenderer(context.getWriter()))
             .attributeProviderFactory(context -> (node, tag, attributes) -> {
                 if (beginsSection(node)) {
                     attributes.put("id", "section-" + ++sections);
                 } else if (node instanceof Link) {
                     attributes.put("rel", "noreferrer");
-                } else if (node instanceof Code code && isCommand(code.getLiteral())) {
-                    attributes.put("class", "suggestion");
                 }
             })
             .build();
 
     /** @param track that of the lesson, to which its links are relative */
     public Markdown(LessonLinks links, String track) {
+this(links, track, false);
+}
+
+/** @param hasPrompt whether the page has an input, into which a button can put a command */
+public Markdown(LessonLinks links, String track, boolean hasPrompt) {
+this.hasPrompt = hasPrompt;
         this.links = links;
         this.track = track;
     }
@@ -143,18 +154,43 @@ public final class Markdown {
         return isKnown && text.lines().count() == 1;
     }
 
-    private record CodeRenderer(HtmlWriter writer) implements NodeRenderer {
+    private NodeRenderer codeRenderer(HtmlWriter writer) { return new CodeRenderer(writer, hasPrompt); }
+
+private record CodeRenderer(HtmlWriter writer, boolean hasPrompt) implements NodeRenderer {
         @Override
         public Set<Class<? extends Node>> getNodeTypes() {
-            return Set.of(FencedCodeBlock.class);
+            return Set.of(FencedCodeBlock.class, Code.class);
         }
 
         @Override
         public void render(Node node) {
-            FencedCodeBlock block = (FencedCodeBlock) node;
+            if (node instanceof Code code) {
+    renderInline(code.getLiteral());
+} else {
+    renderBlock((FencedCodeBlock) node);
+}
+}
+
+private void renderInline(String code) {
+    writer.tag("code", isCommand(code) ? Map.of("class", "suggestion") : Map.of());
+    for (String word : code.split("(?<= )|(?= )", -1)) {
+        if (hasPrompt && UNBROKEN.matcher(word).matches()) {
+            writer.raw("<span class=\"unbroken\">" + Markup.escaped(word) + "</span>");
+        } else {
+            writer.text(word);
+        }
+    }
+    writer.tag("/code");
+}
+
+private void renderBlock(FencedCodeBlock block) {
             // A keyboard can scroll only what it can focus.
             writer.raw("<pre tabindex=\"0\"><code>%s</code></pre>\n"
                     .formatted(code(block.getInfo().strip(), block.getLiteral().stripTrailing())));
+boolean isForShell = block.getInfo().strip().equals("sh");
+if (hasPrompt && !isForShell && isCommand(block.getLiteral().lines().findFirst().orElse(""))) {
+    writer.raw(Templates.render("book/templateButton.jte", Texts.of("Copy to the prompt")));
+}
         }
     }
 }

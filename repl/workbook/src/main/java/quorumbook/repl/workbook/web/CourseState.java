@@ -1,5 +1,7 @@
 package quorumbook.repl.workbook.web;
 
+import quorumbook.repl.workbook.OpenLesson;
+import quorumbook.repl.workbook.program.LearnerProgram;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +34,7 @@ public record CourseState(
         Standing standing = workbook.standing();
         Map<LessonId, Span> marks = new HashMap<>();
         for (LessonId id : workbook.book().syllabus().lessons()) {
-            standing.lesson(id.toString()).ifPresent(lesson -> marks.put(id, Marks.of(Optional.of(lesson))));
+            standing.lesson(id.toString()).ifPresent(lesson -> marks.put(id, Marks.inContents(workbook.book(), standing, id)));
         }
         boolean followsCorePath = workbook.navigator().followsCorePath();
         List<LessonId> exercises = workbook.book().exercises().stream()
@@ -41,8 +43,7 @@ public record CourseState(
                 .toList();
         LessonId open = workbook.lesson().id();
         return new CourseState(
-                // The terminal offers /web to show a failing case, which an open page does by itself.
-                conversation.offered().filter(line -> !line.equals("/web")).orElse(""),
+                conversation.offered().map(line -> inPage(line, workbook.lesson())).orElse(""),
                 new Contents(links, open, marks),
                 exercises.stream().filter(standing::isSolved).count(),
                 exercises.size(),
@@ -51,4 +52,11 @@ public record CourseState(
                 workbook.quizzes().isUnlocked(open)
                         && !workbook.quizzes().of(open).isEmpty());
     }
+
+/** After a failure, the terminal offers to open the failing case or the editor. The page already shows both. */
+private static String inPage(String offered, OpenLesson lesson) {
+    boolean hasBegun = lesson.session().latestReport().isPresent() || lesson.program().filter(LearnerProgram::hasOwnCode).isPresent();
+    boolean isShown = offered.equals("/web") || (offered.equals("/edit") && hasBegun);
+    return isShown ? lesson.offer().checkCommand() : offered;
+}
 }

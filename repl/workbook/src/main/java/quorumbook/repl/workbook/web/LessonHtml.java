@@ -1,5 +1,9 @@
 package quorumbook.repl.workbook.web;
 
+import quorumbook.repl.i18n.Translator;
+import java.util.function.UnaryOperator;
+import quorumbook.repl.workbook.search.LessonSearch;
+import quorumbook.repl.workbook.search.SearchIndex;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +32,7 @@ final class LessonHtml {
     }
 
     Markdown markdown(LessonId lesson) {
-        return new Markdown(links, lesson.track());
+        return new Markdown(links, lesson.track(), true);
     }
 
     /** The HTML of each block. The page is rendered many times a second, and its lesson rarely changes. */
@@ -36,7 +40,10 @@ final class LessonHtml {
         if (!lastLesson.equals(Optional.of(lesson))) {
             Markdown markdown = markdown(lesson.id());
             lastHtml = new HashMap<>();
-            lesson.blocks().forEach(block -> lastHtml.put(block, of(block, markdown)));
+            UnaryOperator<String> adapter = WelcomeInPage.adapter(links.book().lesson(lesson.id()));
+for (Block block : lesson.blocks()) {
+    lastHtml.put(block, block instanceof Block.Prose prose ? markdown.html(adapter.apply(prose.markdown())) : of(block, markdown));
+}
             lastLesson = Optional.of(lesson);
         }
         return lastHtml;
@@ -52,11 +59,20 @@ final class LessonHtml {
         if (block instanceof Block.Predict predict) {
             return markdown.html(predict.question());
         }
-        if (block instanceof Block.Details details) {
+        if (block instanceof Block.UngradedPredict guess) {
+    return Templates.render("web/guess.jte", guess.question().withTexts(markdown::inline));
+}
+if (block instanceof Block.Details details) {
             return Templates.render("book/details.jte", markdown.html(details.markdown()));
         }
         return block instanceof Block.Prose prose ? markdown.html(prose.markdown()) : "";
     }
+
+/** It does not need the prompt, so it also works during a quiz or a check. */
+String search(String query) {
+    LessonSearch search = new LessonSearch(SearchIndex.of(links.book(), Translator.current()));
+    return Templates.render("web/search.jte", new SearchView(query, search.find(query), links));
+}
 
     /** A term's paragraph may have placeholders, which get the values of some attempt. */
     String glossary() {

@@ -1,5 +1,7 @@
 package quorumbook.repl.workbook.web;
 
+import quorumbook.repl.workbook.html.Markdown;
+import org.jspecify.annotations.Nullable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +49,7 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
         entries.forEach(entry -> bySlot.put(entry.slot(), entry));
         Function<Block, Item> item = block -> new Item(
                 slot(attempt, block),
-                html.getOrDefault(block, ""),
+                asItRan(block, bySlot.get(slot(attempt, block))).orElse(html.getOrDefault(block, "")),
                 block instanceof Block.Run,
                 block instanceof Block.Predict question ? field(lesson.session(), question.id()) : Optional.empty(),
                 Optional.ofNullable(bySlot.get(slot(attempt, block))));
@@ -55,7 +57,7 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
         List<List<Item>> parts = reading.stepsRead().stream()
                 .map(step -> step.blocks().stream()
                         .filter(block -> !(block instanceof Block.CheckHints))
-                        .map(item)
+                        .flatMap(block -> withGuess(block, lesson.content().blocks())).map(item)
                         .toList())
                 .toList();
         return new LessonView(
@@ -65,6 +67,17 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
                 parts,
                 blockFor(workbook, offered).map(item));
     }
+
+/** The learner may have changed the example, and its output belongs to that text. */
+private static Optional<String> asItRan(Block block, Transcript.@Nullable Entry entry) {
+    return block instanceof Block.Run run && entry != null ? Optional.of(Markdown.code(run.language().word(), entry.input())) : Optional.empty();
+}
+
+/** An ungraded prediction before an example is about that example. The others are about the site's recorded runs. */
+private static Stream<Block> withGuess(Block block, List<Block> all) {
+    int before = block instanceof Block.Run ? all.indexOf(block) - 1 : -1;
+    return before >= 0 && all.get(before) instanceof Block.UngradedPredict guess ? Stream.of(guess, block) : Stream.of(block);
+}
 
     /** A click sends it back, so that it cannot act on another part than the page showed. */
     public String place() {

@@ -1,5 +1,7 @@
 package quorumbook.repl.workbook.web;
 
+import quorumbook.labs.text.Texts;
+import io.javalin.util.JavalinBindException;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
@@ -33,34 +35,52 @@ import quorumbook.repl.workbook.html.Markdown;
 
 /** Serves the page of {@code /web} on loopback. */
 public final class LivePage implements AutoCloseable {
-    private static final Duration UPDATE_GAP = Duration.ofMillis(60);
     private static final int MAX_DOWNLOAD_BYTES = 16 << 20;
+private static final int MAX_PORT = 65_535;
 
     private final PageGuard guard = new PageGuard(Secrets.create());
-    private final PageUpdates updates = new PageUpdates(UPDATE_GAP);
-    private final String identity = Secrets.create();
+    private final PageStreams updates = new PageStreams();
     private final BrowserLauncher browser = new BrowserLauncher();
     private final WorkbookMonitor monitor;
     private final PageScreen screen;
     private final PagePrompt prompt;
     private final WebServer server;
 
-    private LivePage(Workbook workbook, RemoteCommands commands, Conversation conversation) {
+    private LivePage(Workbook workbook, RemoteCommands commands, Conversation conversation, int port) {
         monitor = new WorkbookMonitor(workbook, updates::signal);
         screen = new PageScreen(workbook, commands, new Transcript(), new PageFiles(), new LessonHtml(workbook.book()));
         prompt = new PagePrompt(
                 workbook, conversation, screen.transcript(), screen.html().links());
-        server = WebServer.start(this::addRoutes);
+        try {
+    server = WebServer.start(config -> {
+        config.jetty.port = port;
+        addRoutes(config);
+    });
+} catch (JavalinBindException e) {
+    throw new IllegalArgumentException(Texts.of("Port {0} is in use or reserved, so the page was not started. Choose another with --port.", Integer.toString(port)), e);
+}
+}
+
+/** @param source the option or variable that has this text, for the message of an {@link IllegalArgumentException} */
+public static int port(String source, String text) {
+    if (!text.matches("[1-9]\\d{0,4}") || Integer.parseInt(text) > MAX_PORT) {
+        throw new IllegalArgumentException(Texts.of("{0} needs a port from 1 to 65535, such as 8111, but got '{1}'.", source, text));
     }
+    return Integer.parseInt(text);
+}
 
     /**
      * Call it on the prompt's thread.
+     *
+     * @param port 0 for any that is free
+     * @throws IllegalArgumentException with a message for the learner, if the port cannot be used
      */
-    public static LivePage start(Workbook workbook, RemoteCommands commands, Conversation conversation)
+    public static LivePage start(Workbook workbook, RemoteCommands commands, Conversation conversation, int port)
             throws InterruptedException {
-        LivePage page = new LivePage(workbook, commands, conversation);
+        LivePage page = new LivePage(workbook, commands, conversation, port);
         try {
             page.monitor.start();
+if (workbook.screen().isAttended()) { page.updates.announceEndOfWorkbook(); }
             workbook.mirror().setListener(Optional.of(page.screen));
             return page;
         } catch (InterruptedException | RuntimeException e) {
@@ -68,6 +88,9 @@ public final class LivePage implements AutoCloseable {
             throw e;
         }
     }
+
+/** Call it before {@link #close}, so that the page does not say to start Quorumbook again. */
+public void noteThatWorkbookContinues() { updates.announceEndOfPage(); }
 
     public URI address() {
         return guard.address(server);
@@ -92,7 +115,8 @@ public final class LivePage implements AutoCloseable {
         Assets.serve(config, guard, LivePage.class, "web.css", "web.js", "workbook.css", "workbook.js", "page.js");
         Assets.serve(config, guard, LivePage.class, "editor.css", "editor.js", "program.js", "java.js");
         Assets.serve(config, guard, LivePage.class, "prompt.css", "prompt.js", "transcript.js", "send.js", "lesson.js");
-        Assets.serve(config, guard, Markdown.class, "book.css");
+        Assets.serve(config, guard, LivePage.class, "address.js", "main-button.js");
+Assets.serve(config, guard, Markdown.class, "book.css");
         String importMap = Assets.serveModules(config, guard);
         Assets.serve(config, guard, Timeline.class, "picture.css");
         Assets.serve(config, guard, FailurePage.class, "failure.css", "failure.js");
@@ -119,14 +143,15 @@ public final class LivePage implements AutoCloseable {
         config.routes.get(guard.path("frame"), this::sendFrame);
         config.routes.get(
                 guard.path("glossary"), request -> request.html(screen.html().glossary()));
-        config.routes.get(guard.path("download"), this::sendFile);
+        config.routes.get(guard.path("search"), request -> request.html(screen.html().search(Requests.parameter(request, "q"))));
+config.routes.get(guard.path("download"), this::sendFile);
         config.routes.exception(Refusal.class, Refusal::sendTo);
         new ProgramRoutes(monitor.workbook(), screen.files(), prompt).addTo(config, guard);
         new PromptRoutes(monitor, screen, prompt).addTo(config, guard);
     }
 
     private PageView view(SentParts sent) {
-        return PageView.of(identity, sent, monitor, screen, prompt);
+        return PageView.of(updates.identity(), sent, monitor, screen, prompt);
     }
 
     /** As an attachment, so that the browser never shows a file with the rights of the page. */

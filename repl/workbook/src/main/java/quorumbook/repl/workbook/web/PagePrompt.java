@@ -35,7 +35,7 @@ final class PagePrompt {
 
     private record Checked(long entry, Optional<Report> report) {}
 
-    private record Clicked(String text, Block block) {}
+    private record Clicked(String text, Optional<Block> block) {}
 
     /** Call it on the prompt's thread. */
     PagePrompt(Workbook workbook, Conversation conversation, Transcript transcript, LessonLinks links) {
@@ -48,9 +48,9 @@ final class PagePrompt {
         this.course = CourseState.of(workbook, conversation, links);
     }
 
-    /** The text may be a changed example, or one that a lesson has twice, so a click says which block it means. */
+    /** The text may be a changed example, or one that a lesson has twice, so a click says which block it means. A typed line has none, and its output stays at the prompt. */
     void expect(String text, String slot) {
-        clicked = LessonView.block(workbook, slot).map(block -> new Clicked(text.strip(), block));
+        clicked = Optional.of(new Clicked(text.strip(), LessonView.block(workbook, slot)));
     }
 
     Turn record(String text, Supplier<Turn> run) {
@@ -75,7 +75,7 @@ final class PagePrompt {
     private Turn runAsEntry(String text, Supplier<Turn> run) {
         Optional<Block> block = clicked.filter(click -> click.text().equals(text))
                 .map(Clicked::block)
-                .or(() -> LessonView.blockFor(workbook, text));
+                .orElseGet(() -> LessonView.blockFor(workbook, text));
         clicked = Optional.empty();
         wasStopped = false;
         OpenLesson lesson = workbook.lesson();
@@ -84,7 +84,13 @@ final class PagePrompt {
                 text, block.map(each -> LessonView.slot(workbook, each)).orElse(""));
         nextTurn();
 
-        Turn result = run.get();
+        AttemptSession session = workbook.session();
+boolean clears = text.equals("clear") && workbook.screen().isInPage();
+Turn result = clears ? Turn.DONE : run.get();
+
+if (clears || !workbook.session().equals(session)) {
+    transcript.beginSection();
+}
 
         if (!lesson.session().latestReport().equals(reportBefore)) {
             checked = new Checked(entry, lesson.session().latestReport());
@@ -107,7 +113,7 @@ final class PagePrompt {
     /** Java that threw and a text of several inputs have had an effect, which another Enter must not repeat. */
     private boolean isWorthCorrecting(String text, boolean wasSaved) {
         boolean isOneCommand =
-                Language.of(text) != Language.JAVA && text.lines().count() == 1;
+                Language.of(text) != Language.JAVA && conversation.inputs(text).size() == 1;
         boolean isCheck = Command.in(text).equals(Optional.of(Command.CHECK));
         return !wasStopped && !isCheck && (isOneCommand || !wasSaved);
     }

@@ -1,5 +1,6 @@
 package quorumbook.repl.workbook.web;
 
+import quorumbook.repl.input.Language;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
@@ -167,7 +168,8 @@ final class PromptRoutes {
     private Refusal notRun(String text) {
         String reason = commands.running()
                 .map(input -> Texts.of(
-                        "The prompt is busy with {0}. Wait until it ends, or click Stop.",
+                        Language.of(input) == Language.KAFKA
+ ? "The prompt is busy with {0}. A consumer runs until you click Stop. To keep a tool running in the background, end its line with &." : "The prompt is busy with {0}. Wait until it ends, or click Stop.",
                         DisplayText.of(input, MAX_QUOTED)))
                 .orElse(
                         screen.workbook().screen().isAttended()

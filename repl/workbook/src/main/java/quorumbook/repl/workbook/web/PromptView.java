@@ -1,5 +1,6 @@
 package quorumbook.repl.workbook.web;
 
+import java.util.stream.Stream;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -11,25 +12,33 @@ import java.util.Set;
  * @param question the prompt of the line that the running input is waiting for
  */
 public record PromptView(
-        long turn, List<Transcript.Entry> entries, Optional<Transcript.Activity> activity, Optional<String> question) {
+        long turn, long sectionStart, List<Transcript.Entry> entries, Optional<Transcript.Activity> activity, Optional<String> question) {
     static PromptView of(PageScreen screen, PagePrompt prompt) {
-        // An input from the page closes the terminal's pager.
+        // In this order, a new turn never seems to have ended before it has begun.
+long turn = prompt.turn();
+// An input from the page closes the terminal's pager.
         Optional<Transcript.Activity> activity =
                 screen.transcript().activity().filter(any -> !screen.commands().isPaging());
         return new PromptView(
-                prompt.turn(),
+                turn, screen.transcript().sectionStart(),
                 screen.transcript().entries(),
                 activity,
                 screen.commands().question());
     }
 
-    /** Turning to another part changes only the lesson's panel. */
-    public List<Transcript.Entry> visibleEntries() {
-        return entries.stream()
-                .filter(entry ->
-                        !entry.lines().isEmpty() || !Set.of("/next", "/back").contains(entry.input()))
-                .toList();
-    }
+    /** Those of the open lesson. */
+public List<Transcript.Entry> currentEntries() {
+    return visibleEntries().filter(entry -> entry.id() >= sectionStart).toList();
+}
+
+public List<Transcript.Entry> earlierEntries() {
+    return visibleEntries().filter(entry -> entry.id() < sectionStart).toList();
+}
+
+/** Moving through the course changes only the lesson's panel. */
+private Stream<Transcript.Entry> visibleEntries() {
+    return entries.stream().filter(entry -> !entry.lines().isEmpty() || !entry.input().matches("|clear|/next|/back|/skip|/goto .*"));
+}
 
     public boolean readsLines() {
         return activity.filter(Transcript.Activity::readsLines).isPresent();

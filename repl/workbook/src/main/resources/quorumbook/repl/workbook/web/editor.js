@@ -82,9 +82,18 @@ export function openText(lesson, text, line) {
       }),
     ],
   }));
-  const anchor = editor.state.doc.line(line).to;
-  editor.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: 'center' }) });
+  moveToLine(line);
   markStep();
+}
+
+/** @param {number} number if that line is a comment such as a TODO, the cursor goes before the code below it */
+export function moveToLine(number) {
+  const { doc } = editor.state;
+  const wanted = doc.line(Math.max(1, Math.min(number, doc.lines)));
+  let line = wanted;
+  while (line.text.trimStart().startsWith('//') && line.number < doc.lines) line = doc.line(line.number + 1);
+  const anchor = line === wanted ? line.to : line.to - line.text.trimStart().length;
+  editor.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: 'center' }) });
 }
 
 /** @param {string} text what another editor has saved; Undo brings back the text before it */

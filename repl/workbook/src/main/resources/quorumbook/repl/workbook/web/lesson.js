@@ -1,5 +1,5 @@
 // @ts-check
-// Runs the lesson's examples, follows its links, and scrolls to the part that is being read.
+// Runs the lesson's examples, and scrolls to the part that is being read.
 
 import { byId, hasChanged, onUpdate, workbook } from './page.js';
 import { send } from './send.js';
@@ -66,25 +66,6 @@ new ResizeObserver(() => {
 for (const name of ['wheel', 'pointerdown', 'keydown']) {
   byId('lesson').addEventListener(name, () => { followed = undefined; }, { passive: true });
 }
-
-// A link to another lesson opens it in the workbook, and the browser's Back button returns to the part that had the link.
-document.addEventListener('click', event => {
-  const link = event.target instanceof Element ? event.target.closest('a') : null;
-  if (link && link.origin !== location.origin) link.target = '_blank';
-  const lesson = link?.getAttribute('href')?.match(/^#([\w-]+\/[\w-]+)$/)?.[1];
-  if (!lesson) return;
-  event.preventDefault();
-  link?.closest('dialog')?.close();
-  const [track, name, , step] = (workbook.place ?? '').split('/');
-  if (lesson === `${track}/${name}`) return;
-  history.replaceState(byId('lesson').hidden ? null : `${track}/${name} ${Number(step) + 1}`, '');
-  history.pushState(lesson, '');
-  send(`/goto ${lesson}`, 'clicked');
-});
-
-window.addEventListener('popstate', ({ state }) => {
-  if (state) send(`/goto ${state}`, 'clicked');
-});
 
 onUpdate(() => {
   if (hasChanged('part', workbook.place)) {

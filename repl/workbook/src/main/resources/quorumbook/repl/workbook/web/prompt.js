@@ -15,6 +15,8 @@ const text = () => input.state.doc.toString();
 
 /** Lines are sent one at a time, while the learner may already type the next. */
 let queue = Promise.resolve();
+/** Whether a line in the queue was entered for a program. It must not run as a command if that program ends first. */
+let hasQueuedAnswer = false;
 /** Changes when a line has been taken. So a line that is typed twice runs twice, and one that is sent again after a lost reply does not. */
 let turn = crypto.randomUUID();
 /** The line that this page sent last, and the entry that was the last before it. */
@@ -49,7 +51,7 @@ async function sendLines() {
   if (!lines) return;
   const line = lines.replace(/\n+$/, '');
   const after = lastEntry()?.id ?? '';
-  const kind = 'readsLines' in workbook ? 'answer' : 'typed';
+  const kind = hasQueuedAnswer || 'readsLines' in workbook ? 'answer' : 'typed';
   const taken = line.trim() || kind === 'answer' ? await send(line, kind, { turn }) : undefined;
   if (taken) turn = crypto.randomUUID();
   if (!text().startsWith(lines)) return;
@@ -58,7 +60,35 @@ async function sendLines() {
   const rest = taken ? taken.rest : line;
   const hasTypedAhead = text() !== lines;
   input.dispatch({ changes: { from: 0, to: lines.length, insert: rest && hasTypedAhead ? `${rest}\n` : rest } });
-  if (!taken) return;
+  if (taken) noteSent(line, after);
+}
+
+/**
+ * Enter was pressed inside the text. The new line stays there if the text is unfinished.
+ * @param {string} head the text before the cursor
+ * @param {string} tail the text after it
+ */
+async function sendAround(head, tail) {
+  const isIntact = () => text().startsWith(`${head}\n`) && text().slice(head.length + 1).endsWith(tail);
+  if (!isIntact()) return;
+  const after = lastEntry()?.id ?? '';
+  const taken = await send((head + tail).replace(/\n+$/, ''), 'typed', { turn });
+  if (taken) turn = crypto.randomUUID();
+  if (!isIntact()) return;
+  byId('unfinished').hidden = !taken?.unfinished;
+  if (!taken) {
+    input.dispatch({ changes: { from: head.length, to: head.length + 1 } });
+  } else if (!taken.unfinished) {
+    setText(text().slice(head.length + 1, -tail.length));
+    noteSent(head + tail, after);
+  }
+}
+
+/**
+ * @param {string} line
+ * @param {string} after the id of the entry before it
+ */
+function noteSent(line, after) {
   sent = { text: line.trim(), after };
   recalled = { index: -1, draft: '' };
   restoreRefused();
@@ -77,13 +107,17 @@ function restoreRefused() {
 }
 
 function enter() {
-  const end = text().length;
-  if (text().trim() || 'readsLines' in workbook) {
-    input.dispatch({ changes: { from: end, insert: '\n' }, selection: { anchor: end + 1 }, scrollIntoView: true });
-    queue = queue.then(sendLines).catch(reportError);
-  } else if (!byId('main').hidden) {
+  const whole = text();
+  if (!whole.trim() && !('readsLines' in workbook)) {
     byId('main').click();
+    return true;
   }
+  hasQueuedAnswer ||= 'readsLines' in workbook;
+  const at = hasQueuedAnswer ? whole.length : input.state.selection.main.to;
+  input.dispatch({ changes: { from: at, insert: '\n' }, selection: { anchor: at + 1 }, scrollIntoView: true });
+  const sending = queue.then(() => at === whole.length ? sendLines() : sendAround(whole.slice(0, at), whole.slice(at))).catch(reportError);
+  queue = sending;
+  sending.then(() => { hasQueuedAnswer &&= queue !== sending; });
   return true;
 }
 
@@ -182,12 +216,15 @@ byId('enter').addEventListener('click', () => {
 
 export const hasDraft = () => text() !== '';
 
-onUpdate(() => {
-  const main = byId('main');
-  const hasMoved = hasChanged('place of the input', workbook.place);
-  const offer = main.hidden || 'busy' in workbook ? '' : labels.textOffer?.replace('{0}', main.textContent ?? '');
+document.addEventListener('main-labelled', () => {
+  const label = byId('main').querySelector(`[data-for="${document.body.dataset.next}"]`)?.textContent;
+  const offer = !label || 'busy' in workbook ? '' : labels.textOffer?.replace('{0}', label);
   const wanted = 'readsLines' in workbook ? '' : `${labels.textLabel} ${offer}`;
   if (hasChanged('hint', wanted)) hint.textContent = wanted;
+});
+
+onUpdate(() => {
+  const hasMoved = hasChanged('place of the input', workbook.place);
   if (hasChanged('question', byId('question')?.textContent) && byId('question')) input.focus();
   // The learner has moved on by a click, and Enter must not run the refused line again. The history has it.
   if (refused?.doc === input.state.doc && (refused.entry !== lastEntry()?.id || hasMoved)) setText('');

@@ -29,6 +29,7 @@ const isFollowing = () => Math.abs(transcript.scrollTop - position) < 2
 let entryThatAsked = '';
 
 onUpdate(() => {
+  if (hasChanged('section', byId('earlier-inputs').lastElementChild?.id)) byId('earlier-inputs').removeAttribute('open');
   const entry = mainEntry();
   if (!entry) return;
   const notice = entry === lastEntry() ? '' : lastEntry()?.lastElementChild?.textContent;
@@ -39,7 +40,7 @@ onUpdate(() => {
   const hasGrown = hasChanged('output', `${entry.textContent?.length} ${byId('progress').childElementCount}`);
   if (!isNewTurn && !((hasNewState || hasGrown) && isFollowing())) return;
   const isText = /^\/(?!check|logs).*$/.test(entry.querySelector('.typed')?.textContent ?? '') && entry.id !== entryThatAsked;
-  showsBeginning = entry.contains(byId('result')) || (isText && hasNewState && entry.dataset.state !== 'RUNNING');
+  showsBeginning = entry.contains(byId('result')) || (isText && entry.offsetParent !== null && hasNewState && entry.dataset.state !== 'RUNNING');
   scroll();
 });
 

@@ -3,6 +3,8 @@
 
 const MESSAGE_MILLIS = 5000;
 const HIDDEN_MILLIS = 3000;
+const RETRY_MILLIS = 1500;
+const MILLIS_PER_CHARACTER = 70;
 const byId = id => document.getElementById(id);
 const texts = byId('message').dataset;
 /** A recorded run has all its frames in the page, and no workbook behind it. */
@@ -24,6 +26,17 @@ function parse(html) {
   return template.content;
 }
 
+/** The HTML that each element with a text of its own was last given. */
+const sources = new WeakMap();
+
+/** A browser's translation replaces the texts, and it is kept for as long as the original stays the same. */
+function hasSameText(node, wanted) {
+  const hasText = [...wanted.childNodes].some(child => child.nodeType === Node.TEXT_NODE && child.nodeValue.trim());
+  const before = sources.get(node);
+  sources.set(node, hasText && wanted.innerHTML);
+  return hasText && before === sources.get(node);
+}
+
 /** Makes `node` equal to `wanted` and keeps its elements, and with them focus, scroll positions and open menus. */
 function patch(node, wanted) {
   if (node.nodeType !== Node.ELEMENT_NODE) {
@@ -39,6 +52,7 @@ function patch(node, wanted) {
   for (const { name, value } of wanted.attributes) {
     if (node.getAttribute(name) !== value) node.setAttribute(name, value);
   }
+  if (hasSameText(node, wanted)) return;
   // Moving an element would take its focus, so the others are inserted and removed around it.
   const children = significant(wanted);
   const ids = new Set(children.map(child => child.id));
@@ -65,7 +79,7 @@ function significant(parent) {
 function say(text) {
   byId('message').textContent = text;
   clearTimeout(messageTimer);
-  messageTimer = setTimeout(() => byId('message').textContent = '', MESSAGE_MILLIS);
+  messageTimer = setTimeout(() => byId('message').textContent = '', Math.max(MESSAGE_MILLIS, byId('message').textContent.length * MILLIS_PER_CHARACTER));
 }
 
 function updateControls() {
@@ -179,17 +193,34 @@ byId('back').addEventListener('click', () => step(-1));
 byId('forward').addEventListener('click', () => step(1));
 byId('position').addEventListener('input', ({ target }) => freeze(frames()[target.valueAsNumber]));
 
+/** The update that is still to be drawn. A page that has fallen behind draws only the newest. */
+let pending = null;
+
 function onUpdate({ data }) {
   const page = parse(data);
-  const { attempt, identity } = byId('heading').dataset;
   // Once the workbook has ended, any user of the machine can listen on its port.
-  if (page.getElementById('heading')?.dataset.identity !== identity) return events.close();
+  if (page.getElementById('heading')?.dataset.identity !== byId('heading').dataset.identity) return events.close();
   connected = true;
+  if (pending) {
+    // An update leaves out what the one before it had.
+    for (const part of page.querySelectorAll('[data-unchanged]')) part.replaceWith(pending.getElementById(part.id));
+    page.append(...[...pending.children].filter(part => !page.getElementById(part.id)));
+  } else {
+    setTimeout(draw);
+  }
+  pending = page;
+}
+
+function draw() {
+  const page = pending;
+  pending = null;
+  const { attempt, turn } = byId('heading').dataset;
   liveStage = page.getElementById('stage');
   for (const part of page.children) {
     if (part !== liveStage) patch(byId(part.id), part);
   }
-  if (frozenAt === null || attempt !== byId('heading').dataset.attempt) goLive();
+  const now = byId('heading').dataset;
+  if (frozenAt === null || attempt !== now.attempt || turn !== now.turn) goLive();
   else updateControls();
   document.dispatchEvent(new Event('page-updated'));
 }
@@ -197,22 +228,32 @@ function onUpdate({ data }) {
 let events = null;
 let hiddenTimer;
 function disconnected() {
+  events?.close();
   connected = false;
   updateControls();
 }
 
+function onEnd({ type, data }) {
+  if (data === byId('heading').dataset.identity) document.body.dataset.end = type;
+  disconnected();
+}
+
 function connect() {
+  if (document.body.dataset.end) return;
   clearTimeout(hiddenTimer);
   if (document.hidden) {
     // A browser allows six connections to a server, so hidden tabs must not hold one each. The last keys are saved first.
-    hiddenTimer = setTimeout(() => {
-      events?.close();
-      disconnected();
-    }, HIDDEN_MILLIS);
+    hiddenTimer = setTimeout(disconnected, HIDDEN_MILLIS);
   } else if (!events || events.readyState === EventSource.CLOSED) {
     events = new EventSource('events');
     events.addEventListener('update', onUpdate);
-    events.addEventListener('error', disconnected);
+    events.addEventListener('workbook-ended', onEnd);
+    events.addEventListener('page-ended', onEnd);
+    // By itself, a browser gives up for good after a proxy's error page.
+    events.addEventListener('error', () => {
+      disconnected();
+      setTimeout(connect, RETRY_MILLIS);
+    });
   }
 }
 

@@ -1,12 +1,17 @@
 // @ts-check
 // Sends the page's buttons and forms to the prompt, and chooses what the page shows. web.js applies the server's updates.
 
-import { editor } from './editor.js';
+import './address.js';
+import { editor, moveToLine } from './editor.js';
 import { goOnWith, showTask } from './lesson.js';
+import { leadOn } from './main-button.js';
 import { byId, hasChanged, onUpdate, request, say, workbook } from './page.js';
 import { isSaved, synchronize } from './program.js';
 import { focusInput, hasDraft, suggest } from './prompt.js';
 import { send, signal } from './send.js';
+
+/** The server limits the length of an address. */
+const MAX_QUERY = 600;
 
 /** @param {string | undefined} view */
 function show(view) {
@@ -37,22 +42,28 @@ async function loadFailure() {
 async function openEditor() {
   show('code');
   if (editor.hasFocus || !(await synchronize())) return;
-  const { doc } = editor.state;
-  const line = Math.max(1, Math.min(Number(workbook.editLine), doc.lines));
-  editor.dispatch({ selection: { anchor: doc.line(line).to }, scrollIntoView: true });
+  moveToLine(Number(workbook.editLine));
   editor.focus();
 }
 
-/** @param {string} id */
-async function openDialog(id) {
-  if (id === 'glossary' && !byId('terms')) {
-    const response = await request('glossary');
-    if (!response.ok) {
-      say(response.text);
-      return;
-    }
-    byId('glossary-text').innerHTML = response.text;
+/**
+ * @param {string} id that of a dialog whose text the server renders on request
+ * @param {string} path
+ * @param {Record<string, string>} [query]
+ */
+async function loadDialog(id, path, query) {
+  const response = await request(path, query);
+  if (!response.ok) {
+    say(response.text);
+    return;
   }
+  byId(`${id}-text`).innerHTML = response.text;
+  openDialog(id);
+  byId(id).scrollTop = 0;
+}
+
+/** @param {string} id */
+function openDialog(id) {
   /** @type {HTMLDialogElement} */ (byId(id)).showModal();
   byId(id).querySelector('[aria-current]')?.scrollIntoView({ block: 'center' });
 }
@@ -65,20 +76,22 @@ async function run(control, line) {
   const { view, textConfirm } = control.dataset;
   if (textConfirm && !confirm(textConfirm)) return;
   control.closest('dialog')?.close();
-  if (!(await send(line, 'clicked'))) return;
+  const slot = control.matches('.prediction') ? control.id : '';
+  if (!(await send(line, 'clicked', { slot }))) return;
   if (view) show(view);
-  if (control instanceof HTMLFormElement) focusInput();
+  if (control instanceof HTMLFormElement && !slot) focusInput();
 }
 
 /** @param {HTMLButtonElement} button */
 function press(button) {
   const { slot, line, answer, request: path, dialog, view, frame } = button.dataset;
-  if (slot) {
-    if (!byId('lesson').offsetParent) show('lesson');
-    goOnWith(slot);
-  } else if (line) run(button, line);
+  if (button.id === 'main' && leadOn()) return;
+  if (slot) goOnWith(slot);
+  else if (button.matches('.template')) suggest(button.previousElementSibling?.textContent ?? '');
+  else if (line) run(button, line);
   else if (answer) send(answer, 'answer');
   else if (path) signal(path).then(focusInput);
+  else if (dialog === 'glossary' && !byId('terms')) loadDialog(dialog, 'glossary');
   else if (dialog) openDialog(dialog);
   else if (view) show(view);
   else if (frame && !button.closest('#stage')) show('cluster');
@@ -89,9 +102,12 @@ document.addEventListener('click', ({ target }) => {
   const button = target.closest('button');
   if (button) {
     press(button);
-  } else if (target.matches('.suggestion') && getSelection()?.isCollapsed) {
+  } else if (target.closest('.suggestion') && getSelection()?.isCollapsed) {
     target.closest('dialog')?.close();
-    suggest(target.textContent ?? '');
+    const command = target.closest('.suggestion')?.textContent ?? '';
+    // This is how the results of /search name a lesson.
+    if (/^\/goto [a-z\d/-]+( \d+)?$/.test(command)) send(command, 'clicked');
+    else suggest(command);
   } else if (target instanceof HTMLDialogElement) {
     // Its content fills it, so this click was beside it.
     target.close();
@@ -104,6 +120,12 @@ document.addEventListener('submit', event => {
   if (!form.dataset.line) return;
   event.preventDefault();
   run(form, [form.dataset.line, ...new FormData(form).values()].join(' '));
+});
+
+byId('search').addEventListener('submit', event => {
+  event.preventDefault();
+  const q = /** @type {HTMLInputElement} */ (byId('query')).value.trim().slice(0, MAX_QUERY);
+  if (q) loadDialog('found', 'search', { q });
 });
 
 // It captures the key, which the editor would take for a new line.
@@ -119,9 +141,11 @@ document.addEventListener('keydown', event => {
 }, { capture: true });
 
 // Lessons say that Ctrl-C stops an example, and the focus is then on its button.
-document.addEventListener('keydown', ({ key, ctrlKey, target }) => {
+document.addEventListener('keydown', ({ key, code, ctrlKey, shiftKey, target }) => {
   const mayCopy = !getSelection()?.isCollapsed || (target instanceof Element && target.closest('.cm-editor, input'));
-  if (key === 'c' && ctrlKey && 'busy' in workbook && !mayCopy) signal('stop');
+  // A layout without Latin letters has another character on that key.
+  const isC = /^[ -~]$/.test(key) ? key.toLowerCase() === 'c' : code === 'KeyC';
+  if (isC && ctrlKey && !shiftKey && 'busy' in workbook && !mayCopy) signal('stop');
 });
 
 addEventListener('beforeunload', event => {
@@ -130,7 +154,7 @@ addEventListener('beforeunload', event => {
 
 onUpdate(() => {
   // The header and the scripts' texts come with the whole page only.
-  const needsReload = workbook.language !== document.documentElement.lang && isSaved() && !hasDraft();
+  const needsReload = workbook.language !== document.body.dataset.language && isSaved() && !hasDraft();
   if (hasChanged('reload', needsReload) && needsReload) location.reload();
   document.title = `${document.querySelector('h1')?.textContent} · Quorumbook`;
   const { view } = document.body.dataset;

@@ -84,6 +84,6 @@ class ElectionInBrowserIT extends PageInBrowser {
         assertNoErrorsOrForeignRequests();
 
         type("/web stop");
-        awaitText("#mode", "Disconnected");
+        awaitText("#mode", "Not connected");
     }
 }

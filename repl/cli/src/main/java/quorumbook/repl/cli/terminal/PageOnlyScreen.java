@@ -1,0 +1,88 @@
+package quorumbook.repl.cli.terminal;
+
+import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.labs.io.DaemonThreads;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.RemoteCommands;
+import quorumbook.labs.io.Unexpected;
+import java.util.Optional;
+import quorumbook.repl.page.Conversation;
+import quorumbook.labs.await.Eventually;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.page.Screen;
+import java.util.function.BooleanSupplier;
+/** Takes the terminal's place when the learner has only the live page. Inputs and answers come from there, and the output goes to a log. */
+public final class PageOnlyScreen implements Screen {
+    private final Screen log;
+    private volatile RemoteCommands commands = new RemoteCommands();
+    private volatile Runnable interrupt = () -> {};
+
+    public PageOnlyScreen(Screen log) {
+        this.log = log;
+    }
+
+    /** Runs the inputs of the page, which must be open, until {@code /exit}. */
+    public void serve(Conversation conversation) {
+        commands = conversation.remoteCommands().orElseThrow();
+        interrupt = () -> DaemonThreads.start("interrupt", conversation::interrupt);
+        commands.onStop(() -> {
+            interrupt.run();
+            return true;
+        });
+        Turn turn = Turn.DONE;
+        while (turn != Turn.LEAVE) {
+            try {
+                turn = nextLine(() -> true).map(conversation::submitAll).orElse(Turn.DONE);
+            } catch (InterruptedException lateStop) {
+                // It was meant for the input that has just ended.
+            } catch (RuntimeException e) {
+                show(Page.of(Span.bad(Unexpected.report(e))));
+            }
+        }
+    }
+
+    private Optional<String> nextLine(BooleanSupplier isWanted) throws InterruptedException {
+        Optional<String> line = Optional.empty();
+        while (line.isEmpty() && isWanted.getAsBoolean()) {
+            line = Eventually.look(RemoteCommands.POLL, RemoteCommands.POLL, commands::take, Optional::isPresent).value();
+        }
+        return line;
+    }
+
+    /** A program in the background gets no line, because that is meant for the prompt. */
+    @Override
+    public Optional<String> ask(String prompt) {
+        commands.setQuestion(Optional.of(prompt));
+        try {
+            Optional<String> line = nextLine(() -> commands.running().isPresent());
+            if (line.equals(Optional.of(RemoteCommands.CANCEL))) {
+                interrupt.run();
+                return Optional.empty();
+            }
+            return line.filter(text -> !text.equals(RemoteCommands.END));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        } finally {
+            commands.setQuestion(Optional.empty());
+        }
+    }
+
+    @Override
+    public boolean isAttended() { return true; }
+
+    @Override
+    public void show(Page page) { log.show(page); }
+
+    @Override
+    public void stream(Stream stream, String text) { log.stream(stream, text); }
+
+    @Override
+    public void happened(Page page) { log.happened(page); }
+
+    @Override
+    public void busy(String phase) {}
+
+    @Override
+    public void idle() {}
+}

@@ -1,0 +1,53 @@
+package quorumbook.repl.workbook.web;
+
+import io.javalin.http.sse.SseClient;
+import quorumbook.repl.net.http.Secrets;
+import java.util.concurrent.atomic.AtomicInteger;
+import quorumbook.labs.await.Eventually;
+import java.time.Duration;
+import quorumbook.repl.net.http.PageUpdates;
+import java.util.function.Supplier;
+/** The event streams of the open tabs. The last event of each says what has ended, also after a signal. */
+final class PageStreams implements AutoCloseable {
+    private static final Duration UPDATE_GAP = Duration.ofMillis(60);
+    private static final Duration LAST_EVENT = Duration.ofSeconds(1);
+
+    private final PageUpdates updates = new PageUpdates(UPDATE_GAP);
+    private final String identity = Secrets.create();
+    private final AtomicInteger open = new AtomicInteger();
+    private volatile boolean endsWithWorkbook;
+
+    /** See {@link PageView#identity}. */
+    String identity() { return identity; }
+
+    void signal() { updates.signal(); }
+
+    void announceEndOfWorkbook() {
+        endsWithWorkbook = true;
+        Runtime.getRuntime().addShutdownHook(new Thread(this::close, "page-end"));
+    }
+
+    void announceEndOfPage() { endsWithWorkbook = false; }
+
+    void stream(SseClient client, Supplier<String> content) {
+        open.incrementAndGet();
+        try {
+            updates.stream(client, content);
+            if (!client.terminated()) {
+                client.sendEvent(endsWithWorkbook ? "workbook-ended" : "page-ended", identity);
+            }
+        } finally {
+            open.decrementAndGet();
+        }
+    }
+
+    @Override
+    public void close() {
+        updates.close();
+        try {
+            boolean unused = Eventually.holds(LAST_EVENT, () -> open.get() == 0);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

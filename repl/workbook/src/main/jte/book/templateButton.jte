@@ -1,0 +1,2 @@
+@param String label
+<button type="button" class="button template">${label}</button>

@@ -1,0 +1,16 @@
+@import quorumbook.labs.text.Texts
+@import quorumbook.repl.workbook.web.Transcript
+@param quorumbook.repl.workbook.web.PageView page
+@param boolean areEarlier
+!{var prompt = page.prompt();}
+@for(Transcript.Entry entry : areEarlier ? prompt.earlierEntries() : prompt.currentEntries())!{String id = "input-" + entry.id(); var check = page.check().filter(each -> each.replaces(entry));}@if(page.sent().isUnchanged(id, areEarlier, entry, check, prompt.openOptions(entry)))<div id="${id}" data-unchanged></div>@else
+    <div id="${id}" data-state="${entry.state()}" data-in-lesson="${!areEarlier && !entry.slot().isEmpty()}">
+        @if(!entry.input().isEmpty())<pre class="typed"><code>${entry.input()}</code></pre>@endif
+        @if(check.isPresent())
+            @template.web.check(check.get())
+            <details hidden="${entry.lines().isEmpty()}"><summary>${Texts.of("The whole output")}</summary>@template.web.output(entry.lines())</details>
+        @else
+            @template.web.output(entry.lines(), prompt.openOptions(entry))
+        @endif
+    </div>
+@endif@endfor
