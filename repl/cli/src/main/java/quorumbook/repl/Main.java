@@ -73,7 +73,9 @@ public final class Main {
             // The command line would slow the first prompt; it also knows what to say of a word that is no runtime.
             return arguments.length == 0 && choice.isPresent()
                     ? PromptLauncher.open(
-                            choice.get(), new Prompt.Start(Optional.empty(), Optional.empty(), Optional.empty(), false, Optional.empty()))
+                            choice.get(),
+                            new Prompt.Start(
+                                    Optional.empty(), Optional.empty(), Optional.empty(), false, Optional.empty()))
                     : Quorumbook.run(arguments, PromptLauncher::open);
         } catch (ClusterException | LessonException | TranslationException e) {
             Unexpected.logUnlessRefusal(e);

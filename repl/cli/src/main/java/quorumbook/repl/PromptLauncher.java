@@ -1,8 +1,5 @@
 package quorumbook.repl;
 
-import java.io.BufferedReader;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -11,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import quorumbook.labs.cluster.Backends;
 import quorumbook.labs.cluster.ClusterException;
@@ -20,13 +18,13 @@ import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.cli.Prompt;
-import quorumbook.repl.cli.terminal.StandardInput;
-import quorumbook.repl.cli.terminal.PageOnlyScreen;
 import quorumbook.repl.cli.terminal.InteractivePrompt;
 import quorumbook.repl.cli.terminal.InteractiveScreen;
 import quorumbook.repl.cli.terminal.LogSetup;
+import quorumbook.repl.cli.terminal.PageOnlyScreen;
 import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.cli.terminal.ScriptedRun;
+import quorumbook.repl.cli.terminal.StandardInput;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.i18n.LanguageSetting;
@@ -68,37 +66,40 @@ final class PromptLauncher {
                     ? usual.forCourse(book.course().get().name())
                     : usual;
             book.lesson(book.syllabus().first()); // read ahead
-            selectLanguage(book.languages(), start, new LanguageSetting(usual.data()), finding);
+            StandardInput input = new StandardInput(System.in);
+            boolean hasOnlyPage =
+                    start.opensPage() && found(finding).isEmpty() && (StandardInput.isTerminal() || input.isEmpty());
+            selectLanguage(
+                    book.languages(),
+                    start,
+                    new LanguageSetting(usual.data()),
+                    () -> hasOnlyPage || found(finding).isPresent());
             Program program = Program.begin(places, choice);
             Optional<InteractiveScreen> terminal = found(finding);
             if (terminal.isPresent()) {
-    return interactive(program, book, terminal.get(), start);
-}
-StandardInput input = new StandardInput(System.in);
-boolean hasOnlyPage = start.opensPage() && (StandardInput.isTerminal() || input.isEmpty());
-return hasOnlyPage ? pageOnly(program, book, start) : script(program, book, start, input);
+                return interactive(program, book, terminal.get(), start);
+            }
+
+            return hasOnlyPage ? pageOnly(program, book, start) : script(program, book, start, input);
         } catch (RuntimeException e) {
             found(finding).ifPresent(InteractiveScreen::close);
             throw e;
         }
     }
 
-    /** Only a terminal gets a language that was not asked for, so that scripts keep their output. */
+    /** Only a person gets a language that was not asked for, so that scripts keep their output. */
     private static void selectLanguage(
-            Languages languages,
-            Prompt.Start start,
-            LanguageSetting setting,
-            FutureTask<Optional<InteractiveScreen>> terminal) {
+            Languages languages, Prompt.Start start, LanguageSetting setting, BooleanSupplier isAttended) {
         Optional<String> requested = LanguageSetting.requested(start.language(), System.getenv());
         if (requested.isPresent()) {
             languages.load(requested.get()).select();
-            if (found(terminal).isPresent()) {
+            if (isAttended.getAsBoolean()) {
                 setting.remember(Translator.current());
             }
             return;
         }
         String preferred = setting.preferred(languages, System.getenv());
-        if (!preferred.equals(Translator.ENGLISH.language()) && found(terminal).isPresent()) {
+        if (!preferred.equals(Translator.ENGLISH.language()) && isAttended.getAsBoolean()) {
             languages.load(preferred).select();
         }
     }
@@ -121,8 +122,7 @@ return hasOnlyPage ? pageOnly(program, book, start) : script(program, book, star
         LogSetup.reportUncaughtTo(message -> terminal.happened(Page.of(Span.bad(message))));
         try (InteractiveScreen screen = terminal;
                 Program program = begun;
-                Workbook workbook =
-                        withJournal(program, book, screen);
+                Workbook workbook = withJournal(program, book, screen);
                 PromptConversation conversation = new PromptConversation(workbook)) {
             prepare(workbook, start);
             if (playground.isPresent()) {
@@ -141,51 +141,55 @@ return hasOnlyPage ? pageOnly(program, book, start) : script(program, book, star
         }
     }
 
-/** Unlike a script, it has a learner, and so it stores their progress. */
-private static int pageOnly(Program begun, Book book, Prompt.Start start) {
-    PageOnlyScreen screen = new PageOnlyScreen(PlainScreen.ofStandardStreams());
-    try (Program program = begun;
-            Workbook workbook = withJournal(program, book, screen);
-            PromptConversation conversation = PromptConversation.withoutTerminal(workbook)) {
-        program.reportTo(workbook.screen());
-        prepare(workbook, start);
-        if (start.playground().isEmpty()) {
-            inBackground(() -> makeReady(program, workbook, workbook.screen()));
-            workbook.mirror().keepForListener(workbook.navigator().resume().then(workbook.quizzes().reminder()));
+    /** Unlike a script, it has a learner, and so it stores their progress. */
+    private static int pageOnly(Program begun, Book book, Prompt.Start start) {
+        PageOnlyScreen screen = new PageOnlyScreen(PlainScreen.ofStandardStreams());
+        try (Program program = begun;
+                Workbook workbook = withJournal(program, book, screen);
+                PromptConversation conversation = PromptConversation.withoutTerminal(workbook)) {
+            program.reportTo(workbook.screen());
+            prepare(workbook, start);
+            if (start.playground().isEmpty()) {
+                inBackground(() -> makeReady(program, workbook, workbook.screen()));
+                workbook.mirror()
+                        .keepForListener(workbook.navigator()
+                                .resume()
+                                .then(workbook.quizzes().reminder()));
+            }
+            if (conversation.submitAll(firstInput(start)) == Turn.FAILED) {
+                return Main.TROUBLE;
+            }
+            screen.serve(conversation);
+            return 0;
         }
-        if (conversation.submitAll(firstInput(start)) == Turn.FAILED) {
-            return Main.TROUBLE;
+    }
+
+    private static Workbook withJournal(Program program, Book book, Screen screen) {
+        return new Workbook(
+                program, book, screen, Optional.of(Journal.at(program.places().journal())), SEEDS, () -> {
+                    sweep(program, screen);
+                    return program.clusters();
+                });
+    }
+
+    private static void prepare(Workbook workbook, Prompt.Start start) {
+        start.playground().ifPresent(workbook::startPlayground);
+        workbook.host().keepSpareCluster();
+        if (!Boolean.getBoolean(Training.TRAINEE) && !Boolean.getBoolean(DEFER_WELCOME)) {
+            workbook.host().startWelcomeEarly();
         }
-        screen.serve(conversation);
-        return 0;
+        moveReviewClock(workbook, System.getenv().getOrDefault(DAYS_AHEAD, ""));
+        inBackground(workbook.classroom()::resume);
     }
-}
 
-private static Workbook withJournal(Program program, Book book, Screen screen) {
-    return new Workbook(program, book, screen, Optional.of(Journal.at(program.places().journal())), SEEDS, () -> {
-        sweep(program, screen);
-        return program.clusters();
-    });
-}
-
-private static void prepare(Workbook workbook, Prompt.Start start) {
-    start.playground().ifPresent(workbook::startPlayground);
-    workbook.host().keepSpareCluster();
-    if (!Boolean.getBoolean(Training.TRAINEE) && !Boolean.getBoolean(DEFER_WELCOME)) {
-        workbook.host().startWelcomeEarly();
+    private static String firstInput(Prompt.Start start) {
+        String playground = start.playground().isPresent() ? SHOW_PLAYGROUND : "";
+        return start.opensPage() ? (playground + "\n" + openPage(start)).strip() : playground;
     }
-    moveReviewClock(workbook, System.getenv().getOrDefault(DAYS_AHEAD, ""));
-    inBackground(workbook.classroom()::resume);
-}
 
-private static String firstInput(Prompt.Start start) {
-    String playground = start.playground().isPresent() ? SHOW_PLAYGROUND : "";
-    return start.opensPage() ? (playground + "\n" + openPage(start)).strip() : playground;
-}
-
-private static String openPage(Prompt.Start start) {
-    return "/web" + start.port().map(port -> " --port " + port).orElse("");
-}
+    private static String openPage(Prompt.Start start) {
+        return "/web" + start.port().map(port -> " --port " + port).orElse("");
+    }
 
     private static void moveReviewClock(Workbook workbook, String days) {
         if (days.matches("\\d{1,4}")) {
@@ -215,8 +219,7 @@ private static String openPage(Prompt.Start start) {
             if (start.opensPage()) {
                 conversation.submit(openPage(start));
             }
-            return ScriptedRun.run(
-                    conversation, input.reader());
+            return ScriptedRun.run(conversation, input.reader());
         }
     }
 

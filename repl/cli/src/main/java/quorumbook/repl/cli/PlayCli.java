@@ -54,7 +54,11 @@ final class PlayCli implements Callable<Integer> {
     public Integer call() {
         classPath.apply(spec);
         Prompt.Start start = new Prompt.Start(
-                Quorumbook.course(spec), Optional.of(cluster()), Quorumbook.language(spec), Quorumbook.opensPage(spec), Quorumbook.pagePort(spec));
+                Quorumbook.course(spec),
+                Optional.of(cluster()),
+                Quorumbook.language(spec),
+                Quorumbook.opensPage(spec),
+                Quorumbook.pagePort(spec));
         return Quorumbook.prompt(spec).open(runtime.choice(), start);
     }
 

@@ -18,5 +18,9 @@ public interface Prompt {
      * @param port the value of {@code --port}
      */
     record Start(
-            Optional<Path> course, Optional<ClusterSpec> playground, Optional<String> language, boolean opensPage, Optional<Integer> port) {}
+            Optional<Path> course,
+            Optional<ClusterSpec> playground,
+            Optional<String> language,
+            boolean opensPage,
+            Optional<Integer> port) {}
 }

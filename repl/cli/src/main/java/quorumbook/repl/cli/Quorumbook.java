@@ -1,6 +1,5 @@
 package quorumbook.repl.cli;
 
-import quorumbook.repl.workbook.web.LivePage;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -27,6 +26,7 @@ import quorumbook.repl.i18n.TranslationException;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.proof.ProofException;
+import quorumbook.repl.workbook.web.LivePage;
 
 /** The command line: without a sub-command it opens the prompt. */
 @Command(
@@ -90,20 +90,23 @@ public final class Quorumbook implements Callable<Integer> {
     @Option(names = "--web", description = "Also open the workbook in the browser, with the lesson beside an editor.")
     private boolean web;
 
-@Option(names = "--port", paramLabel = "N", description = "The loopback port of --web. Default: QUORUMBOOK_PORT, or a free one.")
-private Optional<String> port = Optional.empty();
+    @Option(
+            names = "--port",
+            paramLabel = "N",
+            description = "The loopback port of --web. Default: QUORUMBOOK_PORT, or a free one.")
+    private Optional<String> port = Optional.empty();
 
-static Optional<Integer> pagePort(CommandLine.Model.CommandSpec spec) {
-    Optional<String> port = ((Quorumbook) spec.root().userObject()).port;
-    if (port.isPresent() && !opensPage(spec)) {
-        throw Usage.wrong(spec, "--port is the port of the page, so it needs --web.");
+    static Optional<Integer> pagePort(CommandLine.Model.CommandSpec spec) {
+        Optional<String> port = ((Quorumbook) spec.root().userObject()).port;
+        if (port.isPresent() && !opensPage(spec)) {
+            throw Usage.wrong(spec, "--port is the port of the page, so it needs --web.");
+        }
+        try {
+            return port.map(text -> LivePage.port("--port", text));
+        } catch (IllegalArgumentException e) {
+            throw Usage.wrong(spec, String.valueOf(e.getMessage()));
+        }
     }
-    try {
-        return port.map(text -> LivePage.port("--port", text));
-    } catch (IllegalArgumentException e) {
-        throw Usage.wrong(spec, String.valueOf(e.getMessage()));
-    }
-}
 
     static boolean opensPage(CommandLine.Model.CommandSpec spec) {
         return ((Quorumbook) spec.root().userObject()).web;
@@ -206,6 +209,7 @@ static Optional<Integer> pagePort(CommandLine.Model.CommandSpec spec) {
     @Override
     public Integer call() {
         classPath.apply(ownSpec);
-        return prompt.open(runtime.choice(), new Prompt.Start(course, Optional.empty(), language, web, pagePort(ownSpec)));
+        return prompt.open(
+                runtime.choice(), new Prompt.Start(course, Optional.empty(), language, web, pagePort(ownSpec)));
     }
 }

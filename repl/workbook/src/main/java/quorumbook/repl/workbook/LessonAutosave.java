@@ -1,9 +1,10 @@
 package quorumbook.repl.workbook;
 
-import quorumbook.labs.cluster.ClusterException;
 import java.util.Map;
-import quorumbook.repl.workbook.handin.HandInLines;
+import quorumbook.labs.cluster.ClusterException;
 import quorumbook.repl.input.InputReader;
+import quorumbook.repl.workbook.handin.HandInLines;
+
 /** Keeps the inputs and files of an unfinished attempt on the disk, for {@code /restore}. */
 final class LessonAutosave {
     private final OpenLesson lesson;
@@ -39,7 +40,10 @@ final class LessonAutosave {
 
     /** The lines may be handed in after a restart, without being restored. */
     void saveVerdict(String line) {
-        if (!lesson.isSolved() && lesson.program().isEmpty() && savedInputs > 0 && readableFiles().isEmpty()) {
+        if (!lesson.isSolved()
+                && lesson.program().isEmpty()
+                && savedInputs > 0
+                && readableFiles().isEmpty()) {
             saveUnfinished(linesToRestore() + line);
         }
     }
@@ -66,7 +70,8 @@ final class LessonAutosave {
     }
 
     private String linesToRestore() {
-        String lines = InputReader.write(lesson.restorable(HandInLines.of(lesson.session().typed())));
+        String lines = InputReader.write(
+                lesson.restorable(HandInLines.of(lesson.session().typed())));
         return HandInLines.withEndMarks(lines, lesson.session().typed(), Map.of());
     }
 
@@ -78,5 +83,4 @@ final class LessonAutosave {
             return Map.of();
         }
     }
-
 }

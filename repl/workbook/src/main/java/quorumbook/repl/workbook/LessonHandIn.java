@@ -1,15 +1,16 @@
 package quorumbook.repl.workbook;
 
+import java.util.List;
+import java.util.Optional;
+import quorumbook.labs.Report;
+import quorumbook.repl.attempt.PromptVerdict;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.file.AnswerNote;
-import quorumbook.labs.Report;
-import java.util.Optional;
-import quorumbook.repl.attempt.PromptVerdict;
-import java.util.List;
+import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.ProgramSource;
 import quorumbook.repl.workbook.handin.HandInLines;
 import quorumbook.repl.workbook.program.ProgramSubmission;
-import quorumbook.repl.input.InputReader;
+
 /** Writes the attempt at an open lesson as a file to hand in. */
 public final class LessonHandIn {
     private final OpenLesson lesson;
@@ -20,7 +21,6 @@ public final class LessonHandIn {
 
     private record Checked(String work, PromptVerdict verdict) {}
 
-
     LessonHandIn(OpenLesson lesson, LearnerData data) {
         this.lesson = lesson;
         this.data = data;
@@ -28,25 +28,30 @@ public final class LessonHandIn {
 
     /** The attempt as a file to hand in. */
     public String submission() throws InterruptedException {
-        return lesson.program().isPresent() ? submission(lesson.program().get().saved()) : submission(SubmissionInputs.of(lesson));
+        return lesson.program().isPresent()
+                ? submission(lesson.program().get().saved())
+                : submission(SubmissionInputs.of(lesson));
     }
 
     /** The same, with that version of the program. */
     public String submission(ProgramSource code) {
         return withMarks(new ProgramSubmission(
-                        lesson.program().orElseThrow(), lesson.session(), lesson.reading().examples(), HandInLines.of(lesson.session().typed()))
+                        lesson.program().orElseThrow(),
+                        lesson.session(),
+                        lesson.reading().examples(),
+                        HandInLines.of(lesson.session().typed()))
                 .text(code, header()));
     }
 
     private String submission(List<String> inputs) {
         return withMarks(header()
-                + InputReader.write(
-                        HandInLines.withGivenNames(inputs, lesson.session().given().values())));
+                + InputReader.write(HandInLines.withGivenNames(
+                        inputs, lesson.session().given().values())));
     }
 
     private String withMarks(String text) {
-        String work =
-                HandInLines.withEndMarks(text, lesson.session().typed(), lesson.session().given().values());
+        String work = HandInLines.withEndMarks(
+                text, lesson.session().typed(), lesson.session().given().values());
         return work
                 + checked.filter(last -> Submission.isSameWork(last.work(), work))
                         .map(last -> last.verdict().line())
@@ -55,7 +60,8 @@ public final class LessonHandIn {
 
     /** Returns the work with that report's verdict. Later hand-ins have the verdict too, for as long as the work is the same. */
     public String noteVerdict(String work, Report report) {
-        Optional<PromptVerdict> verdict = PromptVerdict.of(report, lesson.program().isEmpty());
+        Optional<PromptVerdict> verdict =
+                PromptVerdict.of(report, lesson.program().isEmpty());
         checked = verdict.map(each -> new Checked(work, each));
         String line = verdict.map(PromptVerdict::line).orElse("");
         lesson.autosave().saveVerdict(line);
@@ -64,7 +70,8 @@ public final class LessonHandIn {
 
     private String header() {
         boolean opened = data.progress().standing().hasOpenedAnswer(lesson.id().toString());
-        return Submission.header(lesson.id(), lesson.session()) + (opened ? AnswerNote.OPENED : AnswerNote.NOT_OPENED).line();
+        return Submission.header(lesson.id(), lesson.session())
+                + (opened ? AnswerNote.OPENED : AnswerNote.NOT_OPENED).line();
     }
 
     /** Like {@link #submission()}, but empty if there is nothing to hand in. */
@@ -77,5 +84,4 @@ public final class LessonHandIn {
         List<String> inputs = SubmissionInputs.of(lesson);
         return inputs.isEmpty() ? Optional.empty() : Optional.of(submission(inputs));
     }
-
 }

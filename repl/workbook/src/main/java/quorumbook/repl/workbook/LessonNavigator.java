@@ -195,7 +195,9 @@ public final class LessonNavigator {
 
     private Page returnTo(LessonId id) {
         Page page = visit(id, OptionalInt.empty(), true);
-        if (!solvedNote(id).isEmpty() && !current.hasUnfinishedWork() && !current.offer().offersRestore()) {
+        if (!solvedNote(id).isEmpty()
+                && !current.hasUnfinishedWork()
+                && !current.offer().offersRestore()) {
             current.offer().set("/next");
         }
         return page;
@@ -265,7 +267,8 @@ public final class LessonNavigator {
         stored.session()
                 .typed()
                 .addStored(EndMarks.read(lines, new InputReader(host.interpreters()::isUnfinished).split(lines)));
-        return stored.handIn().work()
+        return stored.handIn()
+                .work()
                 .map(work ->
                         work + PromptVerdict.in(lines).map(PromptVerdict::line).orElse(""));
     }

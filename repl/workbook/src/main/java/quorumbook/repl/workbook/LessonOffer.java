@@ -1,11 +1,12 @@
 package quorumbook.repl.workbook;
 
-import quorumbook.repl.attempt.AttemptSession;
+import java.util.Optional;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
-import java.util.Optional;
-import quorumbook.repl.workbook.program.ProgramSubmission;
+import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.input.InputReader;
+import quorumbook.repl.workbook.program.ProgramSubmission;
+
 /** Decides what Enter, and the page's main button, do next in an open lesson. */
 public final class LessonOffer {
     private final OpenLesson lesson;
@@ -34,8 +35,11 @@ public final class LessonOffer {
             return Optional.of("/restore");
         }
         Optional<String> next = reading.offered(question -> !session.hasExercise()
-                || session.attemptNow().flatMap(attempt -> attempt.lockedIn(question)).isPresent());
-        boolean needsCode = next.equals(Optional.of("/check")) && lesson.program().filter(program -> !program.hasOwnCode()).isPresent();
+                || session.attemptNow()
+                        .flatMap(attempt -> attempt.lockedIn(question))
+                        .isPresent());
+        boolean needsCode = next.equals(Optional.of("/check"))
+                && lesson.program().filter(program -> !program.hasOwnCode()).isPresent();
         return needsCode ? Optional.of("/edit") : next;
     }
 
@@ -59,8 +63,13 @@ public final class LessonOffer {
     /** Offers {@code /restore}, unless the program's file has all the work. */
     void offerRestore(String earlier) {
         AttemptSession session = lesson.session();
-        offersRestore = lesson.program().filter(each -> new ProgramSubmission(each, session, lesson.reading().examples(),
-                                new InputReader(session.interpreters()::isUnfinished).split(earlier)).isAllInFile())
+        offersRestore = lesson.program()
+                .filter(each -> new ProgramSubmission(
+                                each,
+                                session,
+                                lesson.reading().examples(),
+                                new InputReader(session.interpreters()::isUnfinished).split(earlier))
+                        .isAllInFile())
                 .isEmpty();
     }
 
@@ -84,7 +93,9 @@ public final class LessonOffer {
     void checked(Report report) {
         boolean hasPassed = report.outcome() == Verdict.Outcome.PASS;
         command = Optional.of("/next").filter(any -> hasPassed);
-        lesson.session().attemptNow().ifPresent(attempt -> worksOnExtended = attempt.bench().isExtendedCheckRequested() && !hasPassed);
+        lesson.session()
+                .attemptNow()
+                .ifPresent(attempt -> worksOnExtended = attempt.bench().isExtendedCheckRequested() && !hasPassed);
         if (report.isSolved()) {
             endRestore();
         }

@@ -1,20 +1,21 @@
 package quorumbook.repl.workbook;
 
-import quorumbook.repl.course.Book;
-import quorumbook.lessons.LessonId;
 import java.util.Optional;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.page.Span;
 
 /** How the mark of a lesson is shown. */
 public final class Marks {
     private Marks() {}
 
-/** A lesson without an exercise is finished once its last part has been shown. */
-public static Span inContents(Book book, Standing standing, LessonId id) {
-    Optional<Standing.Lesson> lesson = standing.lesson(id.toString());
-    boolean isFinished = book.lab(id).isEmpty() && standing.hasReached(id, Step.of(book.lesson(id)).size() - 1);
-    return isFinished ? Span.good("finished") : of(lesson);
-}
+    /** A lesson without an exercise is finished once its last part has been shown. */
+    public static Span inContents(Book book, Standing standing, LessonId id) {
+        Optional<Standing.Lesson> lesson = standing.lesson(id.toString());
+        boolean isFinished = book.lab(id).isEmpty()
+                && standing.hasReached(id, Step.of(book.lesson(id)).size() - 1);
+        return isFinished ? Span.good("finished") : of(lesson);
+    }
 
     public static Span of(Optional<Standing.Lesson> lesson) {
         if (lesson.isEmpty()) {

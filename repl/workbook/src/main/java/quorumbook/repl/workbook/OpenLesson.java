@@ -3,30 +3,18 @@ package quorumbook.repl.workbook;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import quorumbook.labs.Attempt;
 import quorumbook.labs.Lab;
-import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
-import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.text.Texts;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.AttemptSession;
-import quorumbook.repl.attempt.PromptVerdict;
 import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.attempt.SessionListener;
-import quorumbook.repl.attempt.Submission;
-import quorumbook.repl.attempt.Typed;
-import quorumbook.repl.engine.result.Evaluation;
-import quorumbook.repl.file.AnswerNote;
-import quorumbook.repl.input.InputReader;
-import quorumbook.repl.input.ProgramSource;
 import quorumbook.repl.page.Page;
-import quorumbook.repl.workbook.handin.HandInLines;
 import quorumbook.repl.workbook.program.LearnerProgram;
 import quorumbook.repl.workbook.program.ProgramEdits;
-import quorumbook.repl.workbook.program.ProgramSubmission;
 
 /** A lesson with its reading position and its session. */
 public final class OpenLesson {
@@ -38,14 +26,12 @@ public final class OpenLesson {
     private final Optional<LearnerProgram> program;
     private final Optional<ProgramEdits> edits;
     private final LessonOffer offer;
-private final LessonHandIn handIn;
-private final LessonAutosave autosave;
-private Optional<String> earlierInputs = Optional.empty();
+    private final LessonHandIn handIn;
+    private final LessonAutosave autosave;
+    private Optional<String> earlierInputs = Optional.empty();
 
     /** From a check that passes until one that fails, whatever is typed in between. */
     private boolean isSolved;
-
-    
 
     /** @param beforeStart see {@link SessionListener#beforeStart} */
     OpenLesson(
@@ -65,9 +51,9 @@ private Optional<String> earlierInputs = Optional.empty();
         this.reading = new Reading(lesson, session.given().values(), step);
         this.program = lab.flatMap(any -> data.programs().of(lesson.id()));
         this.edits = program.map(each -> new ProgramEdits(each, session, reading.examples()));
-this.offer = new LessonOffer(this);
-this.handIn = new LessonHandIn(this, data);
-this.autosave = new LessonAutosave(this, data);
+        this.offer = new LessonOffer(this);
+        this.handIn = new LessonHandIn(this, data);
+        this.autosave = new LessonAutosave(this, data);
     }
 
     /** Empty unless the lesson is a programming exercise. */
@@ -106,18 +92,30 @@ this.autosave = new LessonAutosave(this, data);
         return session;
     }
 
-public LessonOffer offer() { return offer; }
+    public LessonOffer offer() {
+        return offer;
+    }
 
-public LessonHandIn handIn() { return handIn; }
+    public LessonHandIn handIn() {
+        return handIn;
+    }
 
-/** The attempt as a file to hand in. */
-public String submission() throws InterruptedException { return handIn.submission(); }
+    /** The attempt as a file to hand in. */
+    public String submission() throws InterruptedException {
+        return handIn.submission();
+    }
 
-LessonAutosave autosave() { return autosave; }
+    LessonAutosave autosave() {
+        return autosave;
+    }
 
-boolean isSolved() { return isSolved; }
+    boolean isSolved() {
+        return isSolved;
+    }
 
-void setSolved(boolean solved) { isSolved = solved; }
+    void setSolved(boolean solved) {
+        isSolved = solved;
+    }
 
     long seed() {
         return seed;
@@ -209,5 +207,4 @@ void setSolved(boolean solved) { isSolved = solved; }
         note("step", Integer.toString(reading.step()));
         note("position", reading.position());
     }
-
 }

@@ -154,7 +154,7 @@ public final class Reading {
                         .isPresent();
         if (remaining.contains(text)) {
             // The check stays on offer, because it may have failed.
-offer += remaining.indexOf(text) + (text.equals("/check") ? 0 : 1);
+            offer += remaining.indexOf(text) + (text.equals("/check") ? 0 : 1);
             inputsSinceOffer = 0;
         } else if (isWork && ++inputsSinceOffer >= INPUTS_TO_DECLINE) {
             offer += remaining.contains("/check") ? remaining.indexOf("/check") : remaining.size();

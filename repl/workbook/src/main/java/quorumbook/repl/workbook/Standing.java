@@ -20,7 +20,7 @@ public final class Standing {
     private final Map<String, String> positions = new LinkedHashMap<>();
     private final Map<String, Integer> failedCompilations = new HashMap<>();
     private final Map<String, Integer> furthestSteps = new HashMap<>();
-private final Set<String> answersOpened = new HashSet<>();
+    private final Set<String> answersOpened = new HashSet<>();
     private final Set<String> extendedPasses = new HashSet<>();
     private final List<QuizAnswer> quizAnswers = new ArrayList<>();
     private Optional<String> latest = Optional.empty();
@@ -77,7 +77,9 @@ private final Set<String> answersOpened = new HashSet<>();
         return extendedPasses.contains(id);
     }
 
-boolean hasReached(LessonId id, int step) { return furthestSteps.getOrDefault(id.toString(), -1) >= step; }
+    boolean hasReached(LessonId id, int step) {
+        return furthestSteps.getOrDefault(id.toString(), -1) >= step;
+    }
 
     int failedCompilations(String id) {
         return failedCompilations.getOrDefault(id, 0);
@@ -109,7 +111,7 @@ boolean hasReached(LessonId id, int step) { return furthestSteps.getOrDefault(id
         }
         if (entry.kind().equals("step")) {
             positions.remove(entry.lesson());
-furthestSteps.merge(entry.lesson(), (int) number(entry.words(), 0), Math::max);
+            furthestSteps.merge(entry.lesson(), (int) number(entry.words(), 0), Math::max);
         } else if (entry.kind().equals("position")) {
             positions.put(entry.lesson(), entry.words());
         }

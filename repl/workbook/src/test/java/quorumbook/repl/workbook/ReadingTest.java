@@ -1,6 +1,5 @@
 package quorumbook.repl.workbook;
 
-import quorumbook.lessons.figure.Figure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -48,11 +47,11 @@ class ReadingTest {
         assertThat(reading.offered(question -> false)).contains("/check");
     }
 
-@Test
-void theCheckStaysOnOfferAfterItHasRun() {
-    List.of("/check", "zk create /x", "zk create /y", "/check").forEach(reading::entered);
-    assertThat(reading.offered(question -> false)).contains("/check");
-}
+    @Test
+    void theCheckStaysOnOfferAfterItHasRun() {
+        List.of("/check", "zk create /x", "zk create /y", "/check").forEach(reading::entered);
+        assertThat(reading.offered(question -> false)).contains("/check");
+    }
 
     @Test
     void theTaskIsTheSectionBeforeTheChecks() {

@@ -1,16 +1,17 @@
 package quorumbook.repl.cli.terminal;
 
-import quorumbook.repl.page.Conversation.Turn;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import quorumbook.labs.await.Eventually;
 import quorumbook.labs.io.DaemonThreads;
+import quorumbook.labs.io.Unexpected;
+import quorumbook.repl.page.Conversation;
+import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.RemoteCommands;
-import quorumbook.labs.io.Unexpected;
-import java.util.Optional;
-import quorumbook.repl.page.Conversation;
-import quorumbook.labs.await.Eventually;
-import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Screen;
-import java.util.function.BooleanSupplier;
+import quorumbook.repl.page.Span;
+
 /** Takes the terminal's place when the learner has only the live page. Inputs and answers come from there, and the output goes to a log. */
 public final class PageOnlyScreen implements Screen {
     private final Screen log;
@@ -44,7 +45,8 @@ public final class PageOnlyScreen implements Screen {
     private Optional<String> nextLine(BooleanSupplier isWanted) throws InterruptedException {
         Optional<String> line = Optional.empty();
         while (line.isEmpty() && isWanted.getAsBoolean()) {
-            line = Eventually.look(RemoteCommands.POLL, RemoteCommands.POLL, commands::take, Optional::isPresent).value();
+            line = Eventually.look(RemoteCommands.POLL, RemoteCommands.POLL, commands::take, Optional::isPresent)
+                    .value();
         }
         return line;
     }
@@ -69,16 +71,24 @@ public final class PageOnlyScreen implements Screen {
     }
 
     @Override
-    public boolean isAttended() { return true; }
+    public boolean isAttended() {
+        return true;
+    }
 
     @Override
-    public void show(Page page) { log.show(page); }
+    public void show(Page page) {
+        log.show(page);
+    }
 
     @Override
-    public void stream(Stream stream, String text) { log.stream(stream, text); }
+    public void stream(Stream stream, String text) {
+        log.stream(stream, text);
+    }
 
     @Override
-    public void happened(Page page) { log.happened(page); }
+    public void happened(Page page) {
+        log.happened(page);
+    }
 
     @Override
     public void busy(String phase) {}

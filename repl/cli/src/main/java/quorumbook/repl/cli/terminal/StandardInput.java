@@ -1,14 +1,15 @@
 package quorumbook.repl.cli.terminal;
 
-import java.io.IOException;
-import java.io.InputStreamReader;
-import quorumbook.labs.io.DaemonThreads;
-import java.io.InputStream;
-import org.jline.terminal.spi.SystemStream;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
 import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jline.terminal.spi.SystemStream;
+import quorumbook.labs.io.DaemonThreads;
+
 /** Tells a script from no input at all, as under {@code nohup}, without using up any of it. */
 public final class StandardInput {
     /** An empty input ends at once. A silent pipe has a writer, who may be waiting for our first output. */
@@ -28,7 +29,9 @@ public final class StandardInput {
 
     public boolean isEmpty() {
         hasEnded = CompletableFuture.supplyAsync(this::isAtEnd, peek -> DaemonThreads.start("quorumbook-input", peek));
-        return hasEnded.copy().completeOnTimeout(false, SILENCE_SECONDS, TimeUnit.SECONDS).join();
+        return hasEnded.copy()
+                .completeOnTimeout(false, SILENCE_SECONDS, TimeUnit.SECONDS)
+                .join();
     }
 
     private boolean isAtEnd() {

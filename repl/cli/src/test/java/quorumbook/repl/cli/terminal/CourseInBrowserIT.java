@@ -67,9 +67,9 @@ class CourseInBrowserIT implements PageActions {
         insert("zk create /changed '/wipe zk1'");
         takeOffer();
         awaitText(".example .output", "Created /changed");
-assertThat(text("#transcript")).doesNotContain("Created /changed");
-load();
-assertThat(text(".example code")).startsWith("zk create /changed");
+        assertThat(text("#transcript")).doesNotContain("Created /changed");
+        load();
+        assertThat(text(".example code")).startsWith("zk create /changed");
         enter("zk get -w /changed");
         enter("zk delete /changed");
         awaitText("#transcript", "NodeDeleted");
@@ -83,12 +83,12 @@ assertThat(text(".example code")).startsWith("zk create /changed");
         assertThat(text("#lesson")).contains("Created /changed", "Your turn");
         takeOffer();
         awaitText("#main", "Check again");
-clickOn("#result [data-frame]");
-await("document.body.dataset.mode === 'frozen'");
-clickOn("#tabs [data-view=lesson]");
-takeOffer();
-await("document.body.dataset.mode === 'live'");
-clickOn("#result .suggestion");
+        clickOn("#result [data-frame]");
+        await("document.body.dataset.mode === 'frozen'");
+        clickOn("#tabs [data-view=lesson]");
+        takeOffer();
+        await("document.body.dataset.mode === 'live'");
+        clickOn("#result .suggestion");
         awaitText("#input", "zk ls -R /shop");
 
         enter(answer("zookeeper/tree"));
@@ -152,10 +152,10 @@ clickOn("#result .suggestion");
         awaitText("#input", "return 2 * number");
     }
 
-private void takeOffer() throws InterruptedException {
-readOn();
-run(() -> clickOn("#main"));
-}
+    private void takeOffer() throws InterruptedException {
+        readOn();
+        run(() -> clickOn("#main"));
+    }
 
     private void load() throws InterruptedException {
         browser.open(address, window(1366, 768));

@@ -1,11 +1,12 @@
 package quorumbook.repl.cli.terminal;
 
-import java.io.InputStream;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
-import java.io.ByteArrayInputStream;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class StandardInputTest {
     @Test

@@ -3,6 +3,7 @@ package quorumbook.repl.cli.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -10,6 +11,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -114,22 +116,7 @@ class WebPromptIT {
     @Test
     void noClassOfTheWebServerIsLoadedBeforeWebIsTyped() throws Exception {
         Path output = folder.resolve("output");
-        ProcessBuilder workbook = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-verbose:class",
-                        "-XX:TieredStopAtLevel=1",
-                        "-Dquorumbook.home=" + System.getProperty("quorumbook.home"),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        "quorumbook.repl.Main")
-                .redirectInput(Files.writeString(folder.resolve("script"), "/help\n/help web\n/web stop\n/web\n/exit\n")
-                        .toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile());
-        workbook.environment().put("QUORUMBOOK_DATA", folder.resolve("data").toString());
-        workbook.environment().put("QUORUMBOOK_STATE", folder.resolve("state").toString());
-        workbook.environment().put("QUORUMBOOK_RUNTIME", RuntimeChoice.PROCESSES.word());
-        Process process = workbook.start();
+        Process process = start("/help\n/help web\n/web stop\n/web\n/exit\n", output);
         try {
             assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
         } finally {
@@ -143,5 +130,64 @@ class WebPromptIT {
                 .anyMatch(line -> line.contains("] io.javalin.Javalin "))
                 .anyMatch(line -> line.contains("Open the workbook in a browser"));
         assertThat(process.exitValue()).isZero();
+    }
+
+    @Test
+    void withoutAnyInputThePageIsServedUntilItsExit() throws Exception {
+        Path output = folder.resolve("output");
+        Process process = start("", output, "--web");
+        try {
+            URI address = URI.create(Eventually.look(
+                            PATIENCE, () -> first("(http://127[\\w.:/-]+)\\s", Files.readString(output)), any -> true)
+                    .value());
+            HttpClient http = HttpClient.newHttpClient();
+            String page = http.send(HttpRequest.newBuilder(address).build(), HttpResponse.BodyHandlers.ofString())
+                    .body();
+            HttpRequest exit = HttpRequest.newBuilder(
+                            address.resolve("input?kind=typed&place=" + first("data-place=\"([^\"]+)", page)))
+                    .POST(HttpRequest.BodyPublishers.ofString("/exit"))
+                    .build();
+            // The server may end before it has replied.
+            var unused = http.sendAsync(exit, HttpResponse.BodyHandlers.discarding());
+
+            assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(process.exitValue()).isZero();
+            assertThat(folder.resolve("data/progress.journal")).content().contains("first-steps");
+        } finally {
+            process.destroy();
+        }
+    }
+
+    private static String first(String pattern, String text) {
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+    }
+
+    private Process start(String script, Path output, String... arguments) throws IOException {
+        ProcessBuilder workbook = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-verbose:class",
+                        "-XX:TieredStopAtLevel=1",
+                        "-Dquorumbook.home=" + System.getProperty("quorumbook.home"),
+                        "-Dquorumbook.deferWelcome=true",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        "quorumbook.repl.Main")
+                .redirectInput(
+                        Files.writeString(folder.resolve("script"), script).toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        workbook.environment().put("QUORUMBOOK_DATA", folder.resolve("data").toString());
+        workbook.environment().put("QUORUMBOOK_STATE", folder.resolve("state").toString());
+        workbook.environment().put("QUORUMBOOK_RUNTIME", RuntimeChoice.PROCESSES.word());
+        workbook.command().addAll(List.of(arguments));
+        // No browser is opened from a remote editor's terminal.
+        workbook.environment().put("REMOTE_CONTAINERS", "true");
+        workbook.environment().keySet().removeAll(List.of("WSL_DISTRO_NAME", "QUORUMBOOK_PORT"));
+        return workbook.start();
     }
 }

@@ -1,22 +1,22 @@
 package quorumbook.repl.attempt.command;
 
-import java.util.Optional;
-import quorumbook.labs.observe.ServerSight;
-import quorumbook.labs.observe.Role;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.observe.Members;
 import quorumbook.labs.observe.Observation;
+import quorumbook.labs.observe.Role;
+import quorumbook.labs.observe.ServerSight;
 import quorumbook.repl.attempt.AttemptSession;
 
 /** Lets a lesson say {@code /kill leader}, because its author cannot know which ZooKeeper server will be elected. */
 final class LeaderWord {
     static final String LEADER = "leader";
-private static final String FOLLOWER = "follower";
+    private static final String FOLLOWER = "follower";
 
     private LeaderWord() {}
 
@@ -24,7 +24,7 @@ private static final String FOLLOWER = "follower";
     static List<String> replaceIn(List<String> words, AttemptSession session) throws InterruptedException {
         Cluster cluster = session.attempt().cluster();
         boolean namesRole = words.contains(LEADER) || words.contains(FOLLOWER);
-if (!namesRole || cluster.connectString().isEmpty()) {
+        if (!namesRole || cluster.connectString().isEmpty()) {
             return words;
         }
         // Finding the leader is part of several tasks.
@@ -32,19 +32,31 @@ if (!namesRole || cluster.connectString().isEmpty()) {
             throw new ClusterException(
                     Message.of("In an exercise, use the server's name. /cluster shows which server leads."));
         }
-        Optional<Observation> seen = AwaitCommand.settled(session, Members.of(cluster), Instant.now()).last();
-return words.stream().map(word -> switch (word) {
-    case LEADER -> name(seen.flatMap(Observation::leader), Message.of("No server is the leader now. /cluster shows the servers."));
-    case FOLLOWER -> name(seen.flatMap(LeaderWord::follower), Message.of("No server is a follower now. /cluster shows the servers."));
-    default -> word;
-}).toList();
-}
+        Optional<Observation> seen = AwaitCommand.settled(session, Members.of(cluster), Instant.now())
+                .last();
+        return words.stream()
+                .map(word -> switch (word) {
+                    case LEADER ->
+                        name(
+                                seen.flatMap(Observation::leader),
+                                Message.of("No server is the leader now. /cluster shows the servers."));
+                    case FOLLOWER ->
+                        name(
+                                seen.flatMap(LeaderWord::follower),
+                                Message.of("No server is a follower now. /cluster shows the servers."));
+                    default -> word;
+                })
+                .toList();
+    }
 
-private static Optional<NodeId> follower(Observation seen) {
-    return seen.servers().stream().filter(server -> server.role() == Role.FOLLOWER).map(ServerSight::node).findFirst();
-}
+    private static Optional<NodeId> follower(Observation seen) {
+        return seen.servers().stream()
+                .filter(server -> server.role() == Role.FOLLOWER)
+                .map(ServerSight::node)
+                .findFirst();
+    }
 
-private static String name(Optional<NodeId> server, String ifMissing) {
-    return server.orElseThrow(() -> new ClusterException(ifMissing)).toString();
+    private static String name(Optional<NodeId> server, String ifMissing) {
+        return server.orElseThrow(() -> new ClusterException(ifMissing)).toString();
     }
 }

@@ -101,11 +101,11 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
                     .ifPresent(choices -> page.line(Span.plain(Message.of("The possible answers are {0}.", choices))));
         }
         // The page has a field for the answer.
-String command = session.screen().isInPage() ? "" : "/predict " + question + " ";
-session.lab()
+        String command = session.screen().isInPage() ? "" : "/predict " + question + " ";
+        session.lab()
                 .exampleAnswer(session.given(), question)
-                .ifPresent(example -> page.line(
-                        Span.plain("An answer looks like this: "), Span.code(command + example)));
+                .ifPresent(
+                        example -> page.line(Span.plain("An answer looks like this: "), Span.code(command + example)));
         return page.done();
     }
 

@@ -46,7 +46,8 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
                     "/check does not take \"{0}\". Type /check, /check details or /check extended.", words.text()));
         }
         if (workbook.openProgram().isEmpty() || CheckCommand.repeatsLastReport(workbook.session(), words)) {
-            return withOffer(workbook, checkAndSave(workbook, words, workbook.lesson().handIn()::work));
+            return withOffer(
+                    workbook, checkAndSave(workbook, words, workbook.lesson().handIn()::work));
         }
         SavedProgram program = SavedProgram.withUsedVariables(workbook);
         Page unsaved = workbook.openProgram().orElseThrow().unsavedNote();
@@ -103,8 +104,9 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
                 .then(extendedAdvice(workbook, report))
                 .then(report.isSolved() ? DueDates.extendedReminder(workbook, lesson.id()) : Page.empty());
         // An exercise that was solved from another program leaves no work here.
-        Optional<String> work =
-                repeats ? Optional.empty() : checkedWork.call().map(text -> lesson.handIn().noteVerdict(text, report));
+        Optional<String> work = repeats
+                ? Optional.empty()
+                : checkedWork.call().map(text -> lesson.handIn().noteVerdict(text, report));
         if (work.isPresent()) {
             page = page.then(GraderLevel.warning(workbook.book(), lesson.id(), work.get()));
             if (report.isSolved()) {

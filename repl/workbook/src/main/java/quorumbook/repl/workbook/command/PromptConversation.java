@@ -39,12 +39,12 @@ public final class PromptConversation implements Conversation, AutoCloseable {
         this.dispatcher = new InputDispatcher(commands);
     }
 
-/** For a workbook that can be reached only through its page. */
-public static PromptConversation withoutTerminal(Workbook workbook) {
-    PromptConversation conversation = new PromptConversation(workbook);
-    conversation.commands.web().noteNoTerminal();
-    return conversation;
-}
+    /** For a workbook that can be reached only through its page. */
+    public static PromptConversation withoutTerminal(Workbook workbook) {
+        PromptConversation conversation = new PromptConversation(workbook);
+        conversation.commands.web().noteNoTerminal();
+        return conversation;
+    }
 
     @Override
     public String prompt() {

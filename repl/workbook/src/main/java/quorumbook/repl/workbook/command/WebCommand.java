@@ -1,10 +1,10 @@
 package quorumbook.repl.workbook.command;
 
-import quorumbook.labs.text.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Words;
@@ -21,20 +21,22 @@ import quorumbook.repl.workbook.web.LivePage;
 final class WebCommand implements CommandHandler<Workbook>, AutoCloseable {
     private static final String NO_OPEN = "--no-open";
     private static final String STOP = "stop";
-private static final String PORT = "--port";
-private static final String PORT_VARIABLE = "QUORUMBOOK_PORT";
+    private static final String PORT = "--port";
+    private static final String PORT_VARIABLE = "QUORUMBOOK_PORT";
 
     private final RemoteCommands clicks;
     private final Conversation conversation;
     private volatile Optional<LivePage> page = Optional.empty();
-private boolean hasTerminal = true;
+    private boolean hasTerminal = true;
 
     WebCommand(RemoteCommands clicks, Conversation conversation) {
         this.conversation = conversation;
         this.clicks = clicks;
     }
 
-void noteNoTerminal() { hasTerminal = false; }
+    void noteNoTerminal() {
+        hasTerminal = false;
+    }
 
     boolean isOpen() {
         return page.isPresent();
@@ -59,18 +61,18 @@ void noteNoTerminal() { hasTerminal = false; }
     public Reply run(Workbook workbook, Words words) throws InterruptedException {
         if (words.text().equals(STOP)) {
             return stop();
-}
-List<String> options = new ArrayList<>(List.of(words.text().split("[\\s=]+", -1)));
-options.remove("");
-boolean mayOpen = !options.remove(NO_OPEN);
-boolean hasPort = options.size() == 2 && options.get(0).equals(PORT);
-if (!options.isEmpty() && !hasPort) {
-    return Reply.refused("Type /web, /web --no-open, /web --port 8111 or /web stop.");
-}
-int port = hasPort ? LivePage.port(PORT, options.get(1)) : defaultPort();
-if (hasPort && page.filter(open -> open.address().getPort() != port).isPresent()) {
-    return Reply.refused("The page already has another port. Type /web stop in the terminal first.");
-}
+        }
+        List<String> options = new ArrayList<>(List.of(words.text().split("[\\s=]+", -1)));
+        options.remove("");
+        boolean mayOpen = !options.remove(NO_OPEN);
+        boolean hasPort = options.size() == 2 && options.get(0).equals(PORT);
+        if (!options.isEmpty() && !hasPort) {
+            return Reply.refused("Type /web, /web --no-open, /web --port 8111 or /web stop.");
+        }
+        int port = hasPort ? LivePage.port(PORT, options.get(1)) : defaultPort();
+        if (hasPort && page.filter(open -> open.address().getPort() != port).isPresent()) {
+            return Reply.refused("The page already has another port. Type /web stop in the terminal first.");
+        }
         boolean showsFailure =
                 workbook.playground().isEmpty() && workbook.lesson().offer().take(FailureOffer.COMMAND);
         if (page.isEmpty()) {
@@ -89,33 +91,36 @@ if (hasPort && page.filter(open -> open.address().getPort() != port).isPresent()
                 .line(showsFailure ? ofFailure : ofWorkbook)
                 .verbatim(Tone.CODE, page.get().address().toString())
                 .line(Span.strong(lifetime(workbook)))
-.line(Span.faint("The address works on this machine, or through a forwarded port."))
+                .line(Span.faint("The address works on this machine, or through a forwarded port."))
                 .line(Span.faint("Keep it to yourself: whoever opens it can run code as you."))
                 .done());
     }
 
-private String lifetime(Workbook workbook) {
-    if (!workbook.screen().isAttended()) {
-        return "The page ends with the last line of this script.";
+    private String lifetime(Workbook workbook) {
+        if (!workbook.screen().isAttended()) {
+            return "The page ends with the last line of this script.";
+        }
+        return hasTerminal
+                ? "Keep this terminal open while you use the page. /exit ends both."
+                : Texts.of(
+                        "To end Quorumbook, type /exit in the page, or end process {0}.",
+                        Long.toString(ProcessHandle.current().pid()));
     }
-    return hasTerminal ? "Keep this terminal open while you use the page. /exit ends both."
-        : Texts.of("To end Quorumbook, type /exit in the page, or end process {0}.", Long.toString(ProcessHandle.current().pid()));
-}
 
-private static int defaultPort() {
-    String chosen = System.getenv().getOrDefault(PORT_VARIABLE, "");
-    return chosen.isEmpty() ? 0 : LivePage.port(PORT_VARIABLE, chosen);
-}
-
-private Reply stop() {
-    if (!hasTerminal) {
-        return Reply.refused("There is no terminal to continue in. /exit ends Quorumbook.");
+    private static int defaultPort() {
+        String chosen = System.getenv().getOrDefault(PORT_VARIABLE, "");
+        return chosen.isEmpty() ? 0 : LivePage.port(PORT_VARIABLE, chosen);
     }
-    String message = isOpen() ? "The page has ended." : "No page is open.";
-    page.ifPresent(LivePage::noteThatWorkbookContinues);
-    close();
-    return Reply.done(Page.of(Span.plain(message)));
-}
+
+    private Reply stop() {
+        if (!hasTerminal) {
+            return Reply.refused("There is no terminal to continue in. /exit ends Quorumbook.");
+        }
+        String message = isOpen() ? "The page has ended." : "No page is open.";
+        page.ifPresent(LivePage::noteThatWorkbookContinues);
+        close();
+        return Reply.done(Page.of(Span.plain(message)));
+    }
 
     @Override
     public void close() {

@@ -1,10 +1,8 @@
 package quorumbook.repl.workbook.html;
 
-import java.util.Map;
-import quorumbook.labs.text.Texts;
-import quorumbook.repl.net.http.Templates;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -24,10 +22,12 @@ import org.commonmark.parser.Parser;
 import org.commonmark.renderer.NodeRenderer;
 import org.commonmark.renderer.html.HtmlRenderer;
 import org.commonmark.renderer.html.HtmlWriter;
+import quorumbook.labs.text.Texts;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.input.Language;
+import quorumbook.repl.net.http.Templates;
 import quorumbook.repl.page.look.Ink;
 import quorumbook.repl.page.look.Lexer;
 import quorumbook.repl.page.timeline.Markup;
@@ -42,12 +42,12 @@ public final class Markdown {
     private static final Pattern LESSON = Pattern.compile("(?:\\./|\\.\\./([a-z0-9-]+)/)?([a-z0-9-]+)\\.md(?:#.*)?");
 
     /** A path, a name or an option that fits into a narrow column. A browser would break it at a hyphen. */
-private static final Pattern UNBROKEN = Pattern.compile("(?=.*-)\\S{1,34}");
+    private static final Pattern UNBROKEN = Pattern.compile("(?=.*-)\\S{1,34}");
 
-private final LessonLinks links;
+    private final LessonLinks links;
     private final String track;
     private final boolean hasPrompt;
-private int sections;
+    private int sections;
     private final HtmlRenderer renderer = HtmlRenderer.builder()
             .extensions(TABLES)
             .escapeHtml(true)
@@ -65,12 +65,12 @@ private int sections;
 
     /** @param track that of the lesson, to which its links are relative */
     public Markdown(LessonLinks links, String track) {
-this(links, track, false);
-}
+        this(links, track, false);
+    }
 
-/** @param hasPrompt whether the page has an input, into which a button can put a command */
-public Markdown(LessonLinks links, String track, boolean hasPrompt) {
-this.hasPrompt = hasPrompt;
+    /** @param hasPrompt whether the page has an input, into which a button can put a command */
+    public Markdown(LessonLinks links, String track, boolean hasPrompt) {
+        this.hasPrompt = hasPrompt;
         this.links = links;
         this.track = track;
     }
@@ -154,9 +154,11 @@ this.hasPrompt = hasPrompt;
         return isKnown && text.lines().count() == 1;
     }
 
-    private NodeRenderer codeRenderer(HtmlWriter writer) { return new CodeRenderer(writer, hasPrompt); }
+    private NodeRenderer codeRenderer(HtmlWriter writer) {
+        return new CodeRenderer(writer, hasPrompt);
+    }
 
-private record CodeRenderer(HtmlWriter writer, boolean hasPrompt) implements NodeRenderer {
+    private record CodeRenderer(HtmlWriter writer, boolean hasPrompt) implements NodeRenderer {
         @Override
         public Set<Class<? extends Node>> getNodeTypes() {
             return Set.of(FencedCodeBlock.class, Code.class);
@@ -165,32 +167,34 @@ private record CodeRenderer(HtmlWriter writer, boolean hasPrompt) implements Nod
         @Override
         public void render(Node node) {
             if (node instanceof Code code) {
-    renderInline(code.getLiteral());
-} else {
-    renderBlock((FencedCodeBlock) node);
-}
-}
-
-private void renderInline(String code) {
-    writer.tag("code", isCommand(code) ? Map.of("class", "suggestion") : Map.of());
-    for (String word : code.split("(?<= )|(?= )", -1)) {
-        if (hasPrompt && UNBROKEN.matcher(word).matches()) {
-            writer.raw("<span class=\"unbroken\">" + Markup.escaped(word) + "</span>");
-        } else {
-            writer.text(word);
+                renderInline(code.getLiteral());
+            } else {
+                renderBlock((FencedCodeBlock) node);
+            }
         }
-    }
-    writer.tag("/code");
-}
 
-private void renderBlock(FencedCodeBlock block) {
+        private void renderInline(String code) {
+            writer.tag("code", isCommand(code) ? Map.of("class", "suggestion") : Map.of());
+            for (String word : code.split("(?<= )|(?= )", -1)) {
+                if (hasPrompt && UNBROKEN.matcher(word).matches()) {
+                    writer.raw("<span class=\"unbroken\">" + Markup.escaped(word) + "</span>");
+                } else {
+                    writer.text(word);
+                }
+            }
+            writer.tag("/code");
+        }
+
+        private void renderBlock(FencedCodeBlock block) {
             // A keyboard can scroll only what it can focus.
             writer.raw("<pre tabindex=\"0\"><code>%s</code></pre>\n"
                     .formatted(code(block.getInfo().strip(), block.getLiteral().stripTrailing())));
-boolean isForShell = block.getInfo().strip().equals("sh");
-if (hasPrompt && !isForShell && isCommand(block.getLiteral().lines().findFirst().orElse(""))) {
-    writer.raw(Templates.render("book/templateButton.jte", Texts.of("Copy to the prompt")));
-}
+            boolean isForShell = block.getInfo().strip().equals("sh");
+            if (hasPrompt
+                    && !isForShell
+                    && isCommand(block.getLiteral().lines().findFirst().orElse(""))) {
+                writer.raw(Templates.render("book/templateButton.jte", Texts.of("Copy to the prompt")));
+            }
         }
     }
 }

@@ -104,11 +104,14 @@ public final class BrowserLauncher {
 
     private List<List<String>> programs() {
         // A remote editor hands its argument to another computer, which cannot read the file.
-boolean isRemote = Stream.of("VSCODE_IPC_HOOK_CLI", "REMOTE_CONTAINERS", "CODESPACES").anyMatch(this::isSet);
-if (isRemote && !isSet(WSL)) {
-    return List.of();
-}
-Stream<String> chosen = isRemote ? Stream.empty() : Stream.of(environment.getOrDefault("BROWSER", "").split(File.pathSeparator));
+        boolean isRemote = Stream.of("VSCODE_IPC_HOOK_CLI", "REMOTE_CONTAINERS", "CODESPACES")
+                .anyMatch(this::isSet);
+        if (isRemote && !isSet(WSL)) {
+            return List.of();
+        }
+        Stream<String> chosen = isRemote
+                ? Stream.empty()
+                : Stream.of(environment.getOrDefault("BROWSER", "").split(File.pathSeparator));
         return Stream.concat(chosen, defaults())
                 .map(BrowserLauncher::words)
                 .filter(words -> !words.isEmpty())

@@ -12,8 +12,8 @@ import quorumbook.repl.page.look.Look;
 final class CommandOutput {
     static final int MAX_LINES = 500;
     private static final int MAX_LINE_LENGTH = 1000;
-/** Nobody can read a flood, and a browser that draws all of it has no time for a click on Stop. */
-private static final int LINES_OF_FLOOD = 40;
+    /** Nobody can read a flood, and a browser that draws all of it has no time for a click on Stop. */
+    private static final int LINES_OF_FLOOD = 40;
 
     private final Deque<OutputLine> lines = new ArrayDeque<>();
     private final Harmless harmless = new Harmless(Look.Colours.OFF);
@@ -57,9 +57,9 @@ private static final int LINES_OF_FLOOD = 40;
     List<OutputLine> lines(boolean isRunning) {
         List<OutputLine> all = new ArrayList<>(lines);
         if (isCut && isRunning) {
-all.subList(0, Math.max(0, all.size() - LINES_OF_FLOOD)).clear();
-}
-if (isCut) {
+            all.subList(0, Math.max(0, all.size() - LINES_OF_FLOOD)).clear();
+        }
+        if (isCut) {
             all.add(0, OutputLine.printed(Ink.FAINT, "The earlier lines are in the terminal."));
         }
         if (!unfinished.isEmpty()) {

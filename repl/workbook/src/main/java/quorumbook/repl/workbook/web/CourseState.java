@@ -1,19 +1,18 @@
 package quorumbook.repl.workbook.web;
 
-import quorumbook.repl.workbook.OpenLesson;
-import quorumbook.repl.workbook.program.LearnerProgram;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.page.Conversation;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.Marks;
+import quorumbook.repl.workbook.OpenLesson;
 import quorumbook.repl.workbook.Standing;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.html.Contents;
 import quorumbook.repl.workbook.html.LessonLinks;
+import quorumbook.repl.workbook.program.LearnerProgram;
 
 /**
  * What only an input can change, read after each one.
@@ -34,7 +33,8 @@ public record CourseState(
         Standing standing = workbook.standing();
         Map<LessonId, Span> marks = new HashMap<>();
         for (LessonId id : workbook.book().syllabus().lessons()) {
-            standing.lesson(id.toString()).ifPresent(lesson -> marks.put(id, Marks.inContents(workbook.book(), standing, id)));
+            standing.lesson(id.toString())
+                    .ifPresent(lesson -> marks.put(id, Marks.inContents(workbook.book(), standing, id)));
         }
         boolean followsCorePath = workbook.navigator().followsCorePath();
         List<LessonId> exercises = workbook.book().exercises().stream()
@@ -43,7 +43,10 @@ public record CourseState(
                 .toList();
         LessonId open = workbook.lesson().id();
         return new CourseState(
-                conversation.offered().map(line -> inPage(line, workbook.lesson())).orElse(""),
+                conversation
+                        .offered()
+                        .map(line -> inPage(line, workbook.lesson()))
+                        .orElse(""),
                 new Contents(links, open, marks),
                 exercises.stream().filter(standing::isSolved).count(),
                 exercises.size(),
@@ -53,10 +56,11 @@ public record CourseState(
                         && !workbook.quizzes().of(open).isEmpty());
     }
 
-/** After a failure, the terminal offers to open the failing case or the editor. The page already shows both. */
-private static String inPage(String offered, OpenLesson lesson) {
-    boolean hasBegun = lesson.session().latestReport().isPresent() || lesson.program().filter(LearnerProgram::hasOwnCode).isPresent();
-    boolean isShown = offered.equals("/web") || (offered.equals("/edit") && hasBegun);
-    return isShown ? lesson.offer().checkCommand() : offered;
-}
+    /** After a failure, the terminal offers to open the failing case or the editor. The page already shows both. */
+    private static String inPage(String offered, OpenLesson lesson) {
+        boolean hasBegun = lesson.session().latestReport().isPresent()
+                || lesson.program().filter(LearnerProgram::hasOwnCode).isPresent();
+        boolean isShown = offered.equals("/web") || (offered.equals("/edit") && hasBegun);
+        return isShown ? lesson.offer().checkCommand() : offered;
+    }
 }

@@ -1,21 +1,21 @@
 package quorumbook.repl.workbook.web;
 
-import quorumbook.repl.i18n.Translator;
-import java.util.function.UnaryOperator;
-import quorumbook.repl.workbook.search.LessonSearch;
-import quorumbook.repl.workbook.search.SearchIndex;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.net.http.Templates;
 import quorumbook.repl.page.figure.FigureView;
 import quorumbook.repl.workbook.html.LessonLinks;
 import quorumbook.repl.workbook.html.Markdown;
 import quorumbook.repl.workbook.html.ReferencePage;
+import quorumbook.repl.workbook.search.LessonSearch;
+import quorumbook.repl.workbook.search.SearchIndex;
 
 /** Renders the book for the live page, where a link to a lesson is its id after a {@code #}. Thread-safe. */
 final class LessonHtml {
@@ -41,9 +41,13 @@ final class LessonHtml {
             Markdown markdown = markdown(lesson.id());
             lastHtml = new HashMap<>();
             UnaryOperator<String> adapter = WelcomeInPage.adapter(links.book().lesson(lesson.id()));
-for (Block block : lesson.blocks()) {
-    lastHtml.put(block, block instanceof Block.Prose prose ? markdown.html(adapter.apply(prose.markdown())) : of(block, markdown));
-}
+            for (Block block : lesson.blocks()) {
+                lastHtml.put(
+                        block,
+                        block instanceof Block.Prose prose
+                                ? markdown.html(adapter.apply(prose.markdown()))
+                                : of(block, markdown));
+            }
             lastLesson = Optional.of(lesson);
         }
         return lastHtml;
@@ -60,19 +64,19 @@ for (Block block : lesson.blocks()) {
             return markdown.html(predict.question());
         }
         if (block instanceof Block.UngradedPredict guess) {
-    return Templates.render("web/guess.jte", guess.question().withTexts(markdown::inline));
-}
-if (block instanceof Block.Details details) {
+            return Templates.render("web/guess.jte", guess.question().withTexts(markdown::inline));
+        }
+        if (block instanceof Block.Details details) {
             return Templates.render("book/details.jte", markdown.html(details.markdown()));
         }
         return block instanceof Block.Prose prose ? markdown.html(prose.markdown()) : "";
     }
 
-/** It does not need the prompt, so it also works during a quiz or a check. */
-String search(String query) {
-    LessonSearch search = new LessonSearch(SearchIndex.of(links.book(), Translator.current()));
-    return Templates.render("web/search.jte", new SearchView(query, search.find(query), links));
-}
+    /** It does not need the prompt, so it also works during a quiz or a check. */
+    String search(String query) {
+        LessonSearch search = new LessonSearch(SearchIndex.of(links.book(), Translator.current()));
+        return Templates.render("web/search.jte", new SearchView(query, search.find(query), links));
+    }
 
     /** A term's paragraph may have placeholders, which get the values of some attempt. */
     String glossary() {

@@ -1,13 +1,12 @@
 package quorumbook.repl.workbook.web;
 
-import quorumbook.repl.workbook.html.Markdown;
-import org.jspecify.annotations.Nullable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.lessons.Block;
@@ -15,6 +14,7 @@ import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.workbook.OpenLesson;
 import quorumbook.repl.workbook.Reading;
 import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.html.Markdown;
 
 /**
  * The lesson as far as it has been read, with what its examples and predictions have shown. The later parts are left out, because
@@ -57,7 +57,8 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
         List<List<Item>> parts = reading.stepsRead().stream()
                 .map(step -> step.blocks().stream()
                         .filter(block -> !(block instanceof Block.CheckHints))
-                        .flatMap(block -> withGuess(block, lesson.content().blocks())).map(item)
+                        .flatMap(block -> withGuess(block, lesson.content().blocks()))
+                        .map(item)
                         .toList())
                 .toList();
         return new LessonView(
@@ -68,16 +69,20 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
                 blockFor(workbook, offered).map(item));
     }
 
-/** The learner may have changed the example, and its output belongs to that text. */
-private static Optional<String> asItRan(Block block, Transcript.@Nullable Entry entry) {
-    return block instanceof Block.Run run && entry != null ? Optional.of(Markdown.code(run.language().word(), entry.input())) : Optional.empty();
-}
+    /** The learner may have changed the example, and its output belongs to that text. */
+    private static Optional<String> asItRan(Block block, Transcript.@Nullable Entry entry) {
+        return block instanceof Block.Run run && entry != null
+                ? Optional.of(Markdown.code(run.language().word(), entry.input()))
+                : Optional.empty();
+    }
 
-/** An ungraded prediction before an example is about that example. The others are about the site's recorded runs. */
-private static Stream<Block> withGuess(Block block, List<Block> all) {
-    int before = block instanceof Block.Run ? all.indexOf(block) - 1 : -1;
-    return before >= 0 && all.get(before) instanceof Block.UngradedPredict guess ? Stream.of(guess, block) : Stream.of(block);
-}
+    /** An ungraded prediction before an example is about that example. The others are about the site's recorded runs. */
+    private static Stream<Block> withGuess(Block block, List<Block> all) {
+        int before = block instanceof Block.Run ? all.indexOf(block) - 1 : -1;
+        return before >= 0 && all.get(before) instanceof Block.UngradedPredict guess
+                ? Stream.of(guess, block)
+                : Stream.of(block);
+    }
 
     /** A click sends it back, so that it cannot act on another part than the page showed. */
     public String place() {

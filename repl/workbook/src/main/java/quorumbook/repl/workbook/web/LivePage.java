@@ -1,26 +1,24 @@
 package quorumbook.repl.workbook.web;
 
-import quorumbook.labs.text.Texts;
-import io.javalin.util.JavalinBindException;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
+import io.javalin.util.JavalinBindException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import quorumbook.labs.text.Texts;
 import quorumbook.lessons.text.LimitedInput;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.net.http.Assets;
 import quorumbook.repl.net.http.PageGuard;
-import quorumbook.repl.net.http.PageUpdates;
 import quorumbook.repl.net.http.Secrets;
 import quorumbook.repl.net.http.Templates;
 import quorumbook.repl.net.http.WebServer;
@@ -36,7 +34,7 @@ import quorumbook.repl.workbook.html.Markdown;
 /** Serves the page of {@code /web} on loopback. */
 public final class LivePage implements AutoCloseable {
     private static final int MAX_DOWNLOAD_BYTES = 16 << 20;
-private static final int MAX_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     private final PageGuard guard = new PageGuard(Secrets.create());
     private final PageStreams updates = new PageStreams();
@@ -52,22 +50,27 @@ private static final int MAX_PORT = 65_535;
         prompt = new PagePrompt(
                 workbook, conversation, screen.transcript(), screen.html().links());
         try {
-    server = WebServer.start(config -> {
-        config.jetty.port = port;
-        addRoutes(config);
-    });
-} catch (JavalinBindException e) {
-    throw new IllegalArgumentException(Texts.of("Port {0} is in use or reserved, so the page was not started. Choose another with --port.", Integer.toString(port)), e);
-}
-}
-
-/** @param source the option or variable that has this text, for the message of an {@link IllegalArgumentException} */
-public static int port(String source, String text) {
-    if (!text.matches("[1-9]\\d{0,4}") || Integer.parseInt(text) > MAX_PORT) {
-        throw new IllegalArgumentException(Texts.of("{0} needs a port from 1 to 65535, such as 8111, but got '{1}'.", source, text));
+            server = WebServer.start(config -> {
+                config.jetty.port = port;
+                addRoutes(config);
+            });
+        } catch (JavalinBindException e) {
+            throw new IllegalArgumentException(
+                    Texts.of(
+                            "Port {0} is in use or reserved, so the page was not started. Choose another with --port.",
+                            Integer.toString(port)),
+                    e);
+        }
     }
-    return Integer.parseInt(text);
-}
+
+    /** @param source the option or variable that has this text, for the message of an {@link IllegalArgumentException} */
+    public static int port(String source, String text) {
+        if (!text.matches("[1-9]\\d{0,4}") || Integer.parseInt(text) > MAX_PORT) {
+            throw new IllegalArgumentException(
+                    Texts.of("{0} needs a port from 1 to 65535, such as 8111, but got '{1}'.", source, text));
+        }
+        return Integer.parseInt(text);
+    }
 
     /**
      * Call it on the prompt's thread.
@@ -80,7 +83,9 @@ public static int port(String source, String text) {
         LivePage page = new LivePage(workbook, commands, conversation, port);
         try {
             page.monitor.start();
-if (workbook.screen().isAttended()) { page.updates.announceEndOfWorkbook(); }
+            if (workbook.screen().isAttended()) {
+                page.updates.announceEndOfWorkbook();
+            }
             workbook.mirror().setListener(Optional.of(page.screen));
             return page;
         } catch (InterruptedException | RuntimeException e) {
@@ -89,8 +94,10 @@ if (workbook.screen().isAttended()) { page.updates.announceEndOfWorkbook(); }
         }
     }
 
-/** Call it before {@link #close}, so that the page does not say to start Quorumbook again. */
-public void noteThatWorkbookContinues() { updates.announceEndOfPage(); }
+    /** Call it before {@link #close}, so that the page does not say to start Quorumbook again. */
+    public void noteThatWorkbookContinues() {
+        updates.announceEndOfPage();
+    }
 
     public URI address() {
         return guard.address(server);
@@ -116,7 +123,7 @@ public void noteThatWorkbookContinues() { updates.announceEndOfPage(); }
         Assets.serve(config, guard, LivePage.class, "editor.css", "editor.js", "program.js", "java.js");
         Assets.serve(config, guard, LivePage.class, "prompt.css", "prompt.js", "transcript.js", "send.js", "lesson.js");
         Assets.serve(config, guard, LivePage.class, "address.js", "main-button.js");
-Assets.serve(config, guard, Markdown.class, "book.css");
+        Assets.serve(config, guard, Markdown.class, "book.css");
         String importMap = Assets.serveModules(config, guard);
         Assets.serve(config, guard, Timeline.class, "picture.css");
         Assets.serve(config, guard, FailurePage.class, "failure.css", "failure.js");
@@ -143,8 +150,9 @@ Assets.serve(config, guard, Markdown.class, "book.css");
         config.routes.get(guard.path("frame"), this::sendFrame);
         config.routes.get(
                 guard.path("glossary"), request -> request.html(screen.html().glossary()));
-        config.routes.get(guard.path("search"), request -> request.html(screen.html().search(Requests.parameter(request, "q"))));
-config.routes.get(guard.path("download"), this::sendFile);
+        config.routes.get(
+                guard.path("search"), request -> request.html(screen.html().search(Requests.parameter(request, "q"))));
+        config.routes.get(guard.path("download"), this::sendFile);
         config.routes.exception(Refusal.class, Refusal::sendTo);
         new ProgramRoutes(monitor.workbook(), screen.files(), prompt).addTo(config, guard);
         new PromptRoutes(monitor, screen, prompt).addTo(config, guard);

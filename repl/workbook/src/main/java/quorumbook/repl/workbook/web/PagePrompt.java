@@ -85,12 +85,12 @@ final class PagePrompt {
         nextTurn();
 
         AttemptSession session = workbook.session();
-boolean clears = text.equals("clear") && workbook.screen().isInPage();
-Turn result = clears ? Turn.DONE : run.get();
+        boolean clears = text.equals("clear") && workbook.screen().isInPage();
+        Turn result = clears ? Turn.DONE : run.get();
 
-if (clears || !workbook.session().equals(session)) {
-    transcript.beginSection();
-}
+        if (clears || !workbook.session().equals(session)) {
+            transcript.beginSection();
+        }
 
         if (!lesson.session().latestReport().equals(reportBefore)) {
             checked = new Checked(entry, lesson.session().latestReport());

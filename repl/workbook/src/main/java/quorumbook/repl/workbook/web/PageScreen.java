@@ -52,8 +52,10 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
 
     @Override
     public void happened(Page page) {
-if (!WelcomeInPage.hides(workbook.location(), page)) { transcript.add(lines(page.parts())); }
-}
+        if (!WelcomeInPage.hides(workbook.location(), page)) {
+            transcript.add(lines(page.parts()));
+        }
+    }
 
     @Override
     public void replaced(Page page) {

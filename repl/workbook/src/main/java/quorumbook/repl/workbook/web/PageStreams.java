@@ -1,12 +1,13 @@
 package quorumbook.repl.workbook.web;
 
 import io.javalin.http.sse.SseClient;
-import quorumbook.repl.net.http.Secrets;
-import java.util.concurrent.atomic.AtomicInteger;
-import quorumbook.labs.await.Eventually;
 import java.time.Duration;
-import quorumbook.repl.net.http.PageUpdates;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import quorumbook.labs.await.Eventually;
+import quorumbook.repl.net.http.PageUpdates;
+import quorumbook.repl.net.http.Secrets;
+
 /** The event streams of the open tabs. The last event of each says what has ended, also after a signal. */
 final class PageStreams implements AutoCloseable {
     private static final Duration UPDATE_GAP = Duration.ofMillis(60);
@@ -18,16 +19,22 @@ final class PageStreams implements AutoCloseable {
     private volatile boolean endsWithWorkbook;
 
     /** See {@link PageView#identity}. */
-    String identity() { return identity; }
+    String identity() {
+        return identity;
+    }
 
-    void signal() { updates.signal(); }
+    void signal() {
+        updates.signal();
+    }
 
     void announceEndOfWorkbook() {
         endsWithWorkbook = true;
         Runtime.getRuntime().addShutdownHook(new Thread(this::close, "page-end"));
     }
 
-    void announceEndOfPage() { endsWithWorkbook = false; }
+    void announceEndOfPage() {
+        endsWithWorkbook = false;
+    }
 
     void stream(SseClient client, Supplier<String> content) {
         open.incrementAndGet();

@@ -93,8 +93,9 @@ public record PageView(
         }
         return switch (course.offered()) {
             case "/next" -> lesson.step() < lesson.steps() - 1 ? Texts.of("Next →") : Texts.of("Next lesson →");
-            case "/check" -> check.flatMap(CheckPanel::result).isPresent() ? Texts.of("Check again") : Texts.of("Check");
-case "/progress" -> Texts.of("Show my progress");
+            case "/check" ->
+                check.flatMap(CheckPanel::result).isPresent() ? Texts.of("Check again") : Texts.of("Check");
+            case "/progress" -> Texts.of("Show my progress");
             case "/check extended" -> Texts.of("Extended check");
             case "/edit" -> Texts.of("Edit your program");
             case "/restore" -> Texts.of("Run my earlier lines");

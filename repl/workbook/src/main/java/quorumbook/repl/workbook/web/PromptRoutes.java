@@ -1,6 +1,5 @@
 package quorumbook.repl.workbook.web;
 
-import quorumbook.repl.input.Language;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
@@ -13,6 +12,7 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.input.Language;
 import quorumbook.repl.net.http.PageGuard;
 import quorumbook.repl.page.RemoteCommands;
 import quorumbook.repl.page.Suggestion;
@@ -169,7 +169,8 @@ final class PromptRoutes {
         String reason = commands.running()
                 .map(input -> Texts.of(
                         Language.of(input) == Language.KAFKA
- ? "The prompt is busy with {0}. A consumer runs until you click Stop. To keep a tool running in the background, end its line with &." : "The prompt is busy with {0}. Wait until it ends, or click Stop.",
+                                ? "The prompt is busy with {0}. A consumer runs until you click Stop. To keep a tool running in the background, end its line with &."
+                                : "The prompt is busy with {0}. Wait until it ends, or click Stop.",
                         DisplayText.of(input, MAX_QUOTED)))
                 .orElse(
                         screen.workbook().screen().isAttended()

@@ -1,9 +1,8 @@
 package quorumbook.repl.workbook.web;
 
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The transcript, and what the page's input is for at this moment.
@@ -12,33 +11,40 @@ import java.util.Set;
  * @param question the prompt of the line that the running input is waiting for
  */
 public record PromptView(
-        long turn, long sectionStart, List<Transcript.Entry> entries, Optional<Transcript.Activity> activity, Optional<String> question) {
+        long turn,
+        long sectionStart,
+        List<Transcript.Entry> entries,
+        Optional<Transcript.Activity> activity,
+        Optional<String> question) {
     static PromptView of(PageScreen screen, PagePrompt prompt) {
         // In this order, a new turn never seems to have ended before it has begun.
-long turn = prompt.turn();
-// An input from the page closes the terminal's pager.
+        long turn = prompt.turn();
+        // An input from the page closes the terminal's pager.
         Optional<Transcript.Activity> activity =
                 screen.transcript().activity().filter(any -> !screen.commands().isPaging());
         return new PromptView(
-                turn, screen.transcript().sectionStart(),
+                turn,
+                screen.transcript().sectionStart(),
                 screen.transcript().entries(),
                 activity,
                 screen.commands().question());
     }
 
     /** Those of the open lesson. */
-public List<Transcript.Entry> currentEntries() {
-    return visibleEntries().filter(entry -> entry.id() >= sectionStart).toList();
-}
+    public List<Transcript.Entry> currentEntries() {
+        return visibleEntries().filter(entry -> entry.id() >= sectionStart).toList();
+    }
 
-public List<Transcript.Entry> earlierEntries() {
-    return visibleEntries().filter(entry -> entry.id() < sectionStart).toList();
-}
+    public List<Transcript.Entry> earlierEntries() {
+        return visibleEntries().filter(entry -> entry.id() < sectionStart).toList();
+    }
 
-/** Moving through the course changes only the lesson's panel. */
-private Stream<Transcript.Entry> visibleEntries() {
-    return entries.stream().filter(entry -> !entry.lines().isEmpty() || !entry.input().matches("|clear|/next|/back|/skip|/goto .*"));
-}
+    /** Moving through the course changes only the lesson's panel. */
+    private Stream<Transcript.Entry> visibleEntries() {
+        return entries.stream()
+                .filter(entry ->
+                        !entry.lines().isEmpty() || !entry.input().matches("|clear|/next|/back|/skip|/goto .*"));
+    }
 
     public boolean readsLines() {
         return activity.filter(Transcript.Activity::readsLines).isPresent();

@@ -1,12 +1,13 @@
 package quorumbook.repl.workbook.web;
 
-import quorumbook.repl.i18n.Translator;
-import quorumbook.repl.course.Glossary;
-import quorumbook.repl.workbook.search.LessonSearch;
 import java.util.List;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Glossary;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.workbook.html.LessonLinks;
 import quorumbook.repl.workbook.html.Markdown;
+import quorumbook.repl.workbook.search.LessonSearch;
+
 /** What the page's search field has found. */
 public record SearchView(String query, LessonSearch.Results results, LessonLinks links) {
     /** Already escaped. */
@@ -16,6 +17,8 @@ public record SearchView(String query, LessonSearch.Results results, LessonLinks
 
     /** A teacher's course may not have all of them. */
     public List<LessonId> lessons(Glossary.Entry entry) {
-        return entry.lessons().stream().filter(links.book().syllabus().lessons()::contains).toList();
+        return entry.lessons().stream()
+                .filter(links.book().syllabus().lessons()::contains)
+                .toList();
     }
 }

@@ -1,7 +1,7 @@
 package quorumbook.repl.workbook.web;
 
-import java.time.Instant;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -13,14 +13,14 @@ import quorumbook.repl.page.look.Ink;
 public final class Transcript {
     static final int MAX_ENTRIES = 200;
     private static final int MAX_LINES = 2000;
-/** A notice that comes so soon after an example, as a watch event does, is taken for its result. */
-private static final Duration AFTER_EXAMPLE = Duration.ofSeconds(3);
+    /** A notice that comes so soon after an example, as a watch event does, is taken for its result. */
+    private static final Duration AFTER_EXAMPLE = Duration.ofSeconds(3);
 
     private final Deque<Recorded> recorded = new ArrayDeque<>(List.of(new Recorded(0, "", "")));
     private Activity activity = Activity.NONE;
     private boolean isLastClosed;
-private long sectionStart;
-private Instant lastEnd = Instant.EPOCH;
+    private long sectionStart;
+    private Instant lastEnd = Instant.EPOCH;
 
     public enum State {
         RUNNING,
@@ -75,7 +75,7 @@ private Instant lastEnd = Instant.EPOCH;
 
     synchronized void end(State state) {
         recorded.getLast().state = state;
-lastEnd = Instant.now();
+        lastEnd = Instant.now();
         activity = Activity.NONE;
     }
 
@@ -92,11 +92,15 @@ lastEnd = Instant.now();
         return recorded.getLast().output;
     }
 
-/** The page folds the entries before the last one. */
-synchronized void beginSection() { sectionStart = recorded.getLast().id; }
+    /** The page folds the entries before the last one. */
+    synchronized void beginSection() {
+        sectionStart = recorded.getLast().id;
+    }
 
-/** The id of the first entry that is not folded. */
-synchronized long sectionStart() { return sectionStart; }
+    /** The id of the first entry that is not folded. */
+    synchronized long sectionStart() {
+        return sectionStart;
+    }
 
     /** After a reset, the lesson's examples are without output again. */
     synchronized void clearSlots() {
@@ -112,12 +116,14 @@ synchronized long sectionStart() { return sectionStart; }
 
     synchronized void add(List<OutputLine> lines) {
         Recorded last = recorded.getLast();
-boolean isExampleOver = !last.slot.isEmpty() && last.state != State.RUNNING && Instant.now().isAfter(lastEnd.plus(AFTER_EXAMPLE));
-if (isExampleOver) {
-    // The example may be out of sight by now.
-    closeLastEntry();
-}
-lines.forEach(line -> output().add(line));
+        boolean isExampleOver = !last.slot.isEmpty()
+                && last.state != State.RUNNING
+                && Instant.now().isAfter(lastEnd.plus(AFTER_EXAMPLE));
+        if (isExampleOver) {
+            // The example may be out of sight by now.
+            closeLastEntry();
+        }
+        lines.forEach(line -> output().add(line));
     }
 
     synchronized void replace(List<OutputLine> lines) {
@@ -144,7 +150,8 @@ lines.forEach(line -> output().add(line));
 
     synchronized List<Entry> entries() {
         return recorded.stream()
-                .map(each -> new Entry(each.id, each.input, each.slot, each.state, each.output.lines(each.state == State.RUNNING)))
+                .map(each -> new Entry(
+                        each.id, each.input, each.slot, each.state, each.output.lines(each.state == State.RUNNING)))
                 .toList();
     }
 }

@@ -1,27 +1,28 @@
 package quorumbook.repl.workbook.web;
 
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import quorumbook.labs.LabId;
+import quorumbook.lessons.Lesson;
+import quorumbook.repl.course.PracticeCluster;
 import quorumbook.repl.i18n.Paragraphs;
 import quorumbook.repl.i18n.Translator;
-import java.util.HashMap;
 import quorumbook.repl.page.Page;
-import quorumbook.labs.LabId;
-import java.util.regex.Pattern;
-import quorumbook.repl.course.PracticeCluster;
-import java.util.function.UnaryOperator;
-import quorumbook.lessons.Lesson;
-import java.util.Map;
+
 /** The first lesson explains how to use the terminal. A reader of the page gets other paragraphs in those places. */
 final class WelcomeInPage {
     /** Each key finds the English paragraph to replace. */
     private static final Map<Pattern, String> PARAGRAPHS = Map.of(
-        Pattern.compile("press\\sEnter"),
-        "The blue button below this text always takes the next step. Click it to run this example, which stores the value `paid` under the name `/order`:",
-        Pattern.compile("`WATCHER`"),
-        "The panel *ZooKeeper* marks the new leader with a star.",
-        Pattern.compile("`/next`"),
-        "*Contents*, at the top, lists all lessons with your progress.",
-        Pattern.compile("`/web`"),
-        "The tab *Cluster* gives the servers more room, and lets you step back through what has happened.");
+            Pattern.compile("press\\sEnter"),
+            "The blue button below this text always takes the next step. Click it to run this example, which stores the value `paid` under the name `/order`:",
+            Pattern.compile("`WATCHER`"),
+            "The panel *ZooKeeper* marks the new leader with a star.",
+            Pattern.compile("`/next`"),
+            "*Contents*, at the top, lists all lessons with your progress.",
+            Pattern.compile("`/web`"),
+            "The tab *Cluster* gives the servers more room, and lets you step back through what has happened.");
 
     private WelcomeInPage() {}
 
@@ -40,11 +41,13 @@ final class WelcomeInPage {
             });
             return paragraph;
         });
-        return markdown -> Paragraphs.ofMarkdown(markdown, paragraph -> replacements.getOrDefault(paragraph, paragraph));
+        return markdown ->
+                Paragraphs.ofMarkdown(markdown, paragraph -> replacements.getOrDefault(paragraph, paragraph));
     }
 
     /** ZooKeeper's shell reports each change of its connection, in terms that later lessons teach. */
     static boolean hides(LabId location, Page notice) {
-        return location.equals(PracticeCluster.WELCOME) && notice.plainText().strip().matches("WATCHER::.*type:None.*");
+        return location.equals(PracticeCluster.WELCOME)
+                && notice.plainText().strip().matches("WATCHER::.*type:None.*");
     }
 }

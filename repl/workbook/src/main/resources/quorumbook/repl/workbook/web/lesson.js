@@ -5,7 +5,7 @@ import { byId, hasChanged, onUpdate, workbook } from './page.js';
 import { send } from './send.js';
 
 /**
- * The example whose output is kept in sight, until the learner scrolls.
+ * The example or prediction whose output is kept in sight, until the learner scrolls.
  * @type {HTMLElement | undefined}
  */
 let followed;
@@ -67,11 +67,19 @@ for (const name of ['wheel', 'pointerdown', 'keydown']) {
   byId('lesson').addEventListener(name, () => { followed = undefined; }, { passive: true });
 }
 
+byId('lesson').addEventListener('submit', ({ target }) => { followed = /** @type {HTMLElement} */ (target); });
+
+/** @param {HTMLElement} block the next example or question is shown too, if there is room for both */
+function showOutput(block) {
+  if (block.nextElementSibling?.matches('.example, .prediction')) block.nextElementSibling.scrollIntoView({ block: 'nearest' });
+  block.lastElementChild?.scrollIntoView({ block: 'nearest' });
+}
+
 onUpdate(() => {
   if (hasChanged('part', workbook.place)) {
     followed = undefined;
     // The same update may change the view, and with it the width of the text.
     requestAnimationFrame(showCurrentPart);
   }
-  if (hasChanged('example', followed?.clientHeight)) followed?.lastElementChild?.scrollIntoView({ block: 'nearest' });
+  if (hasChanged('example', `${followed?.id} ${followed?.clientHeight}`) && followed) showOutput(followed);
 });

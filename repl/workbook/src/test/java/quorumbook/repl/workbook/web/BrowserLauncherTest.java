@@ -55,11 +55,13 @@ class BrowserLauncherTest {
                         List.of("xdg-open", "file://" + FILE));
     }
 
-@ParameterizedTest
-@CsvSource({"VSCODE_IPC_HOOK_CLI", "REMOTE_CONTAINERS", "CODESPACES"})
-void aRemoteEditorsBrowserIsNotGivenALocalFile(String variable) {
-    assertThat(new BrowserLauncher("Linux", Map.of(variable, "set", "BROWSER", "helper", "DISPLAY", ":0")).commands(FILE)).isEmpty();
-}
+    @ParameterizedTest
+    @CsvSource({"VSCODE_IPC_HOOK_CLI", "REMOTE_CONTAINERS", "CODESPACES"})
+    void aRemoteEditorsBrowserIsNotGivenALocalFile(String variable) {
+        assertThat(new BrowserLauncher("Linux", Map.of(variable, "set", "BROWSER", "helper", "DISPLAY", ":0"))
+                        .commands(FILE))
+                .isEmpty();
+    }
 
     @Test
     void inWslAWindowsProgramGetsAWindowsPath() throws IOException {

@@ -80,19 +80,24 @@ public interface PageActions {
         }
     }
 
-/** Clicks the main button for as long as it scrolls or steps through a figure. */
-default void readOn() throws InterruptedException {
-    browser().ask("Emulation.setEmulatedMedia", Map.of("features", List.of(Map.of("name", "prefers-reduced-motion", "value", "reduce"))));
-    while (!nextOfMainButton().equals("offer")) {
-        clickOn("#main");
+    /** Clicks the main button for as long as it scrolls or steps through a figure. */
+    default void readOn() throws InterruptedException {
+        browser()
+                .ask(
+                        "Emulation.setEmulatedMedia",
+                        Map.of("features", List.of(Map.of("name", "prefers-reduced-motion", "value", "reduce"))));
+        while (!nextOfMainButton().equals("offer")) {
+            clickOn("#main");
+        }
     }
-}
 
-private String nextOfMainButton() throws InterruptedException {
-    browser().value("window.isDrawn = false; requestAnimationFrame(() => requestAnimationFrame(() => isDrawn = true))");
-    await("isDrawn");
-    return browser().value("document.body.dataset.next").asString();
-}
+    private String nextOfMainButton() throws InterruptedException {
+        browser()
+                .value(
+                        "window.isDrawn = false; requestAnimationFrame(() => requestAnimationFrame(() => isDrawn = true))");
+        await("isDrawn");
+        return browser().value("document.body.dataset.next").asString();
+    }
 
     /** Replaces the editor's text, as a paste does. */
     default void write(String text) {

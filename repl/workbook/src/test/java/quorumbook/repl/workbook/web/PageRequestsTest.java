@@ -1,9 +1,9 @@
 package quorumbook.repl.workbook.web;
 
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -151,51 +151,58 @@ class PageRequestsTest extends WorkbookWithPage {
                 .doesNotContain("<img", "too early");
     }
 
-@Test
-void aSearchGivesLinksAndItsQueryStaysText() throws Exception {
-    assertThat(get(address.resolve("search?q=ephemeral")).body()).contains("href=\"#zookeeper/node-kinds/");
-    assertThat(get(address.resolve("search?q=%3Cxyzzy%3E")).body()).contains("&lt;xyzzy").doesNotContain("<xyzzy");
-    assertThat(get(address.resolve("search")).statusCode()).isEqualTo(200);
-}
-
-@Test
-void aPortCanBeChosenAndABadOneIsRefusedWithItsReason() throws Exception {
-    int port;
-    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-        port = taken.getLocalPort();
-        List.of("/web --port " + port, "/web stop", "/web --port 70000", "/web --no-open --port " + port).forEach(dialogue::submitAll);
+    @Test
+    void aSearchGivesLinksAndItsQueryStaysText() throws Exception {
+        assertThat(get(address.resolve("search?q=ephemeral")).body()).contains("href=\"#zookeeper/node-kinds/");
+        assertThat(get(address.resolve("search?q=%3Cxyzzy%3E")).body())
+                .contains("&lt;xyzzy")
+                .doesNotContain("<xyzzy");
+        assertThat(get(address.resolve("search")).statusCode()).isEqualTo(200);
     }
-    assertThat(screen.text()).contains("already has another port", "from 1 to 65535", "is in use");
-    type("/web --port " + port + " --no-open");
-    openPage();
-    assertThat(address).hasHost("127.0.0.1").hasPort(port);
-    assertThat(get(address).statusCode()).isEqualTo(200);
-}
 
-@Test
-void theNextLessonFoldsTheEarlierInputs() throws Exception {
-    type("/help check");
-    assertThat(get(address).body()).containsSubsequence("no-inputs", "/help check");
-    type("/goto kafka/java-futures");
-    assertThat(get(address).body()).containsSubsequence("earlier-inputs", "/help check", "no-inputs");
-}
+    @Test
+    void aPortCanBeChosenAndABadOneIsRefusedWithItsReason() throws Exception {
+        int port;
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            port = taken.getLocalPort();
+            List.of("/web --port " + port, "/web stop", "/web --port 70000", "/web --no-open --port " + port)
+                    .forEach(dialogue::submitAll);
+        }
+        assertThat(screen.text()).contains("already has another port", "from 1 to 65535", "is in use");
+        type("/web --port " + port + " --no-open");
+        openPage();
+        assertThat(address).hasHost("127.0.0.1").hasPort(port);
+        assertThat(get(address).statusCode()).isEqualTo(200);
+    }
 
-@Test
-void theFirstLessonSpeaksOfThePage() {
-    assertThat(html("welcome/first-steps"))
-            .contains("The blue button", "with a star", "<em>Contents</em>", "<em>Cluster</em>", "type=\"radio\"")
-            .doesNotContain("press Enter", "WATCHER", "/web");
-}
+    @Test
+    void theNextLessonFoldsTheEarlierInputs() throws Exception {
+        type("/help check");
+        assertThat(get(address).body()).containsSubsequence("no-inputs", "/help check");
+        type("/goto kafka/java-futures");
+        assertThat(get(address).body()).containsSubsequence("earlier-inputs", "/help check", "no-inputs");
+    }
 
-@Test
-void onlyATemplateForThePromptHasAButton() {
-    assertThat(html("kafka/maintenance")).contains("Copy to the prompt");
-    assertThat(html("kafka/own-project")).doesNotContain("Copy to the prompt");
-}
+    @Test
+    void theFirstLessonSpeaksOfThePage() {
+        assertThat(html("welcome/first-steps"))
+                .contains("The blue button", "with a star", "<em>Contents</em>", "<em>Cluster</em>", "type=\"radio\"")
+                .doesNotContain("press Enter", "WATCHER", "/web");
+    }
 
-private String html(String lesson) {
-    return String.join("", new LessonHtml(workbook.book()).of(workbook.book().lesson(LessonId.of(lesson))).values());
-}
+    @Test
+    void onlyATemplateForThePromptHasAButton() {
+        assertThat(html("kafka/maintenance")).contains("Copy to the prompt");
+        assertThat(html("kafka/own-project")).doesNotContain("Copy to the prompt");
+    }
+
+    private String html(String lesson) {
+        return String.join(
+                "",
+                new LessonHtml(workbook.book())
+                        .of(workbook.book().lesson(LessonId.of(lesson)))
+                        .values());
+    }
 
     private HttpResponse<String> save(String version, String text) {
         return post("program?lesson=" + LOCK + "&version=" + version, text).join();

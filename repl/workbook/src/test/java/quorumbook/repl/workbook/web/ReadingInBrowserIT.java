@@ -28,21 +28,21 @@ class ReadingInBrowserIT extends PageInBrowser {
         assertNoErrorsOrForeignRequests();
     }
 
-@Test
-void aTypedMoveIsInTheHistoryAndThePageSaysWhenTheWorkbookHasEnded() throws Exception {
-    workbook.navigator().open(LessonId.of("kafka/java-futures"));
-    showPage();
-    await("location.hash === '#kafka/java-futures/1'");
-    browser.value("document.documentElement.lang = 'es'; window.isSamePage = true");
-    type("/goto closing/what-next");
-    await("location.hash === '#closing/what-next/1'");
+    @Test
+    void aTypedMoveIsInTheHistoryAndThePageSaysWhenTheWorkbookHasEnded() throws Exception {
+        workbook.navigator().open(LessonId.of("kafka/java-futures"));
+        showPage();
+        await("location.hash === '#kafka/java-futures/1'");
+        browser.value("document.documentElement.lang = 'es'; window.isSamePage = true");
+        type("/goto closing/what-next");
+        await("location.hash === '#closing/what-next/1'");
 
-    browser.value("history.back()");
-    assertThat(runClick()).isEqualTo("/goto kafka/java-futures 1");
-    browser.value("history.forward()");
-    assertThat(runClick()).isEqualTo("/goto closing/what-next 1");
+        browser.value("history.back()");
+        assertThat(runClick()).isEqualTo("/goto kafka/java-futures 1");
+        browser.value("history.forward()");
+        assertThat(runClick()).isEqualTo("/goto closing/what-next 1");
 
-    dialogue.close();
-    await("window.isSamePage && offline.innerText.includes('progress is saved')");
-}
+        dialogue.close();
+        await("window.isSamePage && offline.innerText.includes('progress is saved')");
+    }
 }

@@ -145,7 +145,8 @@ class SolvingInBrowserIT extends PageInBrowser {
     }
 
     private void next() throws InterruptedException {
-        clickOn("#steps [data-line='/next']:not([hidden])");
+        readOn();
+        clickOn("#steps [data-line='/next']:enabled");
         assertThat(runClick()).isEqualTo("/next");
         await("heading.dataset.place === '" + LessonView.place(workbook) + "' && !('busy' in heading.dataset)");
     }
