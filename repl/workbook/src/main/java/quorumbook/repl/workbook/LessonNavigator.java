@@ -159,7 +159,7 @@ public final class LessonNavigator {
                                         .isPresent()));
         OpenLesson lesson = create(
                 id,
-                earlier.map(Standing.Lesson::seed).orElseGet(seeds::getAsLong),
+                earlier.map(Standing.Lesson::seed).orElseGet(() -> preferringUnsolved(id, seeds.getAsLong())),
                 step.orElse(earlier.map(any -> savedStep(id)).orElse(0)));
         suspended = unfinished;
         suspended.ifPresent(OpenLesson::saveFiles);
@@ -229,7 +229,15 @@ public final class LessonNavigator {
     public Page retry() {
         long seed = seeds.getAsLong();
         return restart(
-                current.session().lab() instanceof Drill drill ? drill.causes().seedAfter(current.seed(), seed) : seed);
+                current.session().lab() instanceof Drill drill
+                        ? preferringUnsolved(current.id(), drill.causes().seedAfter(current.seed(), seed))
+                        : seed);
+    }
+
+    private long preferringUnsolved(LessonId id, long seed) {
+        return book.lab(id).orElse(null) instanceof Drill drill
+                ? new DrillSeeds(drill.causes(), data.progress().standing().passedSeeds(id)).preferringUnsolved(seed)
+                : seed;
     }
 
     private Page restart(long seed) {

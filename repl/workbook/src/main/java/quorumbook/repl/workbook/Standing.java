@@ -19,6 +19,7 @@ public final class Standing {
     private final Map<String, Lesson> lessons = new LinkedHashMap<>();
     private final Map<String, String> positions = new LinkedHashMap<>();
     private final Map<String, Integer> failedCompilations = new HashMap<>();
+    private final Map<String, Set<Long>> passedSeeds = new HashMap<>();
     private final Set<String> answersOpened = new HashSet<>();
     private final Set<String> extendedPasses = new HashSet<>();
     private final List<QuizAnswer> quizAnswers = new ArrayList<>();
@@ -72,6 +73,11 @@ public final class Standing {
                 .isPresent();
     }
 
+    /** The seeds of the attempts that have passed. */
+    Set<Long> passedSeeds(LessonId id) {
+        return Set.copyOf(passedSeeds.getOrDefault(id.toString(), Set.of()));
+    }
+
     public boolean hasPassedExtended(String id) {
         return extendedPasses.contains(id);
     }
@@ -111,6 +117,9 @@ public final class Standing {
         }
         if (entry.kind().equals("path")) {
             followsCorePath = entry.words().equals("core");
+        }
+        if (entry.kind().equals("checked") && entry.words().startsWith("pass")) {
+            passedSeeds.computeIfAbsent(entry.lesson(), any -> new HashSet<>()).add(was.seed());
         }
         if (entry.kind().equals("extended") && entry.words().equals("pass")) {
             extendedPasses.add(entry.lesson());
