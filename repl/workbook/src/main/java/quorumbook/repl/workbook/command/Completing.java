@@ -23,6 +23,7 @@ final class Completing {
     private static final Pattern NAME = Pattern.compile("\\$(\\{?)([A-Za-z][A-Za-z0-9]*)?$");
 
     private static final Set<String> TAKE_A_TOPIC = Set.of("--topic", "--topic-list", "--input-topic");
+    private static final List<String> ZK_SCRIPTS = List.of("zkServer.sh", "zkSnapShotToolkit.sh", "zkTxnLogToolkit.sh");
 
     private final Workbook workbook;
 
@@ -49,6 +50,11 @@ final class Completing {
         if (language == Language.KAFKA) {
             return kafka(before, word);
         }
+        boolean namesDataFile =
+                ZkFileLine.isOne(before) || (language == Language.SHELL && before.matches("\\s*(?:cat|ls|ll)\\s.*"));
+        if (namesDataFile) {
+            return DataFilePaths.of(workbook.session(), before.substring(word), word);
+        }
         if (language == Language.ZK_SERVER) {
             return zkServer(before, word);
         }
@@ -58,6 +64,9 @@ final class Completing {
             vocabulary().tools().stream()
                     .filter(tool -> tool.startsWith(before.strip()))
                     .forEach(tool -> java.add(Suggestion.of(word, tool)));
+        }
+        if (before.matches("zk[A-Z]\\w*")) {
+            java.addAll(beginningWith(ZK_SCRIPTS.stream(), before, word));
         }
         return java;
     }
@@ -126,9 +135,6 @@ final class Completing {
     }
 
     private List<Suggestion> zkServer(String before, int word) {
-        if (ZkFileLine.isOne(before)) {
-            return List.of();
-        }
         List<String> typed = new Words(before.substring(0, word)).all();
         if (typed.isEmpty()) {
             return beginningWith(Stream.of("zkServer.sh"), before.substring(word), word);

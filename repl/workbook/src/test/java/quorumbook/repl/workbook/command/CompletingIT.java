@@ -46,6 +46,16 @@ class CompletingIT extends AtThePrompt {
     }
 
     @Test
+    void aServersDataFilesAreOfferedOneNameAtATime() throws Exception {
+        at("zookeeper/tree");
+
+        assertThat(offered("zkSnap")).containsExactly("zkSnapShotToolkit.sh");
+        assertThat(offered("cat z")).containsExactly("zk1/");
+        assertThat(offered("zkSnapShotToolkit.sh zk1/ver")).containsExactly("zk1/version-2/");
+        assertThat(offered("zkSnapShotToolkit.sh zk1/version-2/s")).contains("zk1/version-2/snapshot.0");
+    }
+
+    @Test
     void topicsAreOfferedWhereverOneIsNamed() throws Exception {
         at("kafka/topics-and-order");
         assertThat(dialogue.submit("kafka-topics --create --topic parcels")).isEqualTo(Turn.DONE);
