@@ -90,6 +90,11 @@ public final class CommandLineTools {
         pipes.run(line, printing, () -> {});
     }
 
+    /** The lines of a file that {@code <} could name. */
+    public List<String> read(String file) {
+        return pipes.read(file);
+    }
+
     /** The lines that the command line gives its tool, from a file or from itself. */
     public Optional<List<String>> input(Pipeline line) {
         return pipes.input(line);

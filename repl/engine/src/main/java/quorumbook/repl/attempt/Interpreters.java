@@ -314,6 +314,11 @@ public final class Interpreters implements AutoCloseable {
         return output.takeErrors();
     }
 
+    /** The last one that a Kafka tool printed; empty if none has. */
+    public List<String> lastStackTrace() {
+        return output.lastStackTrace();
+    }
+
     public CommandLineTools tools() {
         return tools;
     }

@@ -1,8 +1,11 @@
 package quorumbook.repl.attempt;
 
+import java.util.List;
 import java.util.Optional;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Output;
 import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Part;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 
@@ -14,6 +17,7 @@ final class ScreenOutput implements Output {
 
     // Guarded by this.
     private final StringBuilder errors = new StringBuilder();
+    private volatile List<String> lastStackTrace = List.of();
 
     ScreenOutput(Screen screen) {
         this.screen = screen;
@@ -47,6 +51,21 @@ final class ScreenOutput implements Output {
     public void err(String text) {
         keepError(text);
         screen.stream(Screen.Stream.ERR, text);
+    }
+
+    @Override
+    public void stackTrace(List<String> lines) {
+        lastStackTrace = lines;
+        if (screen.isAttended()) {
+            screen.show(new Page(List.of(new Part.Folded(
+                    Texts.of("Stack trace ({0} lines)", lines.size()),
+                    String.join("\n", lines),
+                    Texts.of("/logs tool shows the stack trace ({0} lines).", lines.size())))));
+        }
+    }
+
+    List<String> lastStackTrace() {
+        return lastStackTrace;
     }
 
     @Override

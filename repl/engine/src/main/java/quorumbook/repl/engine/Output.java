@@ -1,5 +1,6 @@
 package quorumbook.repl.engine;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -12,6 +13,9 @@ public interface Output {
 
     /** Printed on standard error. */
     void err(String text);
+
+    /** The stack trace of a tool's error, whose cause has been printed. */
+    default void stackTrace(List<String> lines) {}
 
     /** The line that a program reading its standard input gets; empty ends that input. */
     Optional<String> line(String prompt);

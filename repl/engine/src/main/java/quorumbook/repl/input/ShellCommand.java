@@ -43,6 +43,11 @@ public record ShellCommand(String words, Optional<List<String>> input) {
         return input.isPresent() && words.matches("cat\\s+>[^|]+");
     }
 
+    /** Whether it is {@code cat FILE}, perhaps with filters. */
+    public boolean printsFile() {
+        return input.isEmpty() && words.matches("cat\\s++[^-<>|][^<>]*");
+    }
+
     /** Whether a shell would wait for more. Nobody waits for ever: who asks after each line may have been sent a million. */
     public static boolean isUnfinished(String typed) {
         if (typed.length() > LONGEST) {

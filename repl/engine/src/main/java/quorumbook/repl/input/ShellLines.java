@@ -63,6 +63,12 @@ public final class ShellLines {
             + "(?:(?:docker|podman)(?:[- ]compose| container)?|kubectl)" + EXEC_OPTIONS + GAP + "exec" + EXEC_OPTIONS
             + GAP + "\\S++" + EXEC_OPTIONS + GAP + "(.+)";
 
+    /** A shell's loop that tests a command or repeats a query. Java's {@code while} has a parenthesis after it. */
+    private static final String WAITING_LOOP =
+            "(?!.*-producer)(?:(?:until|while)\\s+(?:\\[\\[?\\s|!\\s|" + Language.KAFKA_TOOL
+                    + ").*|until\\s+\\w.*;\\s*do\\b.*|(?:while\\s+[\\w:]|for\\s+\\w+\\s+in\\s).*\\bsleep\\s+\\d.*)";
+
+    private static final Pattern SERVER_NAME = Pattern.compile("\\b(?:zk|kafka|controller)[1-9]\\b");
     private static final Pattern SHELL_WITH_COMMAND =
             Pattern.compile("(?:/bin/)?(?:ba)?sh\\s+-c" + GAP + "([\"'])(.*)\\1", Pattern.DOTALL);
 
@@ -91,6 +97,24 @@ public final class ShellLines {
                     "(?:export\\s+)?\\w+=[\\w.:]*?(?<!\\w)(" + Placeholders.PATTERN + ")[^;(]*",
                     line -> explain(Placeholders.advice(line.group(1)))),
             rule(CONTAINER_EXEC, ShellLines::withoutContainer),
+            rule(
+                    "(?:sudo\\s+)?(?:docker|podman)(?:[- ]compose| container)?" + EXEC_OPTIONS
+                            + "\\s+(start|stop|restart|kill|pause|unpause|logs)(\\s.*|)",
+                    line -> serverCommand(line.group(1).replace("unpause", "resume"), node(line.group(2)))),
+            rule(
+                    "sleep\\s+\\d[\\d.]*[smh]?\\s*(?:(?:;|&&).*)?",
+                    line -> explain(
+                            "Type /await to wait until the servers have settled, or use Thread.sleep in Java.")),
+            rule(
+                    "watch\\s+(?:-\\S+\\s+(?:[\\d.]+\\s+)?){0,4}(?!instanceof\\b|\\w+\\s*[=;(])[\"']?(?:\\.?/|\\$)?[A-Za-z].*(?<![;{)])",
+                    line -> explain(
+                            "Type /await to wait until the servers have settled. /cluster --watch shows them.")),
+            rule(
+                    "for\\s+\\w+\\s+in\\s.*\\b(?:docker|podman|systemctl)\\s.*\\b(?:restart|stop)\\b.*",
+                    line -> explain("There are no shell loops here. Type /restart and then /await for each server.")),
+            rule(
+                    WAITING_LOOP,
+                    line -> explain("There are no shell loops here. /await waits until the servers have settled.")),
             rule("kill\\s+(?:-\\w+\\s+)?%(\\d+)", line -> run("/jobs stop " + line.group(1))),
             rule(
                     "(?:kcat|kafkacat)" + NOT_JAVA + ".+",
@@ -148,6 +172,9 @@ public final class ShellLines {
                     PROGRAMS_WITH_ARGUMENT + "|(?:kubectl|podman|helm|confluent|jq|awk|sed|lsof|pkill|javac)" + NOT_JAVA
                             + ".+",
                     line -> explain(Message.of("{0}Use another terminal; /help lists what works here.", NO_SHELL))),
+            rule(
+                    "(?:cat|less|head|tail)" + NOT_JAVA + "[^<>]*",
+                    line -> explain("At the prompt, cat FILE shows a file, and /logs shows a server's log.")),
             rule("quit|exit|:q", line -> explain("Type /exit to leave.")),
             rule(
                     "(?:" + FILE_PROGRAMS + ")" + NOT_JAVA + ".*",
@@ -265,7 +292,15 @@ public final class ShellLines {
     }
 
     private static String node(String service) {
-        return service.contains("kafka") ? "kafka1" : "zk1";
+        Matcher name = SERVER_NAME.matcher(service);
+        if (name.find()) {
+            return name.group();
+        }
+        return service.contains("kafka") || service.contains("broker") ? "kafka1" : "zk1";
+    }
+
+    private static Translation serverCommand(String action, String node) {
+        return explain(Message.of("Type /{0} and the server's name, for example: /{1} {2}", action, action, node));
     }
 
     /** Only the status is shown at once: the other lines do not say which of the servers they mean. */
@@ -274,7 +309,7 @@ public final class ShellLines {
             return run("/cluster");
         }
         return action != null && List.of("start", "stop", "restart").contains(action)
-                ? explain(Message.of("Type /{0} and the server's name, for example: /{1} {2}", action, action, node))
+                ? serverCommand(action, node)
                 : explain("Control the servers with /start, /stop and /restart; /cluster shows them.");
     }
 }

@@ -92,6 +92,13 @@ public sealed interface Part {
         }
     }
 
+    /**
+     * Output that few readers need. The live page opens it with a click on its title.
+     *
+     * @param pointer is all that a terminal shows, and names the command that prints the text
+     */
+    record Folded(String title, String text, String pointer) implements Part {}
+
     /** A lesson's figure, already translated. */
     record Drawing(Figure figure) implements Part {}
 

@@ -29,6 +29,9 @@ record PlainText(Translator translator) {
         if (part instanceof Part.Verbatim verbatim) {
             return translator.value(verbatim.text()).stripTrailing();
         }
+        if (part instanceof Part.Folded folded) {
+            return translator.text(folded.pointer());
+        }
         if (part instanceof Part.Excerpt excerpt) {
             return excerpt.text();
         }

@@ -58,6 +58,16 @@ class ShellLinesTest {
             ID="$(bin/kafka-storage.sh random-uuid)" ~ already formatted
             NOW=$(date)                              ~ String name
             for i in 1 2; do echo $i; done           ~ seq 10
+            docker restart kafka3                    ~ /restart kafka3
+            docker compose -f a.yml restart kafka2   ~ /restart kafka2
+            docker unpause broker                    ~ /resume kafka1
+            sleep 30                                 ~ /await
+            watch -n 2 kafka-topics.sh --describe    ~ /await
+            until [ -z "$(kafka-x)" ]; do sleep 5; done ~ /await
+            while kafka-x | grep a; do sleep 1; done ~ /await
+            while true; do kafka-x; sleep 1; done    ~ /await
+            for b in 1 2; do docker restart kafka$b; done ~ /restart and then /await
+            tail -f server.log                       ~ /logs
             yes | kafka-x --topic a                  ~ before a tool
             """)
     void anyOtherLineIsAnsweredWithWhatToType(String line, String advice) {
@@ -78,6 +88,10 @@ class ShellLinesTest {
                 "tree instanceof Object",
                 "seq = 3",
                 "sleep (5)",
+                "watch = null",
+                "watch instanceof Object",
+                "until - now",
+                "while (busy()) sleep(5);",
                 "A=\"$(b)\";",
                 "version",
                 "get / 2",

@@ -138,13 +138,20 @@ public final class InputDispatcher implements InputRunner {
     }
 
     private Turn dispatch(AttemptSession session, String input) throws Exception {
+        // What an earlier input or a background job has printed is not this input's error.
+        session.interpreters().takeErrors();
         ToolLines tools = new ToolLines(session, commands.isSubmission());
         return switch (Language.of(input)) {
             case COMMAND -> command(session, input);
-            case SHELL ->
-                ShellCommand.of(input).writesFile() ? tools.writeFile(input) : shell(session, ShellLines.of(input));
+            case SHELL -> {
+                ShellCommand command = ShellCommand.of(input);
+                if (command.printsFile() && !commands.isSubmission()) {
+                    yield tools.printFiles(input);
+                }
+                yield command.writesFile() ? tools.writeFile(input) : shell(session, ShellLines.of(input));
+            }
             case ZK_SERVER -> ZkFileLine.isOne(input) ? tools.zkFiles(input) : zkServer(session, input);
-            case ZK -> offeringExplanations(session, tools.zk(input) ? Turn.DONE : Turn.FAILED);
+            case ZK -> tools.zk(input) ? Turn.DONE : offeringExplanations(session, Turn.FAILED);
             case KAFKA ->
                 offeringExplanations(session, runClient(session, () -> notingStop(session, () -> tools.kafka(input))));
             case JAVA -> offeringExplanations(session, javaOrShell(session, input));

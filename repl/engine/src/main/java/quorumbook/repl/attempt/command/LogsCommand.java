@@ -17,6 +17,9 @@ import quorumbook.repl.page.Tone;
 
 /** Shows the log of a server, a drill's application or a worker, or sends it through filters such as {@code grep}. */
 final class LogsCommand implements CommandHandler<AttemptSession> {
+    /** Names the last stack trace of a Kafka tool, if there is one. */
+    private static final String TOOL = "tool";
+
     private static final int USUAL = 20;
     private static final int SEARCHED = 20_000;
 
@@ -44,6 +47,7 @@ final class LogsCommand implements CommandHandler<AttemptSession> {
         List<String> logs = choices(session, new Words(""));
         if (!WorkerOutput.names(session).isEmpty()
                 && !logs.contains(words.first())
+                && stackTrace(session, words).isEmpty()
                 && NodeId.parse(words.first()).isEmpty()) {
             return Reply.refused(Message.of("Which log? There are: {0}.", logs));
         }
@@ -84,7 +88,8 @@ final class LogsCommand implements CommandHandler<AttemptSession> {
     private static List<String> read(AttemptSession session, Words words, int defaultLines)
             throws InterruptedException {
         int lines = words.rest().isEmpty() ? defaultLines : Integer.parseInt(words.rest());
-        Optional<List<String>> output = WorkerOutput.lines(session, words.first());
+        Optional<List<String>> output =
+                WorkerOutput.lines(session, words.first()).or(() -> stackTrace(session, words));
         if (output.isPresent()) {
             int size = output.get().size();
             return output.get().subList(words.rest().isEmpty() ? 0 : Math.max(0, size - lines), size);
@@ -93,6 +98,12 @@ final class LogsCommand implements CommandHandler<AttemptSession> {
         return ApplicationControl.named(session, words.first())
                 .map(application -> application.log().last(lines))
                 .orElseGet(() -> cluster.serverLog(Nodes.named(cluster, words.first()), lines));
+    }
+
+    private static Optional<List<String>> stackTrace(AttemptSession session, Words words) {
+        return words.first().equals(TOOL)
+                ? Optional.of(session.interpreters().lastStackTrace()).filter(lines -> !lines.isEmpty())
+                : Optional.empty();
     }
 
     private static Reply shown(String name, List<String> log) {

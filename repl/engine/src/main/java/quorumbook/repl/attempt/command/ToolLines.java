@@ -8,6 +8,7 @@ import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.engine.tools.zookeeper.ZkTool;
 import quorumbook.repl.input.Pipeline;
+import quorumbook.repl.input.ShellWords;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -29,6 +30,13 @@ record ToolLines(AttemptSession session, boolean isSubmission) {
         session.screen()
                 .show(Page.of(Span.faint(
                         Message.of("Wrote {0}.", line.outputFile().orElseThrow().name()))));
+        return Turn.DONE;
+    }
+
+    Turn printFiles(String input) throws InterruptedException {
+        Pipeline line = parse(input);
+        List<String> words = ShellWords.of(line.command());
+        session.interpreters().tools().print(line, () -> new Cat(session).lines(words.subList(1, words.size())));
         return Turn.DONE;
     }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import quorumbook.labs.text.Texts;
+import quorumbook.lessons.text.NotTextException;
 import quorumbook.repl.engine.Output;
 import quorumbook.repl.input.Pipeline;
 
@@ -35,15 +36,16 @@ public final class Pipes implements Output {
      * @throws IllegalArgumentException if its file cannot be read
      */
     public Optional<List<String>> input(Pipeline pipeline) {
-        return pipeline.input()
-                .or(() -> pipeline.inputFile().map(name -> {
-                    try {
-                        return files.read(name).lines().toList();
-                    } catch (IOException e) {
-                        throw new IllegalArgumentException(
-                                Texts.of("Cannot read {0} ({1}), so nothing was run.", name, why(e)), e);
-                    }
-                }));
+        return pipeline.input().or(() -> pipeline.inputFile().map(this::read));
+    }
+
+    /** @throws IllegalArgumentException if the file cannot be read */
+    public List<String> read(String name) {
+        try {
+            return files.read(name).lines().toList();
+        } catch (IOException e) {
+            throw new IllegalArgumentException(Texts.of("Cannot read {0} ({1}), so nothing was run.", name, why(e)), e);
+        }
     }
 
     /**
@@ -93,6 +95,9 @@ public final class Pipes implements Output {
         if (e instanceof NoSuchFileException) {
             return "no such file or folder";
         }
+        if (e instanceof NotTextException notText) {
+            return notText.problem(Texts.of("it"), Texts::of);
+        }
         return e instanceof AccessDeniedException ? "permission denied" : String.valueOf(e.getMessage());
     }
 
@@ -104,6 +109,11 @@ public final class Pipes implements Output {
     @Override
     public void err(String text) {
         screen.err(text);
+    }
+
+    @Override
+    public void stackTrace(List<String> lines) {
+        screen.stackTrace(lines);
     }
 
     @Override

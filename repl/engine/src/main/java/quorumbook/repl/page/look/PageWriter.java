@@ -51,6 +51,9 @@ public final class PageWriter {
                     .map(line -> line.isEmpty() ? Row.EMPTY : Row.of(ink, look.words(Harmless.inLine(line))))
                     .toList();
         }
+        if (part instanceof Part.Folded folded) {
+            return rows(Page.of(Span.faint(folded.pointer())), width);
+        }
         if (part instanceof Part.Table table) {
             return grid(table).rows(look, width);
         }

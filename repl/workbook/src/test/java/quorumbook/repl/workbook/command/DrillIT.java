@@ -29,6 +29,14 @@ class DrillIT extends AtThePrompt {
         assertThat(outputOf("ls zk3").lines()).containsExactly("myid", "version-2/");
         assertThat(outputOf("ls -lR zk3")).contains(" 2  myid", "version-2/log.100000001");
         assertThat(outputOf("ls zk3/../zk1")).startsWith("Usage: ls");
+        assertThat(outputOf("cat zk3/myid").lines()).containsExactly("3");
+        assertThat(outputOf("cat zk3/version-2/log.100000001")).contains("zkTxnLogToolkit.sh zk3/version-2/");
+        assertThat(outputOf("cat zk3/../zk1/myid")).startsWith("Cannot read");
+        assertThat(outputOf("cat > '%1$s' <<END\none\ntwo\nEND\ncat '%1$s' | grep tw"
+                                .formatted(folder.resolve("notes")))
+                        .lines())
+                .endsWith("two")
+                .doesNotContain("one");
         assertThat(outputOf("/answer")).contains("--unset server.30");
 
         String copied =
@@ -37,7 +45,7 @@ class DrillIT extends AtThePrompt {
                 .contains("What happened");
 
         String saved = workbook.lesson().submission();
-        assertThat(saved).contains("server.3={zk3}:participant;{zk3.client}").doesNotContain("/config zk1");
+        assertThat(saved).contains("server.3={zk3}:participant;{zk3.client}").doesNotContain("/config zk1", "cat ");
         Cluster first = workbook.session().attempt().cluster();
         workbook.navigator()
                 .open(DRILL, Submission.draw(workbook.session().lab(), saved).orElseThrow(), 0);

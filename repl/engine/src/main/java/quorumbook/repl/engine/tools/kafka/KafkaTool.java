@@ -74,6 +74,10 @@ record KafkaTool(String name, String mainClass, String address) {
         return name.endsWith("-consumer");
     }
 
+    boolean printsTracesOnStandardOutput() {
+        return name.equals("kafka-reassign-partitions") || name.equals("kafka-acls");
+    }
+
     /** Whether the tool asks brokers, and the arguments do not say which. */
     boolean lacksAddress(List<String> arguments) {
         boolean addressedAlready = arguments.stream()

@@ -53,6 +53,7 @@ public final class KafkaTools implements AutoCloseable {
     private volatile String brokers = "";
     private volatile ToolInput input = ToolInput.given(List.of());
     private volatile ToolErrors errors = new ToolErrors("");
+    private volatile Optional<MixedOutput> mixed = Optional.empty();
     private volatile Optional<KafkaTool> current = Optional.empty();
     private volatile boolean running;
     private volatile boolean stopped;
@@ -181,6 +182,8 @@ public final class KafkaTools implements AutoCloseable {
         if (typed.isEmpty() || typed.stream().anyMatch(word -> word.matches("--?h(?:elp)?"))) {
             errors.showOptions();
         }
+        mixed = tool.filter(KafkaTool::printsTracesOnStandardOutput)
+                .map(any -> new MixedOutput(output::out, text -> complain(errors.of(text))));
         current = tool;
         stopped = false;
         enough = false;
@@ -193,7 +196,11 @@ public final class KafkaTools implements AutoCloseable {
             return enough ? 0 : status;
         } finally {
             running = false;
+            mixed.ifPresent(MixedOutput::end);
             complain(errors.end());
+            if (!stopped && !errors.trace().isEmpty()) {
+                output.stackTrace(errors.trace());
+            }
             if (stopped) {
                 // A stopped tool may leave its client running, which would go on sending and logging.
                 jvm.map(ToolsJvm::jvm).ifPresent(child -> child.kill(KillReason.STOP_INCOMPLETE));
@@ -331,7 +338,7 @@ public final class KafkaTools implements AutoCloseable {
         @Override
         public void out(String text) {
             if (running) {
-                output.out(text);
+                mixed.ifPresentOrElse(both -> both.accept(text), () -> output.out(text));
             }
         }
 

@@ -1,5 +1,6 @@
 package quorumbook.repl.engine.tools.kafka;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -9,19 +10,28 @@ import quorumbook.lessons.Nearest;
 
 /** What one run of a tool says on standard error, in sentences: Kafka's tools print a stack trace for a typing mistake. */
 final class ToolErrors {
-    private static final Pattern FRAME = Pattern.compile("\t(at |\\.\\.\\. \\d+ more).*");
+    private static final Pattern FRAME = Pattern.compile("\t+(at |\\.\\.\\. \\d+ more).*");
     /** What a trace begins with: exceptions, each in the message of the one before. */
-    private static final Pattern THROWN = Pattern.compile(
-            "(?:Exception in thread \"[^\"]*\" |Caused by: )?" + "(?:(?:[a-z]\\w*\\.)+([A-Z][\\w$]*)(?:: |$))+(.*)");
+    private static final Pattern THROWN = Pattern.compile("(?:Exception in thread \"[^\"]*\" |Caused by: |Error: )?"
+            + "(?:(?:[a-z]\\w*\\.)+([A-Z][\\w$]*)(?:: |$))+(.*)");
 
     private static final Pattern UNKNOWN_OPTION = Pattern.compile("(?:.*: )?(\\S+) is not a recognized option");
 
     private static final Pattern OPTION_TABLE = Pattern.compile("Option(?: \\(.*\\))? +Description\\s*");
+    /** The second line of each message of Jackson's parser. */
+    private static final Pattern JSON_POSITION = Pattern.compile(" at \\[Source: .*; line: (\\d+), column: (\\d+)]");
+    /** kafka-configs repeats its arguments before it names the cause. */
+    private static final String PREAMBLE = "Error while executing config command with args";
+
+    private static final int MAX_TRACE_LINES = 200;
 
     private final String tool;
     // Guarded by this.
     private String begun = "";
     private String said = "";
+    private final List<String> trace = new ArrayList<>();
+    private boolean hasFrames;
+    private boolean hasSaidPosition;
     private boolean inTrace;
     private boolean over;
     private boolean showsOptions;
@@ -52,10 +62,30 @@ final class ToolErrors {
         return begun.isEmpty() ? "" : of("\n");
     }
 
+    /** The first exceptions with their frames, as the tool printed them. Empty if no frame was left out. */
+    synchronized List<String> trace() {
+        return hasFrames ? List.copyOf(trace) : List.of();
+    }
+
+    private void keep(String line) {
+        if (trace.size() < MAX_TRACE_LINES) {
+            trace.add(line);
+        }
+    }
+
     private String line(String line) {
         Matcher unknown = UNKNOWN_OPTION.matcher(line);
-        if (over || FRAME.matcher(line).matches() || inTrace && line.isBlank()) {
+        if (over || line.startsWith(PREAMBLE) || (inTrace && line.isBlank())) {
             return "";
+        }
+        if (FRAME.matcher(line).matches()) {
+            hasFrames = true;
+            keep(line);
+            return "";
+        }
+        Matcher position = JSON_POSITION.matcher(line);
+        if (position.matches()) {
+            return position(position.group(1), position.group(2));
         }
         if (unknown.matches()) {
             // What follows is a trace, or a hundred lines of help that push this one off the screen.
@@ -69,7 +99,19 @@ final class ToolErrors {
         }
         Matcher thrown = THROWN.matcher(line);
         inTrace = thrown.matches();
-        return inTrace ? exception(thrown.group(1), thrown.group(2)) : say(line);
+        if (!inTrace) {
+            return say(line);
+        }
+        keep(line);
+        return exception(thrown.group(1), thrown.group(2));
+    }
+
+    private String position(String line, String column) {
+        if (hasSaidPosition) {
+            return "";
+        }
+        hasSaidPosition = true;
+        return Message.of("{0}\n", Message.of("The parser stopped at line {0}, column {1} of the JSON.", line, column));
     }
 
     private String exception(String name, String message) {

@@ -81,4 +81,28 @@ class ToolErrorsTest {
         assertThat(help.of(said)).isEqualTo(said);
         assertThat(new ToolErrors("kafka-x").of(said)).isEqualTo("Wrong.\nkafka-x --help lists the options.\n");
     }
+
+    @Test
+    void anErrorOnStandardOutputIsSaidOnceAndItsTraceIsKept() {
+        ToolErrors errors = new ToolErrors("kafka-reassign-partitions");
+        StringBuilder results = new StringBuilder();
+        StringBuilder shown = new StringBuilder();
+        MixedOutput output = new MixedOutput(results::append, text -> shown.append(errors.of(text)));
+
+        output.accept("Current assignment\nErr");
+        output.accept("""
+                or: was expecting comma
+                 at [Source: REDACTED; line: 3, column: 4]
+                org.apache.kafka.tools.AdminOperationException: was expecting comma
+                 at [Source: REDACTED; line: 3, column: 4]
+                \t... 11 more""");
+        output.end();
+
+        assertThat(results).hasToString("Current assignment\n");
+        assertThat(shown)
+                .hasToString("Error: was expecting comma\nThe parser stopped at line 3, column 4 of the JSON.\n");
+        assertThat(errors.trace())
+                .containsExactly(
+                        "org.apache.kafka.tools.AdminOperationException: was expecting comma", "\t... 11 more");
+    }
 }

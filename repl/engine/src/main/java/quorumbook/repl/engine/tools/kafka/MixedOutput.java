@@ -1,0 +1,34 @@
+package quorumbook.repl.engine.tools.kafka;
+
+import java.util.function.Consumer;
+
+/** Separates the standard output of a tool that prints its error there too: the error and its stack trace come last. */
+final class MixedOutput {
+    private final Consumer<String> results;
+    private final Consumer<String> errors;
+    // Guarded by this.
+    private final StringBuilder unfinished = new StringBuilder();
+    private boolean hasFailed;
+
+    MixedOutput(Consumer<String> results, Consumer<String> errors) {
+        this.results = results;
+        this.errors = errors;
+    }
+
+    /** Passes on the lines that the text completes. */
+    synchronized void accept(String text) {
+        unfinished.append(text);
+        int end = unfinished.lastIndexOf("\n") + 1;
+        for (String line : unfinished.substring(0, end).lines().toList()) {
+            hasFailed |= line.startsWith("Error: ") || line.startsWith("Error while executing ");
+            (hasFailed ? errors : results).accept(line + "\n");
+        }
+        unfinished.delete(0, end);
+    }
+
+    synchronized void end() {
+        if (!unfinished.isEmpty()) {
+            accept("\n");
+        }
+    }
+}
