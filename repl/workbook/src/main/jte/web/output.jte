@@ -4,7 +4,9 @@
 @import quorumbook.repl.workbook.web.OutputLine
 @param java.util.List<OutputLine> lines
 @param Optional<OutputLine> openOptions = java.util.Optional.empty()
-@for(OutputLine line : lines)@if(line instanceof OutputLine.Text text)<p class="${text.isAligned() ? "line aligned" : "line"}" style="--indent:${text.indent()}">@template.web.pieces(text.pieces())@if(text.download().isPresent()) <a href="${text.download().get()}" download>${Texts.of("Download")}</a>@endif</p>
+@for(OutputLine line : lines)@if(line instanceof OutputLine.Text text)<p class="${text.isTableRow() ? "line aligned table-row" : text.isAligned() ? "line aligned" : "line"}" style="--indent:${text.indent()}">@template.web.pieces(text.pieces())@if(text.download().isPresent()) <a href="${text.download().get()}" download>${Texts.of("Download")}</a>@endif</p>
+@elseif(line instanceof OutputLine.Folded folded)
+    <details class="folded"><summary>${folded.title()}</summary><pre tabindex="0">${folded.text()}</pre></details>
 @elseif(line instanceof OutputLine.Prose prose)
     <div class="prose">$unsafe{prose.html()}</div>
 @elseif(line instanceof OutputLine.Options options)

@@ -16,11 +16,13 @@
     <link rel="stylesheet" href="workbook.css">
     <link rel="stylesheet" href="prompt.css">
     <link rel="stylesheet" href="editor.css">
+    <link rel="stylesheet" href="panels.css">
     <script id="modules" type="importmap" nonce="${document.nonce()}">$unsafe{document.importMap()}</script>
     <script type="module" src="figure.js"></script>
     <script type="module" src="failure.js"></script>
     <script type="module" src="web.js"></script>
     <script type="module" src="workbook.js"></script>
+    <script type="module" src="dividers.js"></script>
 </head>
 <body data-view="${document.page().view()}">
 <header class="top">
@@ -61,6 +63,7 @@
             <strong id="mode">${Texts.of("Connecting")}</strong>
         </footer>
     </div>
+    @template.web.dividers()
 </main>
 @template.web.dialog(id = "contents", title = Texts.of("Contents"), content = @`@template.web.contents(document.page().course())`)
 @template.web.dialog(id = "glossary", title = Texts.of("Glossary"), content = @`<div id="glossary-text" class="prose"></div>`)

@@ -1,2 +1,2 @@
 @param java.util.List<quorumbook.repl.workbook.web.Piece> pieces
-@for(var piece : pieces)@if(piece.isSuggestion())<code class="suggestion">${piece.text()}</code>@else<span class="${piece.style()}">${piece.text()}</span>@endif@endfor
+@for(var piece : pieces)@if(piece.isSuggestion())<code class="suggestion">${piece.text()}</code>@else<span class="${piece.style()}">!{var parts = piece.aroundHyphenatedWords();}@for(int at = 0; at < parts.size(); at++)@if(at % 2 == 0)${parts.get(at)}@else<span class="unbroken">${parts.get(at)}</span>@endif@endfor</span>@endif@endfor

@@ -20,8 +20,8 @@
         @for(String note : tree.notes())
             <p class="note">${note}</p>
         @endfor
-        @if(!tree.lines().isEmpty())
-            <p class="note">${Texts.of("Watches:")} @template.web.age(tree.watchAge())</p>
+        @if(tree.watchAge().isPresent())
+            <p class="note">${Texts.of("Watches:")} @template.web.age(tree.watchAge().get())</p>
         @endif
     </div>
 </section>

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import quorumbook.labs.Attempt;
+import quorumbook.labs.LabId;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.HandInstalled;
@@ -21,10 +22,12 @@ import quorumbook.labs.kit.RunningSystem;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.ServerSight;
 import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.course.PracticeCluster;
 
 /** The recording of one attempt, and its sources. Each {@code poll} method is called by one thread only. */
 final class AttemptMonitor {
     private static final Duration FOUR_LETTER_TIMEOUT = Duration.ofMillis(500);
+    private static final Set<LabId> BEFORE_ZXIDS = Set.of(PracticeCluster.WELCOME, LabId.of("zookeeper/introduction"));
 
     private final long id;
     private final AttemptSession session;
@@ -41,6 +44,9 @@ final class AttemptMonitor {
         this.id = id;
         this.session = session;
         this.attempt = attempt;
+        if (BEFORE_ZXIDS.contains(attempt.lab().id())) {
+            recording.hideZxids();
+        }
         files = new ZooKeeperFilePoller(attempt.cluster(), recording, Instant.now());
         kafka = new KafkaPoller(attempt.cluster(), recording);
         History history = attempt.history();
@@ -129,6 +135,7 @@ final class AttemptMonitor {
     void pollGroups() throws ExecutionException, InterruptedException {
         Optional<Observation> observation = observation();
         if (observation.isPresent()) {
+            kafka.pollMinInSync(observation.get());
             kafka.pollGroups(observation.get());
         }
     }

@@ -1,11 +1,17 @@
 package quorumbook.repl.workbook.web;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import quorumbook.labs.kit.RunningSystem;
 
-/** All that was known of the cluster at one time. A part is empty until it is first observed. */
+/**
+ * All that was known of the cluster at one time. A part is empty until it is first observed.
+ *
+ * @param minInSync each topic's {@code min.insync.replicas}
+ * @param showsZxids false in a lesson whose reader has not learned of zxids and epochs yet
+ */
 record ClusterState(
         Seen<List<ServerState>> servers,
         Set<CutLink> cuts,
@@ -13,7 +19,9 @@ record ClusterState(
         Optional<Seen<WatchList>> watches,
         Optional<Seen<Partitions>> partitions,
         Optional<Seen<List<GroupOffset>>> groups,
-        List<RunningSystem.Status> copies) {
+        List<RunningSystem.Status> copies,
+        Map<String, Integer> minInSync,
+        boolean showsZxids) {
 
     /** Whether the two differ at most in when they were observed. */
     boolean hasSameValues(ClusterState other) {
@@ -28,6 +36,7 @@ record ClusterState(
                 watches.map(Seen::value),
                 partitions.map(Seen::value),
                 groups.map(Seen::value),
-                copies);
+                copies,
+                minInSync);
     }
 }

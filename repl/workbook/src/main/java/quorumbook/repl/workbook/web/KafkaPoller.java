@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.common.config.ConfigResource;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.Endpoint;
@@ -21,7 +23,7 @@ import quorumbook.labs.observe.PartitionLook;
 import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.ServerSight;
 
-/** Asks the brokers for partitions and committed offsets. It only reads, and joins no group. */
+/** Asks the brokers for partitions, their minimum ISR and committed offsets. It only reads, and joins no group. */
 final class KafkaPoller {
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
     private static final int MAX_GROUPS = 8;
@@ -43,6 +45,26 @@ final class KafkaPoller {
             Instant asked = Instant.now();
             recording.partitionsRead(PartitionLook.withoutRecords(brokers, TIMEOUT), asked);
         }
+    }
+
+    void pollMinInSync(Observation observation) throws ExecutionException, InterruptedException {
+        List<ConfigResource> topics = recording.topics().stream()
+                .sorted()
+                .limit(Partitions.MAX_SHOWN)
+                .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic))
+                .toList();
+        if (topics.isEmpty() || runningBrokers(observation).isEmpty()) {
+            return;
+        }
+        Instant asked = Instant.now();
+        Map<String, Integer> byTopic = new HashMap<>();
+        admin().describeConfigs(topics)
+                .all()
+                .get()
+                .forEach((topic, settings) -> byTopic.put(
+                        topic.name(),
+                        Integer.valueOf(settings.get("min.insync.replicas").value())));
+        recording.minInSyncRead(byTopic, asked);
     }
 
     void pollGroups(Observation observation) throws ExecutionException, InterruptedException {

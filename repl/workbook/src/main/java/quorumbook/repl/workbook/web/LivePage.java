@@ -94,6 +94,7 @@ public final class LivePage implements AutoCloseable {
         Assets.serve(config, guard, LivePage.class, "prompt.css", "prompt.js", "transcript.js", "send.js", "lesson.js");
         Assets.serve(config, guard, Markdown.class, "book.css");
         String importMap = Assets.serveModules(config, guard);
+        Assets.serve(config, guard, LivePage.class, "panels.css", "dividers.js");
         Assets.serve(config, guard, Timeline.class, "picture.css");
         Assets.serve(config, guard, FailurePage.class, "failure.css", "failure.js");
         Assets.serve(config, guard, FigureView.class, "figure.css", "figure.js");

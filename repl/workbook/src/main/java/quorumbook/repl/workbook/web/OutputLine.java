@@ -2,6 +2,7 @@ package quorumbook.repl.workbook.web;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import quorumbook.repl.page.look.Ink;
 
 /** A piece of what a command has shown, already translated. */
@@ -11,7 +12,21 @@ public sealed interface OutputLine {
      * @param isAligned whether it needs a font of fixed width
      * @param download the address of the file that the line is about
      */
-    record Text(List<Piece> pieces, int indent, boolean isAligned, Optional<String> download) implements OutputLine {}
+    record Text(List<Piece> pieces, int indent, boolean isAligned, Optional<String> download) implements OutputLine {
+        private static final Pattern COLUMN_GAP = Pattern.compile("\\S(?:\t| {2,}+(?=\\S))");
+
+        /** Whether a tool printed it in columns. A topic's line with its settings is no such row, and its end matters most. */
+        public boolean isTableRow() {
+            if (!isAligned || indent > 0 || pieces.size() != 1) {
+                return false;
+            }
+            String text = pieces.get(0).text();
+            return COLUMN_GAP.matcher(text).results().count() >= 2 && !text.contains("Configs:");
+        }
+    }
+
+    /** Text that a click on its title opens. */
+    record Folded(String title, String text) implements OutputLine {}
 
     /** @param html already escaped */
     record Prose(String html) implements OutputLine {}

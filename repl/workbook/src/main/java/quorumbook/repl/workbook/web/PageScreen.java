@@ -80,6 +80,9 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
             return Stream.of(new OutputLine.Options(
                     options.texts().stream().map(markdown()::inline).toList()));
         }
+        if (part instanceof Part.Folded folded) {
+            return Stream.of(new OutputLine.Folded(folded.title(), folded.text()));
+        }
         if (part instanceof Part.Table table) {
             List<Span> header = table.header().stream().map(Span::strong).toList();
             return Stream.of(new OutputLine.Table(Stream.concat(Stream.of(header), table.rows().stream())

@@ -20,6 +20,24 @@ record Partitions(List<Partition> shown, int hidden) {
 
     /** @param name as in {@code orders-0} */
     record Partition(String name, OptionalInt leader, List<Replica> replicas) {
+        String topic() {
+            return name.substring(0, name.lastIndexOf('-'));
+        }
+
+        Optional<Replica> on(int broker) {
+            return replicas.stream().filter(each -> each.broker() == broker).findFirst();
+        }
+
+        /** The leader's, if it has answered. */
+        OptionalLong highWatermark() {
+            return leader.isEmpty()
+                    ? OptionalLong.empty()
+                    : on(leader.getAsInt())
+                            .filter(Replica::answered)
+                            .map(Replica::highWatermark)
+                            .orElse(OptionalLong.empty());
+        }
+
         List<Integer> isr() {
             return replicas.stream()
                     .filter(Replica::inSync)

@@ -20,6 +20,7 @@ import quorumbook.repl.workbook.html.Markdown;
  */
 public record Piece(Ink ink, String text, boolean isSuggestion) {
     static final Look LOOK = new Look(Look.Colours.ON, Look.Signs.GLYPHS, Look.Motion.REPAINTS);
+    private static final Pattern HYPHENATED = Pattern.compile("(?<![\\w./-])[\\w./]*+-[\\w./-]++");
 
     /** Cuts the span around the commands that it suggests. */
     public static List<Piece> of(Span span) {
@@ -39,6 +40,20 @@ public record Piece(Ink ink, String text, boolean isSuggestion) {
         }
         pieces.add(new Piece(run.ink(), run.text().substring(end), false));
         return pieces;
+    }
+
+    /** The text in parts, of which every second is a path, name or option that a browser would break at a hyphen. */
+    public List<String> aroundHyphenatedWords() {
+        List<String> parts = new ArrayList<>();
+        Matcher word = HYPHENATED.matcher(text);
+        int end = 0;
+        while (word.find()) {
+            parts.add(text.substring(end, word.start()));
+            parts.add(word.group());
+            end = word.end();
+        }
+        parts.add(text.substring(end));
+        return parts;
     }
 
     public String style() {

@@ -43,6 +43,13 @@ final class Recording {
     private Optional<Seen<Partitions>> partitions = Optional.empty();
     private Optional<Seen<List<GroupOffset>>> groups = Optional.empty();
     private List<RunningSystem.Status> copies = List.of();
+    private Map<String, Integer> minInSync = Map.of();
+    private boolean showsZxids = true;
+
+    /** For a lesson that comes before zxids and epochs are taught. Call it before the first event. */
+    synchronized void hideZxids() {
+        showsZxids = false;
+    }
 
     synchronized ClusterState current() {
         return new ClusterState(
@@ -52,7 +59,9 @@ final class Recording {
                 watches,
                 partitions,
                 groups,
-                copies);
+                copies,
+                minInSync,
+                showsZxids);
     }
 
     synchronized List<Frame> frames() {
@@ -104,8 +113,11 @@ final class Recording {
             observed(seen.observation());
         } else if (event instanceof Event.Voted vote) {
             servers.computeIfPresent(vote.server(), (node, state) -> state.voted(vote));
-            String text = Texts.of(
-                    "{0} votes for zk{1}: epoch {2}, {3}", vote.server(), vote.leader(), vote.epoch(), vote.zxid());
+            String text = showsZxids
+                    ? Texts.of(
+                            "{0} votes for zk{1}: epoch {2}, {3}",
+                            vote.server(), vote.leader(), vote.epoch(), vote.zxid())
+                    : Texts.of("{0} votes for zk{1}", vote.server(), vote.leader());
             note(vote.at(), Caption.Kind.VOTE, text);
         } else if (event instanceof Event.Done done) {
             done(done.proof());
@@ -199,6 +211,16 @@ final class Recording {
                 at,
                 Stream.concat(created.stream(), now.changesSince(before).stream())
                         .toList());
+    }
+
+    /** Those of the partitions that were read last. */
+    synchronized Set<String> topics() {
+        return topics.orElse(Set.of());
+    }
+
+    synchronized void minInSyncRead(Map<String, Integer> byTopic, Instant at) {
+        minInSync = Map.copyOf(byTopic);
+        addFrame(at, List.of());
     }
 
     synchronized void groupsRead(List<GroupOffset> offsets, Instant at) {

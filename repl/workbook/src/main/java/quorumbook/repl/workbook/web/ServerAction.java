@@ -14,10 +14,13 @@ public enum ServerAction {
     KILL("as in a crash", Condition.RUNNING, Condition.ISOLATED, Condition.PAUSED),
     STOP("shut down cleanly", Condition.RUNNING, Condition.ISOLATED),
     START("with its data", Condition.STOPPED, Condition.DIED),
+    RESTART("stop and start it", Condition.RUNNING, Condition.ISOLATED),
     PAUSE("freeze the process", Condition.RUNNING, Condition.ISOLATED),
     RESUME("let it continue", Condition.PAUSED),
     ISOLATE("cut its links", Condition.RUNNING),
-    REJOIN("restore its links", Condition.ISOLATED);
+    REJOIN("restore its links", Condition.ISOLATED),
+    LOGS("show its log", Condition.values()),
+    WIPE("erase its data while it is down", Condition.STOPPED, Condition.DIED);
 
     private final String hint;
 
@@ -51,7 +54,7 @@ public enum ServerAction {
             case ISOLATE, REJOIN ->
                 capabilities.contains(
                         node.kind() == NodeId.Kind.ZK ? Capability.ISOLATE_ZOOKEEPER : Capability.ISOLATE_KAFKA);
-            case START, STOP -> true;
+            case START, STOP, RESTART, LOGS, WIPE -> true;
         };
     }
 }

@@ -61,9 +61,24 @@ public record ServerCard(
                 node.toString(),
                 style(sight) + (sight.condition() == Condition.ISOLATED ? " cut-off" : ""),
                 role(sight),
-                node.kind() == NodeId.Kind.ZK ? zooKeeperFacts(server) : brokerFacts(node, state),
+                facts(server, state),
                 Texts.join(", ", notes),
                 choices);
+    }
+
+    private static List<Map.Entry<String, String>> facts(ServerState server, ClusterState state) {
+        NodeId node = server.sight().node();
+        if (node.kind() != NodeId.Kind.ZK) {
+            return brokerFacts(node, state);
+        }
+        if (!state.showsZxids()) {
+            return List.of();
+        }
+        // A server without peers holds no elections.
+        boolean isAlone = state.servers().value().size() == 1;
+        return zooKeeperFacts(server).stream()
+                .filter(fact -> !(isAlone && fact.getKey().equals("epoch")))
+                .toList();
     }
 
     private static List<Map.Entry<String, String>> zooKeeperFacts(ServerState server) {

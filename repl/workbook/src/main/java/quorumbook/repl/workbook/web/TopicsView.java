@@ -7,11 +7,12 @@ import java.util.OptionalLong;
 import quorumbook.labs.text.Texts;
 
 /**
- * Each partition with a bar for each replica and each consumer group.
+ * Each partition as a row of the table, and with a bar for each replica and each consumer group.
  *
+ * @param blocks in the order of the table's rows
  * @param note why there are none, or how many are left out; may be empty
  */
-public record TopicsView(Age age, Age groupAge, List<Block> blocks, String note) {
+public record TopicsView(Age age, Age groupAge, PartitionTable table, List<Block> blocks, String note) {
     /** @param degraded whether it has no leader, or a replica is outside the ISR */
     public record Block(String name, String leader, String isr, boolean degraded, List<Bar> bars) {}
 
@@ -38,6 +39,7 @@ public record TopicsView(Age age, Age groupAge, List<Block> blocks, String note)
         return new TopicsView(
                 ages.of(state.partitions()),
                 ages.of(state.groups()),
+                PartitionTable.of(state),
                 partitions.shown().stream().map(each -> block(each, groups)).toList(),
                 note);
     }
@@ -48,15 +50,13 @@ public record TopicsView(Age age, Age groupAge, List<Block> blocks, String note)
                 .max()
                 .orElse(0);
         List<Bar> bars = new ArrayList<>();
-        OptionalLong highWatermark = OptionalLong.empty();
         for (Partitions.Replica replica : partition.replicas()) {
             boolean leads = partition.leader().equals(OptionalInt.of(replica.broker()));
             bars.add(replicaBar(replica, leads, longest));
-            highWatermark = leads && replica.answered() ? replica.highWatermark() : highWatermark;
         }
         for (GroupOffset group : groups) {
             if (group.partition().equals(partition.name())) {
-                bars.add(groupBar(group, highWatermark, longest));
+                bars.add(groupBar(group, partition.highWatermark(), longest));
             }
         }
         int inSync = partition.isr().size();
@@ -99,7 +99,7 @@ public record TopicsView(Age age, Age groupAge, List<Block> blocks, String note)
                 Texts.of("committed {0}", group.committed()));
     }
 
-    private static String offset(OptionalLong offset) {
+    static String offset(OptionalLong offset) {
         return offset.isPresent() ? Long.toString(offset.getAsLong()) : "?";
     }
 

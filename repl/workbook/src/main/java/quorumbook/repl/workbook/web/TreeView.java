@@ -12,9 +12,10 @@ import quorumbook.labs.text.Texts;
 /**
  * The znode tree with its kinds of znodes, ACLs and watches.
  *
+ * @param watchAge empty if no watch is shown
  * @param notes where the tree was read, and the watches that have no row
  */
-public record TreeView(Age age, Age watchAge, List<Line> lines, List<String> notes) {
+public record TreeView(Age age, Optional<Age> watchAge, List<Line> lines, List<String> notes) {
     private static final int MAX_NAME = 48;
     private static final int MAX_OTHER_WATCHES = 5;
 
@@ -50,8 +51,15 @@ public record TreeView(Age age, Age watchAge, List<Line> lines, List<String> not
                     "{0}. ZooKeeper does not report on which znodes.",
                     DisplayText.count(watches.onChildren(), "{0} child watch", "{0} child watches")));
         }
-        notes.add(tree.source());
-        return new TreeView(ages.of(state.tree()), ages.of(state.watches()), lines, notes);
+        if (state.showsZxids() || lines.isEmpty()) {
+            notes.add(tree.source());
+        }
+        boolean hasWatches = !watches.sessions().isEmpty() || watches.onChildren() > 0;
+        return new TreeView(
+                ages.of(state.tree()),
+                hasWatches ? Optional.of(ages.of(state.watches())) : Optional.empty(),
+                lines,
+                notes);
     }
 
     private static Line line(ZnodeTree.Row row, Optional<WatchList.Watchers> watchers, Set<Long> learnerSessions) {

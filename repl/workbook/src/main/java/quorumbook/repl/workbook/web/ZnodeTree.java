@@ -75,7 +75,7 @@ record ZnodeTree(String source, List<Row> rows) {
     }
 
     private static Optional<Caption> caption(String verb, Stream<String> paths) {
-        List<String> all = paths.toList();
+        List<String> all = paths.filter(path -> !path.startsWith(SYSTEM + "/")).toList();
         String others = all.size() > 1 ? Texts.of(" and {0} more", all.size() - 1) : "";
         return all.stream()
                 .findFirst()

@@ -59,7 +59,7 @@ class ElectionInBrowserIT extends PageInBrowser {
         type("zk create /app <img/src=x>\nzk create -e /app/worker\nzk get -w /app");
         browser.value(element("#zk1 summary") + ".focus()");
         press("Enter");
-        Stream.of(1, 2, 3, 4).forEach(times -> press("ArrowDown"));
+        Stream.of(1, 2, 3, 4, 5).forEach(times -> press("ArrowDown"));
 
         type("zk create /app/later");
         awaitText("#tree", "later");

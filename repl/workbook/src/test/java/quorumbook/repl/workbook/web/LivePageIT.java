@@ -28,7 +28,7 @@ class LivePageIT extends WorkbookWithPage {
         type("zk create -e /mine <b>\nzk get -w /mine");
         awaitPage("/mine", "&lt;b&gt;", "ephemeral, owner 0x", "(you)", "watched by 0x");
 
-        assertThat(click("attempt=1&verb=wipe&server=zk1").get().statusCode()).isEqualTo(400);
+        assertThat(click("attempt=1&verb=config&server=zk1").get().statusCode()).isEqualTo(400);
         assertThat(click("attempt=1&verb=kill&server=zk1%0A/exit").get().statusCode())
                 .isEqualTo(400);
         assertThat(click("attempt=1&verb=kill&server=zk2").get().statusCode()).isEqualTo(400);

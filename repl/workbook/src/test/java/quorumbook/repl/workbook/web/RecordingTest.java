@@ -145,7 +145,10 @@ class RecordingTest {
                 .containsExactly(
                         new ServerCard.Choice(ServerAction.KILL, false),
                         new ServerCard.Choice(ServerAction.STOP, false),
-                        new ServerCard.Choice(ServerAction.START, true));
+                        new ServerCard.Choice(ServerAction.START, true),
+                        new ServerCard.Choice(ServerAction.RESTART, false),
+                        new ServerCard.Choice(ServerAction.LOGS, true),
+                        new ServerCard.Choice(ServerAction.WIPE, true));
     }
 
     @Test
@@ -256,5 +259,20 @@ class RecordingTest {
         assertThat(CheckView.of(report, List.of(), Optional.empty(), Optional.empty())
                         .claims())
                 .allMatch(claim -> claim.frame().isEmpty());
+    }
+
+    @Test
+    void theFirstLessonsShowNoEpochOrZxid() {
+        recording.hideZxids();
+        observe(0, 7, Role.LEADER, Role.LOOKING);
+        recording.happened(new Event.Voted(at(1), NodeId.zk(2), 1, 1, new Zxid(1, 7), 1));
+        recording.treeRead(
+                ZnodeTree.of("From the data files", new TreeMap<>(Map.of("/", new StoredTree.Entry("", 0, 0, 0)))),
+                START,
+                List.of());
+
+        assertThat(Templates.render("web/stage.jte", stage(1, StageView.Mode.LIVE)))
+                .contains("zk2 votes for zk1")
+                .doesNotContain("epoch", "zxid", "0x1", "data files", "Watches");
     }
 }

@@ -56,7 +56,11 @@ class ReplicasInBrowserIT extends PageInBrowser {
         awaitText("#events", "invoices-1: the ISR shrank");
         awaitText("#topics", "end 100 · HW 100");
         awaitText("#topics", "lag 55");
-        assertThat(text("#topics")).contains("ISR 2 of 3", "not in ISR", "last seen: end 60");
+        assertThat(text("#partition-invoices-0"))
+                .contains("2 / 1", "1 spare", "55")
+                .doesNotContain("last seen");
+        clickOn("#partition-invoices-0 summary");
+        assertThat(text("#topics")).contains("not in ISR", "last seen: end 60");
         browser.value("document.activeElement.blur()");
         browser.ask("Input.dispatchMouseEvent", Map.of("type", "mouseMoved", "x", 0, "y", 0));
         await("!message.textContent");
@@ -64,6 +68,35 @@ class ReplicasInBrowserIT extends PageInBrowser {
 
         type("/resume kafka" + victim);
         await("topics.textContent.split('end 100 · HW 100').length === 4");
+        assertNoErrorsOrForeignRequests();
+    }
+
+    @Test
+    void ninePartitionsFitASmallWindowAndAToolsErrorBeginsWithItsCause() throws Exception {
+        workbook.navigator().open(LessonId.of("kafka/maintenance"));
+        workbook.session().attempt();
+        showPage();
+        awaitText("#partition-summary", "cannot spare a broker");
+        type("/stop kafka2");
+        awaitText("#partition-summary", "cannot accept writes");
+        picture("maintenance", "light", 1366, 650);
+
+        assertThat(browser.value("topics.querySelectorAll('tbody').length").asInt())
+                .isEqualTo(9);
+        await("[stage, topics.querySelector('.content')].every(each => each.scrollHeight === each.clientHeight)");
+
+        clickOn("#kafka2 summary");
+        clickOn("#kafka2 [data-verb=wipe]");
+        assertThat(runClick()).isEqualTo("/wipe kafka2");
+
+        dialogue.submit("kafka-reassign-partitions --execute --reassignment-json-file /dev/stdin <<END\n[{} {}]\nEND");
+        awaitText("#transcript", "Stack trace");
+        assertThat(text("#transcript")).containsOnlyOnce("was expecting comma").doesNotContain("at com.fasterxml");
+        assertThat(screen.text()).contains("/logs tool").doesNotContain("at com.fasterxml");
+        clickOn(".folded summary");
+        assertThat(text("#transcript")).contains("at com.fasterxml");
+        type("/logs tool");
+        assertThat(screen.text()).contains("at com.fasterxml");
         assertNoErrorsOrForeignRequests();
     }
 

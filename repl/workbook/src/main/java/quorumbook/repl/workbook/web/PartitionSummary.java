@@ -1,0 +1,81 @@
+package quorumbook.repl.workbook.web;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.workbook.web.PartitionTable.Broker;
+import quorumbook.repl.workbook.web.PartitionTable.Cell;
+
+/** Says how many of the drawn partitions are in sync, and names the greatest risk. */
+record PartitionSummary(Partitions partitions, Map<String, Integer> minInSync, List<Broker> brokers) {
+    List<Cell> sentences() {
+        return partitions.shown().isEmpty()
+                ? List.of()
+                : Stream.concat(Stream.of(outdatedIsr().orElseGet(this::inSync)), risk().stream())
+                        .toList();
+    }
+
+    /** Until the controller notices, the brokers' metadata would let us say that all is well. */
+    private Optional<Cell> outdatedIsr() {
+        return brokers.stream()
+                .filter(Broker::isAway)
+                .filter(broker ->
+                        partitions.shown().stream().anyMatch(each -> each.isr().contains(broker.id())))
+                .findFirst()
+                .map(broker -> new Cell(
+                        Texts.of("{0} is not running, but is still listed as in sync.", broker.name()), "waiting"));
+    }
+
+    private Cell inSync() {
+        List<Partitions.Partition> all = partitions.shown();
+        if (all.size() == 1) {
+            Partitions.Partition only = all.get(0);
+            return new Cell(
+                    Texts.of(
+                            "Replicas in sync: {0} of {1}.",
+                            only.isr().size(), only.replicas().size()),
+                    "");
+        }
+        long complete = all.stream()
+                .filter(each -> each.isr().size() == each.replicas().size())
+                .count();
+        return new Cell(
+                Texts.of(
+                        partitions.hidden() > 0
+                                ? "All replicas are in sync in {0} of the first {1} partitions."
+                                : "All replicas are in sync in {0} of {1} partitions.",
+                        complete,
+                        all.size()),
+                "");
+    }
+
+    private Optional<Cell> risk() {
+        IsrMargin worst = partitions.shown().stream()
+                .map(each -> IsrMargin.of(each, minInSync))
+                .min(Comparator.comparing(IsrMargin::level))
+                .orElseThrow();
+        List<Partitions.Partition> affected = partitions.shown().stream()
+                .filter(each -> IsrMargin.of(each, minInSync).level() == worst.level())
+                .toList();
+        Optional<String> sentence = switch (worst.level()) {
+            case NO_LEADER -> Optional.of(Texts.of("No broker leads {0}.", named(affected)));
+            case BELOW -> Optional.of(Texts.of("{0} cannot accept writes with acks=all.", named(affected)));
+            case AT_MINIMUM -> Optional.of(Texts.of("{0} cannot spare a broker.", named(affected)));
+            case UNREPLICATED, UNKNOWN, ABOVE -> Optional.empty();
+        };
+        return sentence.map(text -> new Cell(text, worst.style()));
+    }
+
+    private static String named(List<Partitions.Partition> some) {
+        Partitions.Partition first = some.get(0);
+        if (some.size() == 1) {
+            return first.name();
+        }
+        return some.stream().allMatch(each -> each.topic().equals(first.topic()))
+                ? Texts.of("{0} partitions of {1}", some.size(), first.topic())
+                : Texts.of("{0} partitions", some.size());
+    }
+}

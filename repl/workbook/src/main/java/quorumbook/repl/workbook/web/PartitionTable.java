@@ -1,0 +1,85 @@
+package quorumbook.repl.workbook.web;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.observe.Role;
+import quorumbook.labs.text.Texts;
+
+/**
+ * Partitions against brokers. Each cell says in words what its colour means.
+ *
+ * @param summary sentences on the state of all rows
+ */
+public record PartitionTable(List<Cell> summary, List<Broker> brokers, List<Row> rows) {
+    /** @param style CSS classes */
+    public record Cell(String text, String style) {}
+
+    /** @param isAway whether it is down or paused, which the ISRs show only after a timeout */
+    public record Broker(int id, boolean isAway) {
+        public String name() {
+            return Partitions.broker(id);
+        }
+    }
+
+    /**
+     * @param replicas one cell for each broker
+     * @param lag of the consumer group that is furthest behind; empty if no group has committed an offset
+     */
+    public record Row(String name, List<Cell> replicas, IsrMargin margin, String highWatermark, String lag) {}
+
+    static PartitionTable of(ClusterState state) {
+        Partitions partitions = state.partitions().map(Seen::value).orElse(Partitions.NONE);
+        List<Broker> brokers = state.servers().value().stream()
+                .map(ServerState::sight)
+                .filter(sight -> sight.node().kind() == NodeId.Kind.KAFKA)
+                .map(sight -> new Broker(
+                        sight.node().number(), sight.role() == Role.DOWN || sight.condition() == Condition.PAUSED))
+                .toList();
+        return new PartitionTable(
+                new PartitionSummary(partitions, state.minInSync(), brokers).sentences(),
+                brokers,
+                partitions.shown().stream()
+                        .map(each -> row(each, brokers, state))
+                        .toList());
+    }
+
+    public boolean hasGroups() {
+        return rows.stream().anyMatch(row -> !row.lag().isEmpty());
+    }
+
+    private static Row row(Partitions.Partition partition, List<Broker> brokers, ClusterState state) {
+        OptionalLong end = partition.highWatermark();
+        String lag = state.groups().map(Seen::value).orElse(List.of()).stream()
+                .filter(group -> group.partition().equals(partition.name()))
+                .map(GroupOffset::committed)
+                .min(Long::compare)
+                .map(committed -> end.isPresent() ? Long.toString(Math.max(0, end.getAsLong() - committed)) : "?")
+                .orElse("");
+        return new Row(
+                partition.name(),
+                brokers.stream().map(broker -> cell(partition, broker)).toList(),
+                IsrMargin.of(partition, state.minInSync()),
+                TopicsView.offset(end),
+                lag);
+    }
+
+    private static Cell cell(Partitions.Partition partition, Broker broker) {
+        Optional<Partitions.Replica> replica = partition.on(broker.id());
+        if (replica.isEmpty()) {
+            return new Cell("", "");
+        }
+        if (!replica.get().inSync()) {
+            return new Cell(Texts.of("✕ not in ISR"), "lagging");
+        }
+        boolean leads = partition.leader().equals(OptionalInt.of(broker.id()));
+        String text = leads ? Texts.of("★ leader") : Texts.of("in sync");
+        if (broker.isAway()) {
+            return new Cell(Texts.of("{0}?", text), "waiting");
+        }
+        return new Cell(text, leads ? "leading" : "serving");
+    }
+}

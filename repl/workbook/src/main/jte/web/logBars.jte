@@ -1,0 +1,13 @@
+@import quorumbook.labs.text.Texts
+@import quorumbook.repl.workbook.web.TopicsView
+@param TopicsView.Block block
+@param quorumbook.repl.workbook.web.Age groupAge
+@for(TopicsView.Bar bar : block.bars())
+    <div class="replica ${bar.style()}">
+        <code title="${bar.name()}"><bdi>${bar.name()}</bdi></code>
+        <span class="status">${bar.status()}</span>
+        <span class="bar" style="--solid: ${bar.solid()}%; --end: ${bar.end()}%"></span>
+        <small>${bar.numbers()}</small>
+    </div>
+@endfor
+<p class="note">${Texts.of("Solid: up to the high watermark (HW), or a group's committed offset. Striped: up to the log end, or a group's lag. Groups:")} @template.web.age(groupAge)</p>
