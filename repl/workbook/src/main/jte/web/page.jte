@@ -17,11 +17,13 @@
     <link rel="stylesheet" href="workbook.css">
     <link rel="stylesheet" href="prompt.css">
     <link rel="stylesheet" href="editor.css">
+    <link rel="stylesheet" href="panels.css">
     <script id="modules" type="importmap" nonce="${document.nonce()}">$unsafe{document.importMap()}</script>
     <script type="module" src="figure.js"></script>
     <script type="module" src="failure.js"></script>
     <script type="module" src="web.js"></script>
     <script type="module" src="workbook.js"></script>
+    <script type="module" src="dividers.js"></script>
 </head>
 <body data-view="${document.page().view()}" data-next="offer" data-language="${Translator.current().language()}">
 <header class="top">
@@ -61,6 +63,7 @@
             <strong id="mode">${Texts.of("Connecting")}</strong>
         </footer>
     </div>
+    @template.web.dividers()
 </main>
 <div id="offline" class="banner" role="alert">
     <p data-for="silence"><strong>${Texts.of("The workbook does not answer.")}</strong> ${Texts.of("This page keeps trying. If Quorumbook has ended, your progress is saved. To continue in a new page, run this in a terminal:")} <code>${Platform.LAUNCHER} --web</code></p>
