@@ -2,7 +2,7 @@
 @import quorumbook.repl.workbook.web.IsrMargin
 @import quorumbook.repl.workbook.web.TopicsView
 @param TopicsView topics
-<section id="topics" class="panel" aria-label="${Texts.of("Partitions")}">
+<section id="topics" class="panel" aria-label="${Texts.of("Partitions")}" style="--brokers: ${topics.table().brokers().size()}">
     <div class="title"><h2>${Texts.of("Partitions")}</h2>@template.web.age(topics.age())</div>
     <p id="partition-summary">@for(var sentence : topics.table().summary())<span class="${sentence.style()}">${sentence.text()}</span> @endfor</p>
     <div class="content" tabindex="0" role="group" aria-label="${Texts.of("Replicas and consumer groups")}">
