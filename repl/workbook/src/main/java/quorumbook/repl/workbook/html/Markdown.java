@@ -177,7 +177,7 @@ public final class Markdown {
             writer.tag("code", isCommand(code) ? Map.of("class", "suggestion") : Map.of());
             for (String word : code.split("(?<= )|(?= )", -1)) {
                 if (hasPrompt && UNBROKEN.matcher(word).matches()) {
-                    writer.raw("<span class=\"unbroken\">" + Markup.escaped(word) + "</span>");
+                    writer.raw("<span class=\"one-word\">" + Markup.escaped(word) + "</span>");
                 } else {
                     writer.text(word);
                 }
