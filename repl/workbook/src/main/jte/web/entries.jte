@@ -9,6 +9,8 @@
         @if(check.isPresent())
             @template.web.check(check.get())
             <details hidden="${entry.lines().isEmpty()}"><summary>${Texts.of("The whole output")}</summary>@template.web.output(entry.lines())</details>
+        @elseif(entry.lines().isEmpty() && entry.state() == Transcript.State.DONE)
+            <small>${Texts.of("Done. It printed nothing.")}</small>
         @else
             @template.web.output(entry.lines(), prompt.openOptions(entry))
         @endif

@@ -79,6 +79,8 @@
    data-text-live="${Texts.of("● Live")}"
    data-text-disconnected="${Texts.of("Not connected")}"
    data-text-leave="${Texts.of("Something is still running at the prompt. Stop it, and open the other lesson?")}"
+   data-text-busy="${Texts.of("The last input is still running. Wait until it ends, or click Stop.")}"
+   data-text-loading="${Texts.of("Loading …")}"
    data-text-resume="${Texts.of("Go live")}"
    data-text-freeze="${Texts.of("Freeze")}"
    data-text-silent="${Texts.of("The workbook does not answer.")}"

@@ -16,6 +16,6 @@
         </div>
     @endfor
     @for(var hit : search.results().hits())
-        <div><dt><a href="${search.links().to(hit.lesson())}/${hit.passage().part()}">${hit.title()}</a></dt><dd>${hit.excerpt()}</dd></div>
+        <div><dt><a href="${search.links().to(hit.lesson())}/${hit.passage().part()}">${hit.title()}</a> <small>${hit.lesson().toString()}</small></dt><dd>${hit.excerpt()}</dd></div>
     @endfor
 </dl>

@@ -117,14 +117,15 @@ final class WebCommand implements CommandHandler<Workbook>, AutoCloseable {
             return Reply.refused("There is no terminal to continue in. /exit ends Quorumbook.");
         }
         String message = isOpen() ? "The page has ended." : "No page is open.";
-        page.ifPresent(LivePage::noteThatWorkbookContinues);
+        if (page.isPresent()) { page.get().noteThatWorkbookContinues(); }
         close();
         return Reply.done(Page.of(Span.plain(message)));
     }
 
     @Override
     public void close() {
-        page.ifPresent(LivePage::close);
+        // A method reference would load the web server's classes even without a page.
+if (page.isPresent()) { page.get().close(); }
         page = Optional.empty();
     }
 }

@@ -168,7 +168,7 @@ final class PromptRoutes {
     private Refusal notRun(String text) {
         String reason = commands.running()
                 .map(input -> Texts.of(
-                        Language.of(input) == Language.KAFKA
+                        Language.of(input) == Language.KAFKA && input.contains("-consumer ")
                                 ? "The prompt is busy with {0}. A consumer runs until you click Stop. To keep a tool running in the background, end its line with &."
                                 : "The prompt is busy with {0}. Wait until it ends, or click Stop.",
                         DisplayText.of(input, MAX_QUOTED)))

@@ -2,7 +2,7 @@
 // Runs the lesson's examples, and scrolls to the part that is being read.
 
 import { byId, hasChanged, onUpdate, workbook } from './page.js';
-import { send } from './send.js';
+import { refusesClick, send } from './send.js';
 
 /**
  * The example or prediction whose output is kept in sight, until the learner scrolls.
@@ -12,6 +12,7 @@ let followed;
 
 /** @param {string} slot that of an example, which runs as the learner has changed it, or of a prediction */
 export function goOnWith(slot) {
+  if (refusesClick()) return;
   const block = byId(slot);
   block.scrollIntoView({ block: 'nearest' });
   const code = block.querySelector('[contenteditable]');
@@ -21,6 +22,8 @@ export function goOnWith(slot) {
     send(code.innerText.trim(), 'clicked', { slot });
   } else {
     block.querySelector('input')?.focus();
+    // The browser points at the field that needs an answer.
+    block.querySelector('input')?.reportValidity();
   }
 }
 

@@ -42,7 +42,14 @@ function stepOfFigure(part) {
   for (const figure of part.querySelectorAll('step-figure')) {
     const forward = /** @type {HTMLElement} */ (figure.querySelector('[data-by="1"]'));
     if (forward.ariaDisabled === 'true') finished.add(figure);
-    if (!finished.has(figure)) return scrollTowards(figure) ?? { label: 'figure', take: () => forward.click() };
+    const isScrolledPast = forward.getBoundingClientRect().top < byId('lesson').getBoundingClientRect().top;
+    if (finished.has(figure) || isScrolledPast) continue;
+    const scroll = scrollTowards(figure);
+    const take = () => {
+      scroll?.take();
+      forward.click();
+    };
+    return scroll?.label === 'down' ? scroll : { label: 'figure', take };
   }
   return undefined;
 }

@@ -24,6 +24,12 @@ export async function send(text, kind, { slot = '', turn = workbook.turn ?? '' }
   return taken;
 }
 
+/** While the page shows an input as running, its buttons still offer that input, even if the workbook has just finished it. */
+export function refusesClick() {
+  if ('busy' in workbook) say(byId('message').dataset.textBusy);
+  return 'busy' in workbook;
+}
+
 /** @param {string} path "stop" or "end-input" */
 export async function signal(path) {
   say((await request(path, {}, '')).text);

@@ -8,7 +8,7 @@ import { leadOn } from './main-button.js';
 import { byId, hasChanged, onUpdate, request, say, workbook } from './page.js';
 import { isSaved, synchronize } from './program.js';
 import { focusInput, hasDraft, suggest } from './prompt.js';
-import { send, signal } from './send.js';
+import { refusesClick, send, signal } from './send.js';
 
 /** The server limits the length of an address. */
 const MAX_QUERY = 600;
@@ -52,11 +52,10 @@ async function openEditor() {
  * @param {Record<string, string>} [query]
  */
 async function loadDialog(id, path, query) {
+  say(byId('message').dataset.textLoading);
   const response = await request(path, query);
-  if (!response.ok) {
-    say(response.text);
-    return;
-  }
+  say(response.ok ? '' : response.text);
+  if (!response.ok) return;
   byId(`${id}-text`).innerHTML = response.text;
   openDialog(id);
   byId(id).scrollTop = 0;
@@ -85,7 +84,7 @@ async function run(control, line) {
 /** @param {HTMLButtonElement} button */
 function press(button) {
   const { slot, line, answer, request: path, dialog, view, frame } = button.dataset;
-  if (button.id === 'main' && leadOn()) return;
+  if (button.id === 'main' && (refusesClick() || leadOn())) return;
   if (slot) goOnWith(slot);
   else if (button.matches('.template')) suggest(button.previousElementSibling?.textContent ?? '');
   else if (line) run(button, line);

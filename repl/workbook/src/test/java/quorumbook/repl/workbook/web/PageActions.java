@@ -86,7 +86,8 @@ public interface PageActions {
                 .ask(
                         "Emulation.setEmulatedMedia",
                         Map.of("features", List.of(Map.of("name", "prefers-reduced-motion", "value", "reduce"))));
-        while (!nextOfMainButton().equals("offer")) {
+        await("!('busy' in heading.dataset)");
+while (!nextOfMainButton().equals("offer")) {
             clickOn("#main");
         }
     }
