@@ -117,7 +117,9 @@ final class WebCommand implements CommandHandler<Workbook>, AutoCloseable {
             return Reply.refused("There is no terminal to continue in. /exit ends Quorumbook.");
         }
         String message = isOpen() ? "The page has ended." : "No page is open.";
-        if (page.isPresent()) { page.get().noteThatWorkbookContinues(); }
+        if (page.isPresent()) {
+            page.get().noteThatWorkbookContinues();
+        }
         close();
         return Reply.done(Page.of(Span.plain(message)));
     }
@@ -125,7 +127,9 @@ final class WebCommand implements CommandHandler<Workbook>, AutoCloseable {
     @Override
     public void close() {
         // A method reference would load the web server's classes even without a page.
-if (page.isPresent()) { page.get().close(); }
+        if (page.isPresent()) {
+            page.get().close();
+        }
         page = Optional.empty();
     }
 }

@@ -87,7 +87,7 @@ public interface PageActions {
                         "Emulation.setEmulatedMedia",
                         Map.of("features", List.of(Map.of("name", "prefers-reduced-motion", "value", "reduce"))));
         await("!('busy' in heading.dataset)");
-while (!nextOfMainButton().equals("offer")) {
+        while (!nextOfMainButton().equals("offer")) {
             clickOn("#main");
         }
     }
