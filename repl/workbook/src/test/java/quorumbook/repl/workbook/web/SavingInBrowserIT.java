@@ -74,6 +74,8 @@ class SavingInBrowserIT extends PageInBrowser {
     void afterTheWorkbookHasEndedTheTextStaysAndTheNextProgramOnThePortGetsNothing() throws Exception {
         type("/web stop");
         await("document.body.dataset.mode === 'offline'");
+        // A workbook that is killed cannot announce its end, so its page keeps trying to connect.
+        browser.value("delete document.body.dataset.end; document.dispatchEvent(new Event('visibilitychange'))");
         List<String> posted = new CopyOnWriteArrayList<>();
         try (WebServer ignored = WebServer.start(config -> {
             config.jetty.port = address.getPort();
