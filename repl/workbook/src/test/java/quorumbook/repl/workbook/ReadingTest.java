@@ -48,6 +48,12 @@ class ReadingTest {
     }
 
     @Test
+    void theCheckStaysOnOfferAfterItHasRun() {
+        List.of("/check", "zk create /x", "zk create /y", "/check").forEach(reading::entered);
+        assertThat(reading.offered(question -> false)).contains("/check");
+    }
+
+    @Test
     void theTaskIsTheSectionBeforeTheChecks() {
         assertThat(reading.task().plainText())
                 .startsWith("## Build it")

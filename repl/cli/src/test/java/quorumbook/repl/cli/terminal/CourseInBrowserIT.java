@@ -65,8 +65,11 @@ class CourseInBrowserIT implements PageActions {
         clickOn(".example code");
         press("a", CTRL);
         insert("zk create /changed '/wipe zk1'");
-        run(() -> clickOn("#main"));
+        takeOffer();
         awaitText(".example .output", "Created /changed");
+        assertThat(text("#transcript")).doesNotContain("Created /changed");
+        load();
+        assertThat(text(".example code")).startsWith("zk create /changed");
         enter("zk get -w /changed");
         enter("zk delete /changed");
         awaitText("#transcript", "NodeDeleted");
@@ -74,11 +77,17 @@ class CourseInBrowserIT implements PageActions {
 
         enter("zk crate /typo");
         awaitText("#input", "zk crate /typo");
-        while (!text("#main").equals("Check")) {
-            run(() -> clickOn("#main"));
+        while (!browser.value("main.dataset.line").asString().equals("/check")) {
+            takeOffer();
         }
         assertThat(text("#lesson")).contains("Created /changed", "Your turn");
-        run(() -> clickOn("#main"));
+        takeOffer();
+        awaitText("#main", "Check again");
+        clickOn("#result [data-frame]");
+        await("document.body.dataset.mode === 'frozen'");
+        clickOn("#tabs [data-view=lesson]");
+        takeOffer();
+        await("document.body.dataset.mode === 'live'");
         clickOn("#result .suggestion");
         awaitText("#input", "zk ls -R /shop");
 
@@ -102,7 +111,7 @@ class CourseInBrowserIT implements PageActions {
         String left = "";
         while (place().startsWith("zookeeper/tree")) {
             left = place();
-            run(() -> clickOn("#main"));
+            takeOffer();
         }
         run(() -> clickOn("#steps [data-line='/back']"));
         assertThat(place()).isEqualTo(left);
@@ -141,6 +150,11 @@ class CourseInBrowserIT implements PageActions {
         awaitText("#input", "twice(");
         press("ArrowUp");
         awaitText("#input", "return 2 * number");
+    }
+
+    private void takeOffer() throws InterruptedException {
+        readOn();
+        run(() -> clickOn("#main"));
     }
 
     private void load() throws InterruptedException {

@@ -39,6 +39,13 @@ public final class PromptConversation implements Conversation, AutoCloseable {
         this.dispatcher = new InputDispatcher(commands);
     }
 
+    /** For a workbook that can be reached only through its page. */
+    public static PromptConversation withoutTerminal(Workbook workbook) {
+        PromptConversation conversation = new PromptConversation(workbook);
+        conversation.commands.web().noteNoTerminal();
+        return conversation;
+    }
+
     @Override
     public String prompt() {
         return workbook.location().name() + "> ";
@@ -48,7 +55,7 @@ public final class PromptConversation implements Conversation, AutoCloseable {
     public Optional<String> offered() {
         return workbook.playground().isPresent()
                 ? Optional.empty()
-                : workbook.lesson().offered();
+                : workbook.lesson().offer().line();
     }
 
     @Override

@@ -52,7 +52,9 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
 
     @Override
     public void happened(Page page) {
-        transcript.add(lines(page.parts()));
+        if (!WelcomeInPage.hides(workbook.location(), page)) {
+            transcript.add(lines(page.parts()));
+        }
     }
 
     @Override
@@ -79,6 +81,9 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
         if (part instanceof Part.Options options) {
             return Stream.of(new OutputLine.Options(
                     options.texts().stream().map(markdown()::inline).toList()));
+        }
+        if (part instanceof Part.Folded folded) {
+            return Stream.of(new OutputLine.Folded(folded.title(), folded.text()));
         }
         if (part instanceof Part.Table table) {
             List<Span> header = table.header().stream().map(Span::strong).toList();

@@ -12,6 +12,7 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.input.Language;
 import quorumbook.repl.net.http.PageGuard;
 import quorumbook.repl.page.RemoteCommands;
 import quorumbook.repl.page.Suggestion;
@@ -167,7 +168,9 @@ final class PromptRoutes {
     private Refusal notRun(String text) {
         String reason = commands.running()
                 .map(input -> Texts.of(
-                        "The prompt is busy with {0}. Wait until it ends, or click Stop.",
+                        Language.of(input) == Language.KAFKA && input.contains("-consumer ")
+                                ? "The prompt is busy with {0}. A consumer runs until you click Stop. To keep a tool running in the background, end its line with &."
+                                : "The prompt is busy with {0}. Wait until it ends, or click Stop.",
                         DisplayText.of(input, MAX_QUOTED)))
                 .orElse(
                         screen.workbook().screen().isAttended()
