@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.text.Texts;
 import quorumbook.lessons.Nearest;
 
 /** What one run of a tool says on standard error, in sentences: Kafka's tools print a stack trace for a typing mistake. */
@@ -47,14 +48,15 @@ final class ToolErrors {
 
     /** What is to be shown of the lines that the text completes. */
     synchronized String of(String text) {
-        StringBuilder shown = new StringBuilder();
+        List<String> shown = new ArrayList<>();
         String rest = begun + text;
         for (int end = rest.indexOf('\n'); end >= 0; end = rest.indexOf('\n')) {
-            shown.append(line(rest.substring(0, end)));
+            shown.add(line(rest.substring(0, end)));
             rest = rest.substring(end + 1);
         }
         begun = rest;
-        return shown.toString();
+        // Joined in this way, our own sentences can still be translated.
+        return Texts.join("", shown);
     }
 
     /** The last line, if the tool has not ended it. */
