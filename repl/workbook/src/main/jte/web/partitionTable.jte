@@ -8,7 +8,9 @@
         @for(PartitionTable.Broker broker : table.brokers())
             <th scope="col" class="${broker.isAway() ? "lagging" : null}">@if(broker.isAway())✕ @endif${broker.name()}</th>
         @endfor
-        <th scope="col" class="margin"><abbr title="${Texts.of("The number of in-sync replicas, and the topic's min.insync.replicas")}">${Texts.of("in sync / minimum")}</abbr></th>
+        <th scope="col"><abbr title="${Texts.of("The number of in-sync replicas")}">ISR</abbr></th>
+        <th scope="col"><abbr title="min.insync.replicas">${Texts.of("min.")}</abbr></th>
+        <th scope="col" class="margin">${Texts.of("margin")}</th>
         <th scope="col" class="offset"><abbr title="${Texts.of("High watermark: consumers can read up to this offset")}">HW</abbr></th>
         @if(hasGroups)<th scope="col" class="offset"><abbr title="${Texts.of("The lag of the consumer group that is furthest behind")}">${Texts.of("lag")}</abbr></th>@endif
     </tr></thead>
@@ -21,11 +23,13 @@
                 @for(PartitionTable.Cell cell : row.replicas())
                     <td class="placed ${cell.style()}">${cell.text()}</td>
                 @endfor
-                <td class="margin ${row.margin().style()}"><span>${row.margin().numbers()}</span> ${row.margin().words()}</td>
+                <td class="count">${row.margin().inSync()}</td>
+                <td class="count">${row.margin().minimum().map(String::valueOf).orElse("?")}</td>
+                <td class="margin ${row.margin().style()}">${row.margin().words()}</td>
                 <td class="offset">${row.highWatermark()}</td>
                 @if(hasGroups)<td class="offset">${row.lag()}</td>@endif
             </tr>
-            <tr class="logs"><td colspan="${table.brokers().size() + (hasGroups ? 4 : 3)}"><div>@template.web.logBars(topics.blocks().get(index), topics.groupAge())</div></td></tr>
+            <tr class="logs"><td colspan="${table.brokers().size() + (hasGroups ? 6 : 5)}"><div>@template.web.logBars(topics.blocks().get(index), topics.groupAge())</div></td></tr>
         </tbody>
     @endfor
 </table>

@@ -1,8 +1,8 @@
 @import quorumbook.labs.text.Texts
 @import quorumbook.repl.workbook.web.TreeView
 @param TreeView tree
-<section id="tree" class="panel" aria-label="${Texts.of("Znodes")}">
-    <div class="title"><h2>${Texts.of("Znodes")}</h2>@template.web.age(tree.age())</div>
+<section id="tree" class="panel" aria-label="${Texts.of("Data (znodes)")}">
+    <div class="title"><h2>${Texts.of("Data (znodes)")}</h2>@template.web.age(tree.age())</div>
     <div class="content" tabindex="0" role="group" aria-label="${Texts.of("Znode tree")}">
         <ul>
             @for(TreeView.Line line : tree.lines())

@@ -130,7 +130,8 @@ final class SubmitCommand implements CommandHandler<Workbook> {
         LessonId open = workbook.lesson().id();
         return plan.hasPassed(open)
                 && workbook.lesson()
-                        .handIn().work()
+                        .handIn()
+                        .work()
                         .filter(text ->
                                 !Submission.isSameWork(text, plan.submissions().getOrDefault(open, text)))
                         .isPresent();

@@ -44,10 +44,6 @@ public record IsrMargin(Level level, int inSync, Optional<Integer> minimum, Stri
                 : new IsrMargin(Level.ABOVE, inSync, minimum, Texts.of("{0} spare", spare));
     }
 
-    public String numbers() {
-        return inSync + " / " + minimum.map(String::valueOf).orElse("?");
-    }
-
     /** A CSS class. */
     public String style() {
         return switch (level) {

@@ -20,13 +20,21 @@ record PartitionSummary(Partitions partitions, Map<String, Integer> minInSync, L
 
     /** Until the controller notices, the brokers' metadata would let us say that all is well. */
     private Optional<Cell> outdatedIsr() {
-        return brokers.stream()
+        List<String> listed = brokers.stream()
                 .filter(Broker::isAway)
                 .filter(broker ->
                         partitions.shown().stream().anyMatch(each -> each.isr().contains(broker.id())))
-                .findFirst()
-                .map(broker -> new Cell(
-                        Texts.of("{0} is not running, but is still listed as in sync.", broker.name()), "waiting"));
+                .map(Broker::name)
+                .toList();
+        if (listed.isEmpty()) {
+            return Optional.empty();
+        }
+        String sentence = Texts.of(
+                listed.size() == 1
+                        ? "{0} is not running, but is still listed as in sync."
+                        : "{0} are not running, but are still listed as in sync.",
+                Texts.join(", ", listed));
+        return Optional.of(new Cell(sentence, "waiting"));
     }
 
     private Cell inSync() {

@@ -20,7 +20,7 @@ import quorumbook.repl.workbook.html.Markdown;
  */
 public record Piece(Ink ink, String text, boolean isSuggestion) {
     static final Look LOOK = new Look(Look.Colours.ON, Look.Signs.GLYPHS, Look.Motion.REPAINTS);
-    private static final Pattern HYPHENATED = Pattern.compile("(?<![\\w./-])[\\w./]*+-[\\w./-]++");
+    private static final Pattern HYPHENATED = Pattern.compile("(?<!\\p{Graph})[\\p{Graph}&&[^-]]*+-\\p{Graph}++");
 
     /** Cuts the span around the commands that it suggests. */
     public static List<Piece> of(Span span) {

@@ -53,10 +53,12 @@ public record ServerRow(String name, String summary, Age age, List<ServerCard> c
     }
 
     private static String ensembleSummary(List<ServerState> servers) {
+        // Observers do not vote, so only a server that is left alone is sure to lack a majority.
+        String election = countRunning(servers) == 1 ? "No majority, so no leader" : "Election in progress";
         String state = inRole(servers, Role.LEADER)
                 .map(leader -> Texts.of("{0} leads", leader))
                 .or(() -> inRole(servers, Role.STANDALONE).map(node -> Texts.of("Standalone")))
-                .or(() -> inRole(servers, Role.LOOKING).map(node -> "Election in progress"))
+                .or(() -> inRole(servers, Role.LOOKING).map(node -> election))
                 .orElse("No leader");
         return Texts.of("{0} · {1}", state, running(servers));
     }
@@ -79,11 +81,14 @@ public record ServerRow(String name, String summary, Age age, List<ServerCard> c
     }
 
     private static String running(List<ServerState> servers) {
-        long running = servers.stream()
+        return Texts.of("{0} of {1} running", countRunning(servers), servers.size());
+    }
+
+    private static long countRunning(List<ServerState> servers) {
+        return servers.stream()
                 .map(ServerState::sight)
                 .filter(sight -> sight.role() != Role.DOWN && sight.condition() != Condition.PAUSED)
                 .count();
-        return Texts.of("{0} of {1} running", running, servers.size());
     }
 
     private static List<Arc> votes(List<ServerState> servers) {

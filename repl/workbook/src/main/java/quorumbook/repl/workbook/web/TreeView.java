@@ -70,16 +70,22 @@ public record TreeView(Age age, Optional<Age> watchAge, List<Line> lines, List<S
                 path.equals("/") ? path : DisplayText.of(path.substring(path.lastIndexOf('/') + 1), MAX_NAME),
                 DisplayText.of(znode.preview(), StoredTree.PREVIEW_BYTES)
                         + (znode.size() > StoredTree.PREVIEW_BYTES ? Texts.of("… ({0} bytes)", znode.size()) : ""),
-                znode.version() > 0 ? "v" + znode.version() : "",
+                znode.version() > 0 ? Texts.of("version {0}", znode.version()) : "",
                 znode.owner() == 0
                         ? znode.kind()
                         : Texts.of("ephemeral, owner {0}", session(znode.owner(), learnerSessions)),
                 DisplayText.of(znode.acl(), 2 * MAX_NAME),
                 watchers.map(each -> watchers(each, learnerSessions)).orElse(""),
-                row.hiddenChildren() == 0
-                        ? ""
-                        : Texts.of(
-                                "{0} not shown", DisplayText.count(row.hiddenChildren(), "{0} child", "{0} children")));
+                leftOut(row));
+    }
+
+    private static String leftOut(ZnodeTree.Row row) {
+        if (row.path().equals(ZnodeTree.SYSTEM)) {
+            return Texts.of("built in, contents not shown");
+        }
+        return row.hiddenChildren() == 0
+                ? ""
+                : Texts.of("{0} not shown", DisplayText.count(row.hiddenChildren(), "{0} child", "{0} children"));
     }
 
     private static String watchers(WatchList.Watchers watchers, Set<Long> learnerSessions) {

@@ -22,7 +22,7 @@ record ZnodeTree(String source, List<Row> rows) {
     static final int MAX_CHILDREN = 25;
     private static final int MAX_PATH = 300;
     /** ZooKeeper's own znodes would take room from the learner's. */
-    private static final String SYSTEM = "/zookeeper";
+    static final String SYSTEM = "/zookeeper";
 
     /** @param hiddenChildren how many of its children have no row */
     record Row(String path, int depth, StoredTree.Entry znode, int hiddenChildren) {}

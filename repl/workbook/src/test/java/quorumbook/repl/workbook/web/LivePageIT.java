@@ -63,7 +63,7 @@ class LivePageIT extends WorkbookWithPage {
         again.multi(List.of(Op.setData("/kept", "second".getBytes(UTF_8), -1), create("/last", CreateMode.EPHEMERAL)));
         openPage();
 
-        assertThat(awaitPage(">last<", ">second<", ">v1<", ">in-snapshot<", ">no-data<"))
+        assertThat(awaitPage(">last<", ">second<", ">version 1<", ">in-snapshot<", ">no-data<"))
                 .doesNotContain(">rolled-back<", ">closed<")
                 .as("the past from before /web")
                 .contains("zk1 restarted");

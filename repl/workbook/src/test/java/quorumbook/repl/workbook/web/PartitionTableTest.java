@@ -87,5 +87,8 @@ class PartitionTableTest {
                 .extracting(PartitionTable.Cell::text)
                 .containsExactly("kafka2 is not running, but is still listed as in sync.");
         assertThat(table().rows().get(0).replicas().get(1).text()).isEqualTo("in sync?");
+
+        recording.stopped(NodeId.kafka(3), Instant.EPOCH);
+        assertThat(table().summary().get(0).text()).startsWith("kafka2, kafka3 are not running");
     }
 }

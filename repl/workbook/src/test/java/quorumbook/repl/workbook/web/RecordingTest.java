@@ -275,4 +275,11 @@ class RecordingTest {
                 .contains("zk2 votes for zk1")
                 .doesNotContain("epoch", "zxid", "0x1", "data files", "Watches");
     }
+
+    @Test
+    void aServerThatIsLeftAloneIsNotSaidToHoldAnElection() {
+        observe(0, 7, Role.LOOKING, Role.DOWN, Role.DOWN);
+
+        assertThat(row().summary()).isEqualTo("No majority, so no leader · 1 of 3 running");
+    }
 }

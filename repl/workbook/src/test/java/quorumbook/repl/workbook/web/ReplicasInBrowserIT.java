@@ -56,9 +56,7 @@ class ReplicasInBrowserIT extends PageInBrowser {
         awaitText("#events", "invoices-1: the ISR shrank");
         awaitText("#topics", "end 100 · HW 100");
         awaitText("#topics", "lag 55");
-        assertThat(text("#partition-invoices-0"))
-                .contains("2 / 1", "1 spare", "55")
-                .doesNotContain("last seen");
+        assertThat(text("#partition-invoices-0")).contains("1 spare", "55").doesNotContain("last seen");
         clickOn("#partition-invoices-0 summary");
         assertThat(text("#topics")).contains("not in ISR", "last seen: end 60");
         browser.value("document.activeElement.blur()");
