@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
@@ -23,13 +24,17 @@ import quorumbook.repl.i18n.Translator;
 /** Short explanations of the errors and settings that people meet most. They are data, as are the other names of subjects. */
 public final class Glossary {
     private static final String KAFKA_LOG_FIELD =
-            "\\b(?:(?:client|group|groupInstance|transactional|broker|node|cluster)Id|isolationLevel)\\W";
+            "\\b(?:(?:client|group|groupInstance|transactional|broker|node|cluster)Id|isolationLevel|securityProtocol)\\W";
     private static final String JDK_NAMESAKE = "java\\.util\\.[\\w.]+";
     private static final String ZOOKEEPER_RECONNECTS = "except it is a SessionExpiredException";
 
+    /** A healthy server names many settings at this level. The pasted text may go on with an exception or a warning. */
+    private static final String INFO_TEXT =
+            "\\bINFO\\b.*?(?=\\b(?:WARN|ERROR|FATAL|[\\w.$]{1,200}(?:Exception|Error))\\b|$)";
+
     /** The parts of a log line that contain a term, but are not about it. */
     public static final Pattern FALSE_TERMS =
-            Pattern.compile(String.join("|", KAFKA_LOG_FIELD, JDK_NAMESAKE, ZOOKEEPER_RECONNECTS));
+            Pattern.compile(String.join("|", KAFKA_LOG_FIELD, JDK_NAMESAKE, ZOOKEEPER_RECONNECTS, INFO_TEXT));
 
     /** What may stand between two parts of a message. */
     private static final String GAP = ".{0,200}?";
@@ -38,6 +43,7 @@ public final class Glossary {
     private static final Pattern WORD = Pattern.compile("\\w++(?:[.$]\\w++){0,20}");
 
     private static final Pattern ERROR_CODE = Pattern.compile("[A-Z]+(?:_[A-Z]+)+");
+    private static final Pattern SENTENCE_END = Pattern.compile("(?<=\\.) |(?<=\\u3002)");
     private static final String SUBJECT_LABEL = "Search words for: ";
     private static final String EXCEPTION = "Exception";
     private static final Map<String, Pattern> COMPILED = new ConcurrentHashMap<>();
@@ -66,13 +72,22 @@ public final class Glossary {
             return language.lookUp(english);
         }
 
+        /** The first sentence, as plain text. */
+        public String cause(Translator language) {
+            return SENTENCE_END.split(text(language), 2)[0].replace("`", "");
+        }
+
         /** The terms without case, punctuation and "Exception". */
         public List<String> keys() {
             return terms.stream().map(Glossary::key).toList();
         }
 
-        private Stream<String> termsFor(String name) {
-            return terms.stream().filter(term -> key(term).equals(key(name)));
+        /** A term with a dot is a setting, although a name such as {@code GROUP_ID} has its key. */
+        private Optional<String> errorAmong(List<String> names) {
+            return names.stream()
+                    .flatMap(name -> terms.stream().filter(term -> key(term).equals(key(name))))
+                    .filter(term -> !term.contains("."))
+                    .findFirst();
         }
     }
 
@@ -167,20 +182,26 @@ public final class Glossary {
         return Stream.of(message.split("…")).map(Glossary::lettersAndDigits).collect(Collectors.joining(GAP));
     }
 
-    /** For each error in this output that has an entry, the term that finds it. An exception of the JDK needs its message. */
-    public static List<String> errorsIn(String output) {
+    /** An entry, and the one of its terms that fits the error. */
+    public record Explanation(String term, Entry entry) {}
+
+    /**
+     * The entries for the errors in this output, best first. As in {@link #search}, a message says more than a name. An exception of the
+     * JDK needs its message.
+     */
+    public static List<Explanation> errorsIn(String output) {
         List<String> names = words(output)
                 .filter(word ->
                         word.endsWith(EXCEPTION) || ERROR_CODE.matcher(word).matches())
                 .filter(word -> !word.startsWith("java."))
                 .map(Glossary::withoutPackage)
                 .toList();
-        List<Entry> quoted = quoted(output, Entry::messages);
-        return ENTRIES.stream()
-                .flatMap(entry -> Stream.concat(
-                                names.stream().flatMap(entry::termsFor).filter(term -> !term.contains(".")),
-                                quoted.contains(entry) ? entry.terms().stream() : Stream.<String>empty())
-                        .limit(1))
+        Stream<Entry> byName = named(names.stream()).stream()
+                .filter(entry -> entry.errorAmong(names).isPresent());
+        return Stream.concat(quoted(output, Entry::messages).stream(), byName)
+                .distinct()
+                .map(entry -> new Explanation(
+                        entry.errorAmong(names).orElse(entry.terms().get(0)), entry))
                 .toList();
     }
 

@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.testing.Checkout;
 
 class GlossaryTest {
@@ -44,6 +46,28 @@ class GlossaryTest {
                 .containsExactly(first);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Missing required argument \"[partitions]\"",
+                "Option \"[replication-factor]\" can't be used with option \"[alter]\"",
+                "org.apache.kafka.common.errors.InvalidConfigurationException: Unknown topic config name: replication.factor"
+            })
+    void theObviousWaysToAddAReplicaLeadToAReassignment(String error) {
+        assertThat(Glossary.errorsIn(error).get(0).entry().cause(Translator.ENGLISH))
+                .contains("by a reassignment");
+    }
+
+    @Test
+    void aCauseIsTheFirstSentenceInEachLanguage() {
+        Translator chinese = Book.in(Checkout.HOME).withLanguage("zh").translator();
+        Glossary.Entry entry = Glossary.search("group.id").get(0);
+
+        assertThat(entry.cause(Translator.ENGLISH))
+                .isEqualTo("subscribe and commits need a group.id, which has no default.");
+        assertThat(entry.cause(chinese)).contains("group.id").doesNotContain("commits", "assign");
+    }
+
     @Test
     void ordinaryWordsAndTheExceptionsOfTheJdkHaveNoEntry() {
         assertThat(Glossary.search("session timeout")).isEmpty();
@@ -69,6 +93,7 @@ class GlossaryTest {
 
         assertThat(List.of(error.toString(), error.getMessage(), new CliWrapperException(error).getMessage()))
                 .allSatisfy(text -> assertThat(Glossary.errorsIn(text))
+                        .map(Glossary.Explanation::term)
                         .containsExactly(error.getClass().getSimpleName()));
     }
 

@@ -13,10 +13,11 @@ import quorumbook.labs.observe.ServerSight;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.course.Glossary;
 import quorumbook.repl.file.Places;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** After an error of a tool or of Java, names a shortage that has caused it, and the searches that explain it. */
+/** After an error of a tool or of Java, names a shortage that has caused it, and gives its cause from the glossary. */
 final class ErrorOffers {
     private ErrorOffers() {}
 
@@ -27,10 +28,16 @@ final class ErrorOffers {
         shortageBehind(session, errors)
                 .ifPresent(shortage -> session.screen().show(Page.of(Span.warning(shortage.message()))));
         Glossary.errorsIn(errors).stream()
-                .filter(term -> !(isAnyDown && term.equals("advertised.listeners")))
-                .limit(2)
-                .map(term -> Message.of("{0} explains this error.", Message.of("/search {0}", term)))
-                .forEach(offer -> session.screen().show(Page.of(Span.faint(offer))));
+                .filter(found -> !(isAnyDown && found.term().equals("advertised.listeners")))
+                .findFirst()
+                .ifPresent(found -> session.screen().show(offer(found)));
+    }
+
+    private static Page offer(Glossary.Explanation found) {
+        return Page.writing()
+                .line(Span.faint(found.entry().cause(Translator.current())))
+                .line(Span.faint(Message.of("To read more, type: {0}", Message.of("/search {0}", found.term()))))
+                .done();
     }
 
     /** If no broker answers at all, the cause can be a wrong address. */
