@@ -1,5 +1,6 @@
 package quorumbook.labs.kafka.maintenance;
 
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +10,9 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
+import org.apache.kafka.common.errors.RetriableException;
 import quorumbook.labs.Bench;
+import quorumbook.labs.await.Eventually;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.Note;
@@ -29,6 +32,9 @@ final class Shop implements Application.Client {
             Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2));
     private static final Map<Integer, List<Integer>> TWO_REPLICAS =
             Map.of(0, List.of(1, 2), 1, List.of(2, 3), 2, List.of(3, 1));
+
+    private static final Duration RETRY_TIME = Duration.ofSeconds(10);
+    private static final Duration RETRY_BACKOFF = Duration.ofMillis(250);
 
     private final Bench bench;
     private final Set<String> acknowledged = new HashSet<>();
@@ -64,7 +70,7 @@ final class Shop implements Application.Client {
     private void write(KafkaProducer<String, String> producer, ProducerRecord<String, String> next, ApplicationLog log)
             throws ExecutionException, InterruptedException {
         try {
-            RecordMetadata stored = producer.send(next).get();
+            RecordMetadata stored = sendWithRetries(producer, next, log);
             acknowledged.add(next.value());
             log.info("Wrote " + next.value() + " to " + stored);
         } catch (ExecutionException e) {
@@ -72,6 +78,28 @@ final class Shop implements Application.Client {
                 throw e;
             }
             log.error("Cannot write to " + next.topic() + "-" + next.partition() + ": " + e.getCause());
+        }
+    }
+
+    /** The producer's own retries would also wait for missing replicas, and so hide the error that the lesson is about. */
+    private static RecordMetadata sendWithRetries(
+            KafkaProducer<String, String> producer, ProducerRecord<String, String> next, ApplicationLog log)
+            throws ExecutionException, InterruptedException {
+        long begun = System.nanoTime();
+        while (true) {
+            try {
+                return producer.send(next).get();
+            } catch (ExecutionException e) {
+                Throwable cause = e.getCause();
+                boolean isTransient =
+                        cause instanceof RetriableException && !(cause instanceof NotEnoughReplicasException);
+                boolean hasTimeLeft = System.nanoTime() - begun < RETRY_TIME.toNanos();
+                if (!isTransient || !hasTimeLeft) {
+                    throw e;
+                }
+                log.info("Retrying " + next.value() + " after " + cause);
+                Eventually.pause(RETRY_BACKOFF, "the producer looks up the new leader");
+            }
         }
     }
 
