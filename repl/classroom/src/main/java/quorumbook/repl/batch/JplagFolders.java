@@ -7,12 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.file.FileName;
 import quorumbook.repl.grading.gradebook.ClassGrades;
+import quorumbook.repl.grading.gradebook.Entry;
 import quorumbook.repl.input.ScriptClass;
 import quorumbook.repl.proof.Answer;
 
@@ -38,8 +40,25 @@ public final class JplagFolders {
                         writeExercise(root.resolve(exercise.toString()), new CourseCode(book, exercise), programs));
             }
         }
+        written.add(AtomicFiles.write(root.resolve("names.txt"), nameTable(names(grades))));
         Leftovers.remove(root, written);
         return root;
+    }
+
+    /** By the key of each result, because a person may have handed in under several. */
+    private static Map<String, String> names(ClassGrades grades) {
+        Map<String, String> names = new TreeMap<>();
+        for (Entry entry : grades.entries()) {
+            entry.results().values().forEach(scored -> names.put(scored.result().learner(), entry.name()));
+        }
+        return names;
+    }
+
+    /** A folder's name is ASCII, so that JPlag can open it in any locale. It keeps nothing of a Chinese name. */
+    static String nameTable(Map<String, String> names) {
+        return names.entrySet().stream()
+                .map(each -> FileName.of(each.getKey()) + "\t" + each.getValue().replaceAll("\\R|\\t", " ") + "\n")
+                .collect(Collectors.joining());
     }
 
     /** @param programs by learner */

@@ -12,6 +12,17 @@ import quorumbook.lessons.LessonId;
 
 class JplagFoldersTest {
     @Test
+    void theTableOfNamesSaysWhoseFolderIsWhose(@TempDir Path folder) throws IOException {
+        JplagFolders.writeExercise(
+                folder, new CourseCode(BOOK, LessonId.of("zookeeper/compare-and-set")), Map.of("李 明", "void f() {}"));
+
+        String[] row = JplagFolders.nameTable(Map.of("李 明", "李 明")).strip().split("\t");
+
+        assertThat(folder.resolve("submissions").resolve(row[0])).isDirectory();
+        assertThat(row[1]).isEqualTo("李 明");
+    }
+
+    @Test
     void scriptsBecomeSourceFilesWithoutCommandsOrSyntaxErrors(@TempDir Path folder) throws IOException {
         String script = "import java.util.*\nvar n = 1\n/predict a b\nvoid f() {}\nvoid broken() { int }\n";
 
