@@ -1,5 +1,5 @@
 # Publishes the archives of `mvn package -Pdist` as a GitHub release, with a Homebrew formula and a Scoop manifest.
-# The repository is the git remote "origin". docs/installing.md has the commands.
+# The repository is the git remote "origin". README.md has the commands.
 project:
   name: quorumbook
   description: An interactive workbook that teaches ZooKeeper and Kafka on real clusters
