@@ -39,9 +39,9 @@
     - "Session expired either before or while"
   lessons: [zookeeper/sessions]
   text: >-
-    The session has ended, usually because the ensemble did not hear from the client within the session timeout. Its
-    watches are gone, and this handle never works again. Its ephemeral znodes are gone too, or will be deleted. Create a
-    new `ZooKeeper`, and register again.
+    The session has ended, because the ensemble did not hear from the client within the session timeout, or the handle
+    was closed. Its watches are gone, and this handle never works again. Its ephemeral znodes are gone too, or will be
+    deleted. Create a new `ZooKeeper`, and register again.
 
 - terms: ["Expiring session"]
   messages: ["Expiring session … timeout of"]
@@ -213,8 +213,6 @@
     - "zoo.cfg: No such file"
     - "zoo.cfg: 没有那个文件"
     - "dataDir is not set"
-    - "Invalid arguments, exiting abnormally"
-    - "For input string … zoo.cfg"
     - "does not have the form server_config"
     - "does not have the form host:port"
     - "ConfigException: Address unresolved"
@@ -223,10 +221,16 @@
   symptoms: ["Address unresolved"]
   lessons: [zookeeper/install]
   text: >-
-    ZooKeeper cannot find or use its configuration. The last `Caused by` line says why. For a new server, copy
+    ZooKeeper cannot find or use its configuration. The last exception in its output says why. For a new server, copy
     `conf/zoo_sample.cfg` to `conf/zoo.cfg`, and set `dataDir` and `clientPort`. A server's line is
-    `server.1=host:2888:3888`, with no space or comment after it. On Windows, write paths with `/`, and run
-    `zkServer.cmd` without `start`.
+    `server.1=host:2888:3888`, with no space or comment after it. On Windows, write paths with `/`.
+
+- terms: ["Invalid arguments, exiting abnormally"]
+  messages: ["Invalid arguments, exiting abnormally", "For input string … zoo.cfg"]
+  lessons: [zookeeper/install]
+  text: >-
+    The server was probably started with wrong arguments, and the exception names the value. It takes only the path of
+    `zoo.cfg`. On Windows, run `zkServer.cmd` without `start`.
 
 - terms: ["clientPort is not set"]
   symptoms: ["clientPort is not set", "Client port not found in"]
@@ -439,25 +443,30 @@
     - "caught end of stream exception"
   symptoms:
     - "Closed socket connection for client"
-    - "CancelledKeyException causing close"
+    - "CancelledKeyException causing close of session"
     - "NIOServerCnxn … CancelledKeyException"
-    - "EndOfStreamException"
-    - "Exception causing close of session"
-    - "Close of session"
   lessons: [zookeeper/sessions]
   text: >-
     A client's connection has ended. That is harmless after a health check of the port, or when a program exits without
     `close()`. The session stays until its timeout. If it happens to running clients, look in their logs for timeouts
     and long pauses.
 
+- terms: ["Close of session"]
+  symptoms: ["Exception causing close of session", "Close of session"]
+  lessons: [zookeeper/sessions]
+  text: >-
+    The server has closed a client's connection because of the exception that follows, so search for that. It is normal
+    during an election, and after a client has exited. If it lasts with session `0x0`, check with `zkServer.sh status`
+    that the ensemble has a leader.
+
 - terms: ["have not heard from server"]
   messages: ["have not heard from server", "ClientCnxn$SessionTimeoutException", "Client session timed out"]
   lessons: [zookeeper/sessions]
   text: >-
     The client got no answer in time, so it drops the connection. It tries another server, and its session may still be
-    alive. But a recent 3.9 client calls that "connection timed out". When it says "session timed out", it has given the
-    session up, and you need a new `ZooKeeper`. Look for long garbage collections, a debugger's breakpoint or a slow
-    disk on the server. With session id `0x0`, it never connected: check the address and the firewall.
+    alive. But a recent 3.9 client calls that "connection timed out". When such a client says "session timed out", it
+    has given the session up, and you need a new `ZooKeeper`. Look for long garbage collections, a debugger's breakpoint
+    or a slow disk on the server. With session id `0x0`, it never connected: check the address and the firewall.
 
 - terms: ["Attempting reconnect"]
   messages: ["State change: SUSPENDED"]
@@ -559,17 +568,22 @@
     JAAS file. If that file is meant only for Kafka, set `-Dzookeeper.sasl.client=false`. This course does not cover
     SASL.
 
-- terms: ["Connection request from old client", NotReadOnlyException]
+- terms: [NotReadOnlyException]
+  messages: ["Not a read-only call", "Refusing session request for not-read-only client"]
+  lessons: [zookeeper/quorum-loss]
+  text: >-
+    This server has lost its majority and is in read-only mode, so it refuses writes, and clients that do not allow that
+    mode. It needs `readonlymode.enabled` to behave like this. Bring back the other servers, or the network to them.
+
+- terms: ["Connection request from old client"]
   messages:
     - "Connection request from old client"
     - "will be dropped if server is in r-o mode"
     - "r-o mode will be unavailable"
-    - "Not a read-only call"
-    - "Refusing session request for not-read-only client"
   lessons: [zookeeper/quorum-loss]
   text: >-
-    With `readonlymode.enabled`, a server without a majority still answers reads for clients that allow it, and refuses
-    writes. The warning about an old client or server only says that it does not know this mode, and is harmless.
+    The other side does not know ZooKeeper's read-only mode, because it is old or uses another client library. That is
+    harmless, and the connection works as usual.
 
 - terms: ["Error while calling watcher"]
   messages: ["Error while calling watcher"]
@@ -621,11 +635,11 @@
     - "is not part of an active group for auto partition assignment"
   lessons: [kafka/consumer-groups]
   text: >-
-    A commit fails if the consumer has lost its place in the group, so others may process its records again. Usually the
-    time between two calls of `poll` exceeded `max.poll.interval.ms`, 5 minutes by default. Raise it, or lower
-    `max.poll.records` from 500. Do not retry the commit; poll to rejoin.
+    A consumer loses its place in the group if the time between two calls of `poll` exceeds `max.poll.interval.ms`, 5
+    minutes by default, or its heartbeats stop. Its commits then fail, so others may process its records again. For slow
+    processing, raise that limit, or lower `max.poll.records` from 500. Do not retry the commit; poll to rejoin.
 
-- terms: [RetriableCommitFailedException]
+- terms: ["Offset commit failed", RetriableCommitFailedException]
   symptoms:
     - "Auto offset commit failed"
     - "auto-commit of offsets … failed"
@@ -651,12 +665,19 @@
     still own. If the group keeps rebalancing, look for long pauses between polls.
 
 - terms: [UnknownMemberIdException, IllegalGenerationException]
-  messages: ["has failed, removing it from the group"]
   lessons: [kafka/rebalances]
   text: >-
     The group has gone on without this consumer: the coordinator has removed the member, or has completed a later
     rebalance. The consumer joins again at its next `poll`. If this repeats, look for long pauses between polls, or for
     missed heartbeats. Only for a consumer's first join is an unknown id normal.
+
+- terms: ["removing it from the group"]
+  messages: ["has failed, removing it from the group"]
+  lessons: [kafka/rebalances]
+  text: >-
+    The coordinator has had no heartbeat from this member for `session.timeout.ms`. That is normal if the consumer ended
+    without `close()`, or a static member was stopped. If it still runs, look for pauses of its JVM and network
+    failures. A static member also stops its heartbeats when it polls too rarely.
 
 - terms: [FencedInstanceIdException, UnreleasedInstanceIdException, group.instance.id]
   lessons: [kafka/rebalances]
@@ -717,18 +738,21 @@
     `group.min.session.timeout.ms` and `group.max.session.timeout.ms`, by default 6 seconds and 30 minutes.
 
 - terms: [TimeoutException, delivery.timeout.ms, request.timeout.ms, max.block.ms]
-  messages:
-    - "not present in metadata after"
-    - "since batch creation"
-    - "Failed to update metadata after"
-    - "Expiring … record(s) for"
-    - "Batch Expired"
+  messages: ["since batch creation", "Expiring … record(s) for", "Batch Expired"]
   lessons: [kafka/idempotence]
   text: >-
     A Kafka request or call did not finish in time. That is harmless if a retry succeeds. `send` waits `max.block.ms`,
     60 seconds by default, for metadata and buffer space: check the topic, the partition's number and the brokers'
     addresses. A request waits `request.timeout.ms`, 30 seconds, and a record with all its retries
     `delivery.timeout.ms`, 2 minutes. A record that timed out after it was sent may still have been written.
+
+- terms: ["not present in metadata"]
+  messages: ["not present in metadata after", "Failed to update metadata after"]
+  lessons: [kafka/listeners, kafka/topics-and-order]
+  text: >-
+    The producer could not look up this topic or partition within `max.block.ms`: either it does not exist, or no broker
+    answered. Run `kafka-topics --describe` from the producer's machine, with the same address and security settings.
+    The record was not sent.
 
 - terms: [default.api.timeout.ms]
   messages:
@@ -746,8 +770,9 @@
   lessons: [kafka/min-in-sync]
   text: >-
     With `acks=all`, a leader refuses writes while fewer than `min.insync.replicas` replicas are in sync. The default is
-    1; 2 is usual for three replicas. The producer retries until its timeout, so bring a broker back. With
-    `NotEnoughReplicasAfterAppendException`, the record is already in the leader's log.
+    1; 2 is usual for three replicas. The producer retries until its timeout. Compare `Replicas` and `Isr` in
+    `kafka-topics --describe`: bring back a broker that is down or behind, or add replicas if the topic has too few.
+    With `NotEnoughReplicasAfterAppendException`, the record is already in the leader's log.
 
 - terms: [UnknownTopicOrPartitionException, auto.create.topics.enable]
   messages: ["does not exist as expected", "not present and missingTopicsFatal"]
@@ -839,13 +864,20 @@
     - "Offsets out of range with no configured reset"
     - "Undefined offset with no reset policy"
     - "Found no committed offset for partition"
-  symptoms: ["Processed a total of 0 messages", "Resetting offset for partition"]
+  symptoms: ["Resetting offset for partition"]
   lessons: [kafka/first-client]
   text: >-
     If a group has no committed offset, or the offset is outside the log, `auto.offset.reset` decides where to read. The
     first is normal for a new group, and the second can follow retention. The default, `latest`, skips all existing
     records, and `earliest` reads them. With `none`, the consumer throws `NoOffsetForPartitionException` or
     `OffsetOutOfRangeException`. `seekToBeginning` and `seekToEnd` also log a reset.
+
+- terms: ["Processed a total of 0 messages"]
+  symptoms: ["Processed a total of 0 messages"]
+  lessons: [kafka/first-client]
+  text: >-
+    The console consumer ended before it got a record. If an error stands above this line, search for that. Otherwise
+    the topic may be empty, its group may have read everything, or `--from-beginning` is missing.
 
 - terms: [enable.auto.commit, auto.commit.interval.ms]
   lessons: [kafka/offset-commits]
@@ -1018,17 +1050,19 @@
     - "NoBrokersAvailable"
     - "has run out of available brokers"
     - "Broker transport failure"
-  symptoms:
-    - "Broker may not be available"
-    - "Node may not be available"
-    - "Connection to … rack … failed"
-    - "KAFKA_ADVERTISED_LISTENERS"
+  symptoms: ["Broker may not be available", "Node may not be available", "Connection to … rack … failed"]
   lessons: [kafka/listeners]
   text: >-
     A client cannot connect while a broker is down, or if it has the wrong address. Such warnings are normal while that
     broker starts or restarts. A client uses `bootstrap.servers`, which its log calls node -1, -2 and so on, only to get
     the cluster's metadata. It then connects to the addresses in each broker's `advertised.listeners`, so those must
-    work from the client's machine. `listeners` is where the broker binds its sockets.
+    resolve and be reachable from the client's machine. `listeners` is where the broker binds its sockets.
+
+- terms: [KAFKA_ADVERTISED_LISTENERS]
+  lessons: [kafka/listeners]
+  text: >-
+    Container images turn `KAFKA_ADVERTISED_LISTENERS` into `advertised.listeners`, the addresses at which clients reach
+    a broker. Some images exit before Kafka starts if a broker lacks it, or if a node that is only a controller has it.
 
 - terms: ["Invalid url in bootstrap.servers"]
   messages: ["Invalid url in bootstrap.servers", "No resolvable bootstrap urls"]
@@ -1130,34 +1164,45 @@
     not delete or edit `meta.properties` to get past the error: the broker may then discard partitions that the other
     cluster does not know.
 
-- terms: [InconsistentBrokerIdException, DuplicateBrokerRegistrationException, broker.id, node.id]
+- terms: [InconsistentBrokerIdException, broker.id, node.id]
+  messages: ["doesn't match stored broker.id", "Stored node id … doesn't match", "InconsistentNodeIdException"]
+  lessons: [kafka/add-a-broker]
+  text: >-
+    Each broker needs its own id, which must equal the one in `meta.properties` in its `log.dirs`. Check for a
+    configuration or data folder that was copied from another broker.
+
+- terms: [DuplicateBrokerRegistrationException]
   messages:
-    - "doesn't match stored broker.id"
-    - "Stored node id … doesn't match"
     - "A broker is already registered on the path"
     - "Error while creating ephemeral at /brokers"
     - "NodeExists for /brokers/ids/"
     - "NodeExists … registerBroker"
-    - "InconsistentNodeIdException"
   lessons: [kafka/add-a-broker]
   text: >-
-    Each broker needs its own id, which must equal the one in `meta.properties` in its `log.dirs`. Check for a
-    configuration or data folder that was copied from another broker. Right after a crash or a quick restart, a
-    duplicate registration is normal, until the broker's earlier session has expired.
+    A broker with this id is still registered. That is normal right after a crash or a quick restart: wait until its
+    earlier session has expired, and start it again if it has exited. If it lasts, another running broker has the same
+    id.
 
 - terms: [process.roles, zookeeper.connect]
   messages:
     - "Missing required configuration \"zookeeper.connect\""
     - "Missing required configuration \"process.roles\""
     - "appears to be for a legacy cluster"
-    - "zookeeper-server-start.sh: No such file"
-    - "NoSuchFileException … config/kraft/server.properties"
-    - "config/kraft/server.properties: No such file"
   lessons: [kafka/own-project, kafka/kraft-migration]
   text: >-
     A broker runs either with ZooKeeper, set by `zookeeper.connect`, or with KRaft, set by `process.roles` and
     `node.id`. Kafka 4 has only KRaft, and no ZooKeeper scripts, so older tutorials and Compose files fail with it. The
     KRaft sample is `config/server.properties` in Kafka 4, and in `config/kraft` in Kafka 3.
+
+- terms: ["config/kraft/server.properties"]
+  messages:
+    - "zookeeper-server-start.sh: No such file"
+    - "NoSuchFileException … config/kraft/server.properties"
+    - "config/kraft/server.properties: No such file"
+  lessons: [kafka/own-project, kafka/kraft-migration]
+  text: >-
+    Kafka 4 has neither ZooKeeper's scripts nor the folder `config/kraft`, which older tutorials use. Skip ZooKeeper,
+    and use `config/server.properties`. With Kafka 3, check that you are in the unpacked folder.
 
 - terms: [listener.security.protocol.map, inter.broker.listener.name, controller.listener.names]
   messages:
@@ -1175,20 +1220,37 @@
 
 - terms: [controller.quorum.voters, controller.quorum.bootstrap.servers]
   messages:
-    - "unable to register with the controller quorum"
     - "Unable to register the broker because the RPC got timed out"
-    - "the loader is still catching up"
     - "Unable to send a heartbeat because"
-    - "while waiting for the controller to acknowledge"
     - "RaftManager … may not be available"
-    - "must be included in the set of voters"
   lessons: [kafka/kraft-quorum]
   text: >-
     A KRaft node needs an active controller, and electing one takes a majority of the controllers. Such messages are
     normal while nodes start, or a controller restarts. If they last, check that the controllers run, and that
     `controller.quorum.voters` or `controller.quorum.bootstrap.servers` has the address of each one's controller
-    listener. A voter's id must be its `node.id`. If a controller refuses a broker, an earlier line of the broker's log
-    has the error.
+    listener.
+
+- terms: ["unable to register with the controller quorum"]
+  messages: ["unable to register with the controller quorum", "while waiting for the controller to acknowledge"]
+  lessons: [kafka/kraft-quorum]
+  text: >-
+    The broker has given up its start before an active controller accepted it. Earlier lines of its log say whether it
+    could not connect, or was refused, for example for its cluster id. Check that a majority of the controllers runs,
+    and that the broker has their addresses.
+
+- terms: ["must be included in the set of voters"]
+  messages: ["must be included in the set of voters"]
+  lessons: [kafka/kraft-quorum]
+  text: >-
+    This node has the role `controller`, but its `node.id` is not in `controller.quorum.voters`. Correct the id, or set
+    `process.roles=broker` if it is not meant to vote. All nodes must have the same list of voters.
+
+- terms: ["the loader is still catching up"]
+  messages: ["the loader is still catching up"]
+  lessons: [kafka/kraft-quorum]
+  text: >-
+    The node has not yet read the whole metadata log, which is normal during a start. If it never learns the high water
+    mark, it cannot reach an active controller: check that a majority of them runs, and their addresses.
 
 - terms: [NotControllerException]
   messages: ["Performing controller activation", "Renouncing the leadership"]
@@ -1219,12 +1281,9 @@
 - terms: [KafkaStorageException]
   messages:
     - "Shutdown broker because all log dirs"
-    - "because it is being used by another process"
-    - "另一个程序正在使用此文件"
     - "Error while renaming dir for"
     - "Stopping serving logs in dir"
     - "Failed to clean up log for"
-    - "AccessDeniedException … -delete"
   symptoms:
     - "ERROR … LogDirFailureChannel"
     - "Error while creating log for"
@@ -1236,6 +1295,14 @@
     A broker stops using a folder of `log.dirs` after a file error, and shuts down if none is left. Check the free space
     and the permissions, and search for the first `IOException` in its log. On Windows, deleting a topic or an old
     segment can fail because its files are open: run Kafka in WSL 2 or a container.
+
+- terms: ["being used by another process"]
+  messages: ["because it is being used by another process", "另一个程序正在使用此文件", "AccessDeniedException … -delete"]
+  lessons: [kafka/own-project]
+  text: >-
+    Windows refuses to rename or delete a file that is open, often in the broker itself. So deleting a topic or an old
+    segment can shut a broker down. Run Kafka in WSL 2 or a container. On another system, check the folder's
+    permissions.
 
 - terms: [log.dirs]
   messages: ["is not in the form of topic-partition"]
@@ -1304,18 +1371,36 @@
     second call does nothing.
 
 - terms: [SaslAuthenticationException, UnsupportedSaslMechanismException, IllegalSaslStateException, security.protocol, sasl.mechanism, sasl.jaas.config]
-  messages:
-    - "Invalid username or password"
-    - "during SASL handshake"
-    - "entry in the JAAS configuration"
-    - "due to invalid credentials"
-    - "No serviceName defined in either JAAS"
+  messages: ["during SASL handshake"]
   symptoms: ["failed authentication due to", "Failed authentication with"]
   lessons: [kafka/listeners]
   text: >-
-    A client's `security.protocol` and `sasl.mechanism` must match the listener that it connects to, and
-    `sasl.jaas.config` holds its login. Tools read these from a file, which most take as `--command-config`. The
-    broker's log says why it refused a login. This course does not cover SASL.
+    A login needs the listener's `security.protocol` and `sasl.mechanism`, and valid credentials in `sasl.jaas.config`.
+    Tools read these from a file, which most take as `--command-config`. The broker's log says why it refused a login.
+    This course does not cover SASL.
+
+- terms: ["Invalid username or password"]
+  messages: ["Invalid username or password", "due to invalid credentials"]
+  lessons: [kafka/listeners]
+  text: >-
+    The broker does not accept the credentials in the client's `sasl.jaas.config`. For PLAIN, compare them with the
+    broker's `user_NAME` entries. For SCRAM, `kafka-configs --describe --entity-type users` shows whether the user
+    exists for that mechanism.
+
+- terms: ["JAAS configuration"]
+  messages: ["entry in the JAAS configuration"]
+  lessons: [kafka/listeners]
+  text: >-
+    This client or broker is set to use SASL, but has no login configuration. Set `sasl.jaas.config`, on a broker with
+    the prefix of its listener and mechanism. Or give `-Djava.security.auth.login.config` a file with the section that
+    the message names.
+
+- terms: [sasl.kerberos.service.name]
+  messages: ["No serviceName defined in either JAAS"]
+  lessons: [kafka/listeners]
+  text: >-
+    The default SASL mechanism is Kerberos, which needs `sasl.kerberos.service.name`. If you meant PLAIN or SCRAM, set
+    `sasl.mechanism` instead.
 
 - terms: ["terminated during authentication"]
   messages: ["terminated during authentication"]
@@ -1395,7 +1480,7 @@
   symptoms: ["FileNotFoundException", "USAGE: … [-daemon] … properties"]
   lessons: [kafka/own-project, zookeeper/install]
   text: >-
-    A file is missing or cannot be opened. Kafka's start script needs the path of a configuration, as in
+    A file is missing, cannot be opened, or was not named. Kafka's start script needs the path of a configuration, as in
     `bin/kafka-server-start.sh config/server.properties`, and a relative path begins at the current folder. If a data
     file is missing, check whether the data folder is in `/tmp`, which the system cleans up.
 
@@ -1600,18 +1685,19 @@
     port, the machine does not have the address, or the host name cannot be resolved.
 
 - terms: ["Connection refused"]
-  symptoms:
-    - "Connection refused"
-    - "java.net.ConnectException"
-    - "拒绝连接"
-    - "No route to host"
-    - "没有到主机的路由"
-    - "connect timed out"
+  symptoms: ["Connection refused", "java.net.ConnectException", "拒绝连接"]
   lessons: [zookeeper/missing-server, kafka/listeners]
   text: >-
     A refused connection means that nothing listens at that address: the server is down, or uses another port or
-    interface. That is normal while it restarts. A timeout or "No route to host" suggests a firewall or a wrong host.
-    Try `nc -vz HOST PORT` from the client's machine. In a container, `localhost` is the container itself.
+    interface. That is normal while it restarts. Try `nc -vz HOST PORT` from the client's machine. In a container,
+    `localhost` is the container itself.
+
+- terms: ["No route to host"]
+  symptoms: ["No route to host", "没有到主机的路由", "connect timed out"]
+  lessons: [zookeeper/missing-server, kafka/listeners]
+  text: >-
+    The connection did not reach the server: a firewall blocks the port, the machine is down, or the address is wrong.
+    Try `nc -vz HOST PORT` from the client's machine. Open that port instead of turning the firewall off.
 
 - terms: ["Connection reset"]
   symptoms: ["Connection reset", "Broken pipe", "远程主机强迫关闭", "连接被对方重设", "forcibly closed by the remote host"]
@@ -1664,12 +1750,18 @@
     and tools, and old releases use options that a new Java refuses.
 
 - terms: ["The input line is too long"]
-  messages: ["The input line is too long", "输入行太长", "'wmic' is not recognized", "'wmic' 不是内部"]
+  messages: ["The input line is too long", "输入行太长"]
   lessons: [kafka/own-project]
   text: >-
     Kafka's Windows scripts put every jar's path on one command line, which has a limit. Move Kafka to a short path such
-    as `C:\kafka`. If the start script fails because Windows has no `wmic`, set `KAFKA_HEAP_OPTS` to `-Xmx1G` first. WSL
-    2 avoids both problems.
+    as `C:\kafka`.
+
+- terms: [wmic]
+  messages: ["'wmic' is not recognized", "'wmic' 不是内部"]
+  lessons: [kafka/own-project]
+  text: >-
+    Kafka's start script chooses a heap size with `wmic`, which this Windows lacks. It skips that step if you first set
+    `KAFKA_HEAP_OPTS`, for example to `-Xmx1G`.
 
 - terms: ["command not found"]
   symptoms:
@@ -1678,7 +1770,6 @@
     - "不是内部或外部命令"
     - "未找到命令"
     - ".sh: No such file"
-    - "Syntax error: \"(\" unexpected"
     - "executable file not found"
   lessons: [zookeeper/own-project, kafka/own-project]
   text: >-
@@ -1686,6 +1777,12 @@
     `bin/kafka-topics.sh`, and not through `sh`. Some packages leave out `.sh`. On Windows, use ZooKeeper's `.cmd`
     files, and Kafka's `.bat` files in `bin\windows`. Inside `zkCli.sh`, the message means an unknown command, and
     `help` lists the known ones.
+
+- terms: ["Syntax error unexpected"]
+  symptoms: ["Syntax error: \"(\" unexpected"]
+  lessons: [zookeeper/own-project, kafka/own-project]
+  text: >-
+    A script that needs Bash was run with `sh`. Call it directly, as in `bin/zkServer.sh start`, or with `bash`.
 
 - terms: [NoClassDefFoundError, ClassNotFoundException, NoSuchMethodError, NoSuchFieldError]
   messages: ["package org.apache … does not exist"]
@@ -1711,20 +1808,31 @@
     Log4j also needs a configuration file.
 
 - terms: [OutOfMemoryError, KAFKA_HEAP_OPTS, ZK_SERVER_HEAP]
-  messages:
-    - "Cannot allocate memory"
-    - "insufficient memory for the Java Runtime"
-    - "Could not reserve enough space"
-    - "Java heap space"
-    - "IOException: Map failed"
-    - "Native memory allocation"
-    - "os::commit_memory"
+  messages: ["Java heap space"]
   lessons: [kafka/own-project, zookeeper/install]
   text: >-
     The JVM has run out of memory: either its heap is full, or the machine cannot provide more. A larger heap helps only
     in the first case. Both servers allow about 1 GB; change that with `KAFKA_HEAP_OPTS` or `ZK_SERVER_HEAP`. A Kafka
-    client that fails at once may be using a TLS port without `security.protocol`. "Map failed" suggests a 32-bit Java
-    or a low `vm.max_map_count`.
+    client that fails at once may be using a TLS port without `security.protocol`.
+
+- terms: ["Cannot allocate memory"]
+  messages:
+    - "Cannot allocate memory"
+    - "insufficient memory for the Java Runtime"
+    - "Could not reserve enough space"
+    - "Native memory allocation"
+    - "os::commit_memory"
+  lessons: [kafka/own-project, zookeeper/install]
+  text: >-
+    The operating system has refused the JVM more memory. Check `free -m`, and that Java is a 64-bit one. On a small
+    machine, lower the heap with `KAFKA_HEAP_OPTS` or `ZK_SERVER_HEAP`. If memory is free, check `vm.max_map_count`.
+
+- terms: [vm.max_map_count]
+  messages: ["IOException: Map failed", "OutOfMemoryError: Map failed"]
+  lessons: [kafka/retention]
+  text: >-
+    A broker maps its index files into memory, which fails at the limit `vm.max_map_count`, or when a 32-bit Java runs
+    out of addresses. Raise that limit, or use a 64-bit Java. A larger heap does not help.
 
 - terms: ["Too many open files"]
   messages: ["Too many open files", "打开的文件过多"]

@@ -55,6 +55,14 @@ class LookingUpTest extends AtThePrompt {
     }
 
     @Test
+    void anErrorIsFollowedByItsCauseAndASearch() {
+        dialogue.submit("throw new org.apache.zookeeper.KeeperException.NodeExistsException(\"/a\");");
+
+        assertThat(screen.text())
+                .containsSubsequence("The znode already exists", "To read more, type: /search NodeExistsException");
+    }
+
+    @Test
     void anUnknownErrorIsCalledUnknown() {
         dialogue.submit("/search java.lang.IllegalStateException: the shop's session has no basket");
 
