@@ -19,6 +19,8 @@ public final class Standing {
     private final Map<String, Lesson> lessons = new LinkedHashMap<>();
     private final Map<String, String> positions = new LinkedHashMap<>();
     private final Map<String, Integer> failedCompilations = new HashMap<>();
+    private final Map<String, Integer> furthestSteps = new HashMap<>();
+    private final Map<String, Set<Long>> passedSeeds = new HashMap<>();
     private final Set<String> answersOpened = new HashSet<>();
     private final Set<String> extendedPasses = new HashSet<>();
     private final List<QuizAnswer> quizAnswers = new ArrayList<>();
@@ -72,8 +74,17 @@ public final class Standing {
                 .isPresent();
     }
 
+    /** The seeds of the attempts that have passed. */
+    Set<Long> passedSeeds(LessonId id) {
+        return Set.copyOf(passedSeeds.getOrDefault(id.toString(), Set.of()));
+    }
+
     public boolean hasPassedExtended(String id) {
         return extendedPasses.contains(id);
+    }
+
+    boolean hasReached(LessonId id, int step) {
+        return furthestSteps.getOrDefault(id.toString(), -1) >= step;
     }
 
     int failedCompilations(String id) {
@@ -106,11 +117,15 @@ public final class Standing {
         }
         if (entry.kind().equals("step")) {
             positions.remove(entry.lesson());
+            furthestSteps.merge(entry.lesson(), (int) number(entry.words(), 0), Math::max);
         } else if (entry.kind().equals("position")) {
             positions.put(entry.lesson(), entry.words());
         }
         if (entry.kind().equals("path")) {
             followsCorePath = entry.words().equals("core");
+        }
+        if (entry.kind().equals("checked") && entry.words().startsWith("pass")) {
+            passedSeeds.computeIfAbsent(entry.lesson(), any -> new HashSet<>()).add(was.seed());
         }
         if (entry.kind().equals("extended") && entry.words().equals("pass")) {
             extendedPasses.add(entry.lesson());

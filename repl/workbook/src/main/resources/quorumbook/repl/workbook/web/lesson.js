@@ -1,11 +1,11 @@
 // @ts-check
-// Runs the lesson's examples, follows its links, and scrolls to the part that is being read.
+// Runs the lesson's examples, and scrolls to the part that is being read.
 
 import { byId, hasChanged, onUpdate, workbook } from './page.js';
 import { send } from './send.js';
 
 /**
- * The example whose output is kept in sight, until the learner scrolls.
+ * The example or prediction whose output is kept in sight, until the learner scrolls.
  * @type {HTMLElement | undefined}
  */
 let followed;
@@ -67,24 +67,13 @@ for (const name of ['wheel', 'pointerdown', 'keydown']) {
   byId('lesson').addEventListener(name, () => { followed = undefined; }, { passive: true });
 }
 
-// A link to another lesson opens it in the workbook, and the browser's Back button returns to the part that had the link.
-document.addEventListener('click', event => {
-  const link = event.target instanceof Element ? event.target.closest('a') : null;
-  if (link && link.origin !== location.origin) link.target = '_blank';
-  const lesson = link?.getAttribute('href')?.match(/^#([\w-]+\/[\w-]+)$/)?.[1];
-  if (!lesson) return;
-  event.preventDefault();
-  link?.closest('dialog')?.close();
-  const [track, name, , step] = (workbook.place ?? '').split('/');
-  if (lesson === `${track}/${name}`) return;
-  history.replaceState(byId('lesson').hidden ? null : `${track}/${name} ${Number(step) + 1}`, '');
-  history.pushState(lesson, '');
-  send(`/goto ${lesson}`, 'clicked');
-});
+byId('lesson').addEventListener('submit', ({ target }) => { followed = /** @type {HTMLElement} */ (target); });
 
-window.addEventListener('popstate', ({ state }) => {
-  if (state) send(`/goto ${state}`, 'clicked');
-});
+/** @param {HTMLElement} block the next example or question is shown too, if there is room for both */
+function showOutput(block) {
+  if (block.nextElementSibling?.matches('.example, .prediction')) block.nextElementSibling.scrollIntoView({ block: 'nearest' });
+  block.lastElementChild?.scrollIntoView({ block: 'nearest' });
+}
 
 onUpdate(() => {
   if (hasChanged('part', workbook.place)) {
@@ -92,5 +81,5 @@ onUpdate(() => {
     // The same update may change the view, and with it the width of the text.
     requestAnimationFrame(showCurrentPart);
   }
-  if (hasChanged('example', followed?.clientHeight)) followed?.lastElementChild?.scrollIntoView({ block: 'nearest' });
+  if (hasChanged('example', `${followed?.id} ${followed?.clientHeight}`) && followed) showOutput(followed);
 });
