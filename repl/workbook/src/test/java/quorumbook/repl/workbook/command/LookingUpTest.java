@@ -2,6 +2,9 @@ package quorumbook.repl.workbook.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +63,16 @@ class LookingUpTest extends AtThePrompt {
 
         assertThat(screen.text())
                 .containsSubsequence("The znode already exists", "To read more, type: /search NodeExistsException");
+    }
+
+    @Test
+    void anErrorInAnEarlierInputsOutputIsNotExplained() throws IOException {
+        Path log = Files.writeString(folder.resolve("old.txt"), "KeeperErrorCode = NoNode for /a\n");
+
+        dialogue.submit("cat '" + log + "'");
+        dialogue.submit("40 + 2");
+
+        assertThat(screen.text()).containsSubsequence("NoNode for /a", "42").doesNotContain("To read more");
     }
 
     @Test
