@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.kit.Causes;
+import quorumbook.labs.kit.Drill;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.attempt.command.InputDispatcher;
@@ -52,5 +54,12 @@ class DrillIT extends AtThePrompt {
         assertThat(workbook.session().attempt().cluster()).isNotSameAs(first);
         InputDispatcher.forSubmission(workbook.session()).submitAll(saved);
         assertThat(workbook.session().check().outcome()).isEqualTo(Verdict.Outcome.PASS);
+
+        // The cause after this attempt's is the solved one.
+        long solved = workbook.session().given().seed();
+        workbook.navigator().open(DRILL, solved - 1, 0);
+        dialogue.submit("/retry");
+        Causes causes = ((Drill) workbook.session().lab()).causes();
+        assertThat(causes.drawnBy(workbook.session().given().seed())).isEqualTo(causes.drawnBy(solved + 1));
     }
 }
