@@ -18,7 +18,6 @@ import org.junit.jupiter.api.TestFactory;
 import quorumbook.labs.Lab;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.io.AtomicFiles;
-import quorumbook.labs.kit.Drill;
 import quorumbook.labs.kit.Project;
 import quorumbook.labs.kit.RequiredMethods;
 import quorumbook.lessons.LessonId;
@@ -107,9 +106,8 @@ class PointsIT {
         return Answers.wrong(lab).stream()
                 .filter(wrong -> POINTS_OF_WRONG_ANSWERS.containsKey(wrong.id()))
                 .map(wrong -> {
-                    String draw = lab.isForOneDraw()
-                            ? "// %s, answered for draw %d\n".formatted(lab.id(), wrong.seed())
-                            : "";
+                    String draw =
+                            lab.isForOneDraw() ? "// %s, answered for draw %d\n".formatted(lab.id(), wrong.seed()) : "";
                     return new Submission(
                             lab, wrong.name(), draw + wrong.text(), POINTS_OF_WRONG_ANSWERS.get(wrong.id()));
                 });

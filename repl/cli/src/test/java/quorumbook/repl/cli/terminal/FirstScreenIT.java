@@ -25,7 +25,8 @@ class FirstScreenIT {
             run(tmux, "/next", "/kill leader", "zk set /order shipped");
             tmux.see(
                     "a refused write",
-                    rows -> rows.stream().anyMatch(row -> row.matches("No server of .*|.*Session expired.*")));
+                    rows -> rows.stream()
+                            .anyMatch(row -> row.matches("No server has accepted .*|.*Session expired.*")));
             see(tmux.enter("/kill leader"), "No server is the leader now.");
             tmux.enter("/exit");
             assertThat(Eventually.holds(TIMEOUT, tmux::hasEnded)).isTrue();

@@ -343,7 +343,7 @@ public final class ZkTool implements AutoCloseable {
         boolean isOfTheLab = Stream.of(addresses.split(",")).anyMatch(tried.addresses()::contains);
         output.err(Texts.of(
                 isOfTheLab
-                        ? "No server of {0} has taken the session within {1} s. A majority of the servers must run;"
+                        ? "No server has accepted the client within {1} s. A majority of the servers must run;"
                                 + " /cluster shows which do.\n"
                         : "No server of {0} has taken the session within {1} s. That is not a server of this lab; zk"
                                 + " connect returns to the lab.\n",
