@@ -48,7 +48,7 @@ class RubricTest {
         assertThat(points.earned()).isEqualTo(of("0.00"));
         assertThat(points.capped())
                 .hasValueSatisfying(why ->
-                        assertThat(why).contains("at most 0.00 of 10.00 points").contains("'kept'"));
+                        assertThat(why).contains("at most 0.00 of 10.00 points").contains("(kept)"));
     }
 
     @Test
@@ -87,7 +87,7 @@ class RubricTest {
         assertThat(points.checks()).extracting(CheckPoints::earned).containsExactly(of("1.25"), of("1.25"), of("0.00"));
         assertThat(points.capped())
                 .hasValueSatisfying(why ->
-                        assertThat(why).contains("at most 2.50 of 10.00 points").contains("'safe'"));
+                        assertThat(why).contains("at most 2.50 of 10.00 points").contains("(safe)"));
     }
 
     @Test
