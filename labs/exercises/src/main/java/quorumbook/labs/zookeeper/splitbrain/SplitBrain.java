@@ -75,7 +75,8 @@ public final class SplitBrain extends Exercise {
                 .parts(
                         "five-servers-vote",
                         ServerLists.ALL,
-                        (e, server) -> ServerLists.after(e).of(server).equals(ServerLists.ALL)));
+                        (e, server) -> addedOne.passes(e)
+                                && ServerLists.after(e).of(server).equals(ServerLists.ALL)));
     }
 
     private static void setUp(Bench bench) throws Exception {

@@ -61,7 +61,8 @@ class PointsOnPagesTest {
         assertThat(pages.get(1))
                 .contains(">11.67 of 30.00 points<", ">5.00 of 20.00 points<", ">6.67 of 10.00 points<")
                 .contains(
-                        ">This work earns at most 5.00 of 20.00 points, whichever checks have passed", "(root-was-kept).<");
+                        ">This work earns at most 5.00 of 20.00 points, whichever checks have passed",
+                        "(root-was-kept).<");
     }
 
     @Test
@@ -70,7 +71,9 @@ class PointsOnPagesTest {
 
         assertThat(pages.get(0))
                 .contains("<span class=\"points\">0</span>", "title=\"6.67 of 20.00 points\">6.67</td>");
-        assertThat(pages.get(1)).contains(">This work earns at most 0.00 of 10.00 points", "This check has passed, but the broken rule");
+        assertThat(pages.get(1))
+                .contains(
+                        ">This work earns at most 0.00 of 10.00 points", "This check has passed, but the broken rule");
     }
 
     @Test
