@@ -17,7 +17,7 @@ import quorumbook.repl.file.Sha256;
 /** Chooses what one CI run tests on real servers. The same seed and the same changed files give the same choice. */
 final class LiveSample {
     /** For the model answers of changed exercises. */
-    static final int CHANGED_MODEL_SECONDS = 150;
+    static final int CHANGED_MODEL_SECONDS = 110;
 
     /** For the tests and answers that were changed, and for the other answers of a changed exercise. */
     static final int CHANGED_SECONDS = 90;
@@ -28,7 +28,7 @@ final class LiveSample {
     /** For the share that rotates. */
     static final Map<Kind, Integer> ROTATION_SECONDS = new TreeMap<>(Map.of(
             Kind.MODEL,
-            170,
+            100,
             Kind.ANSWER,
             40,
             Kind.EXTENDED,

@@ -147,7 +147,7 @@ class LiveSampleTest {
                 .isLessThanOrEqualTo(LiveSample.CHANGED_MODEL_SECONDS);
         assertThat(seconds(sample, test -> true, "") - seconds(sample, test -> true, "long"))
                 .as("the total that docs/testing.md states")
-                .isLessThanOrEqualTo(800);
+                .isLessThanOrEqualTo(690);
         assertThat(sample.changedButLeftOut()).isNotEmpty();
         LiveSample.ROTATION_SECONDS.forEach((kind, budget) -> assertThat(
                         seconds(sample, test -> test.kind() == kind, "rotation"))
