@@ -22,7 +22,8 @@ class EditorInBrowserIT extends PageInBrowser {
     @Test
     void findReachesALineThatIsNotDrawnAndSpeaksThePagesLanguage() throws Exception {
         type("/language zh");
-        openEditor("// a line\n".repeat(300) + "String word = \"needle\";\n" + "// a line\n".repeat(300));
+        String comments = "// a line\n".repeat(300);
+        openEditor("int first;\n" + comments + "String word = \"needle\";\n" + comments);
         assertThat(text("#editor")).doesNotContain("needle");
 
         clickOn(".cm-scroller");
