@@ -209,9 +209,9 @@ final class ZkToolIT {
     }
 
     @Test
-    void saysWhoDoesNotAnswerAndCanBeStopped() throws Exception {
+    void saysThatNoServerAnswersAndCanBeStopped() throws Exception {
         zk.connect("127.0.0.1:1");
-        assertThat(refused("ls /")).startsWith("No server of 127.0.0.1:1 has taken the session within 10 s.");
+        assertThat(refused("ls /")).startsWith("No server has accepted the client within 10 s.");
         AtomicReference<Thread> asking = new AtomicReference<>();
         CompletableFuture<Integer> running = running("ls /", asking);
         assertThat(Eventually.holds(Duration.ofSeconds(10), () -> asking.get() != null))
