@@ -50,7 +50,7 @@ public final class Part {
         return line;
     }
 
-    boolean isHelper() {
+    public boolean isHelper() {
         return line.isEmpty();
     }
 

@@ -36,7 +36,10 @@ final class ProgramMembers {
     private final Consumer<String> preload;
 
     /** The oldest first. Those of other exercises stay, as helpers. */
-    private final Map<Part, ProgramClass> members = new LinkedHashMap<>();
+    private final Map<ParsedInput, Origin> members = new LinkedHashMap<>();
+
+    /** It has only the name of the class, because a {@link Part} retains the javac that has parsed it. */
+    private record Origin(String className, boolean isHelper) {}
 
     /** Whether the learner's snippets may use a name that is not imported from its latest class. */
     private boolean hasChanged;
@@ -48,11 +51,11 @@ final class ProgramMembers {
     }
 
     Stream<ParsedInput> inputs() {
-        return members.keySet().stream().map(Part::input);
+        return members.keySet().stream();
     }
 
     boolean contains(Part part) {
-        return members.containsKey(part);
+        return members.containsKey(part.input());
     }
 
     /** Makes these parts definitions, in place of the snippets and members that they declare again. */
@@ -68,10 +71,10 @@ final class ProgramMembers {
                 .toList()
                 .forEach(each -> LearnerCode.drop(shell, each));
         members.entrySet()
-                .removeIf(old -> old.getValue() != owner
-                        && (old.getKey().input().isInitializerBlock()
-                                || declared.stream().anyMatch(old.getKey().input()::replaces)));
-        parts.forEach(each -> members.put(each, owner));
+                .removeIf(old -> !old.getValue().className().equals(owner.name())
+                        && (old.getKey().isInitializerBlock()
+                                || declared.stream().anyMatch(old.getKey()::replaces)));
+        parts.forEach(each -> members.put(each.input(), new Origin(owner.name(), each.isHelper())));
         hasChanged = true;
     }
 
@@ -106,7 +109,7 @@ final class ProgramMembers {
                 .filter(each -> isOwnImport(each) && each.name().equals(name))
                 .toList()
                 .forEach(each -> LearnerCode.drop(shell, each));
-        return members.keySet().removeIf(each -> each.input().names().contains(name));
+        return members.keySet().removeIf(each -> each.names().contains(name));
     }
 
     void clear() {
@@ -146,13 +149,13 @@ final class ProgramMembers {
     /** Types are always imported, because JShell writes their plain names when it declares a variable for a value. */
     private void importAll(Predicate<String> isMentioned) {
         Map<String, String> byKey = new LinkedHashMap<>();
-        members.forEach((part, owner) -> {
-            for (Declaration each : part.input().declarations()) {
+        members.forEach((member, owner) -> {
+ for (Declaration each : member.declarations()) {
                 if (each.kind() == Declaration.Kind.TYPE) {
-                    byKey.put(TYPE + each.name(), "import %s.%s;".formatted(owner.name(), each.name()));
+                    byKey.put(TYPE + each.name(), "import %s.%s;".formatted(owner.className(), each.name()));
                 } else if (isMentioned.test(each.name())) {
                     byKey.put(
-                            each.name(), "import static %s.%s;".formatted(PromptFacade.of(owner.name()), each.name()));
+                            each.name(), "import static %s.%s;".formatted(PromptFacade.of(owner.className()), each.name()));
                 }
             }
         });

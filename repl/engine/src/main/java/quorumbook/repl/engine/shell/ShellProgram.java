@@ -37,8 +37,7 @@ final class ShellProgram {
     private final DeclarationLog log;
     private final ProgramMembers members;
 
-    /** Threads may still run the code of any of them. */
-    private final List<ProgramClass> classes = new ArrayList<>();
+    
 
     /** The parts whose inputs have not been evaluated yet. */
     private final Set<Part> pending = new HashSet<>();
@@ -93,7 +92,7 @@ final class ShellProgram {
         List<ClassFile> files = compiled.classFiles(clients);
         sources.addToClassPath(files);
         control.loadProgram(files.stream().collect(Collectors.toMap(ClassFile::binaryName, ClassFile::bytes)));
-        classes.add(compiled);
+        
         members.add(compiled.members(), compiled);
         compiled.members().forEach(each -> log.add(each.text(), new Result.Done(each.text())));
         compiled.rejections().forEach((part, rejection) -> log.add(part.text(), rejection));
@@ -212,9 +211,7 @@ final class ShellProgram {
     }
 
     Optional<SnippetLine> line(String className, int line) {
-        return classes.stream()
-                .flatMap(each -> each.line(className, line).stream())
-                .findFirst();
+        return latest.compiled().flatMap(each -> each.line(className, line));
     }
 
     List<Result.Rejected> errorsIn(int release) {
@@ -227,7 +224,7 @@ final class ShellProgram {
     void clear() {
         latest = ProgramJavac.Outcome.NO_CLASS;
         pending.clear();
-        classes.clear();
+        
         members.clear();
         sources.clearProgramClasses();
     }
