@@ -104,7 +104,8 @@ class RecordedGradesTest {
         Report report = Report.of(answer.lab(), Answers.recording(answer).run().history());
         AttemptResult result = RESULTS.judged(
                 Paper.of(answer.name(), answer.exercise(), answer.text(), answer.seed()),
-                new Examined(report, "", new TreeMap<>(), List.of(), Duration.ZERO, Spent.nothing(), Map.of()),
+                new Examined(
+                        report, "", new TreeMap<>(), List.of(), List.of(), Duration.ZERO, Spent.nothing(), Map.of()),
                 false);
         assertThat(result.verdict()).as(answer.id()).isEqualTo(answer.isRight() ? Outcome.PASS : Outcome.FAIL);
         return ResultJson.read(ResultJson.write(result));

@@ -116,7 +116,8 @@ class TranslationsTest {
     private static Scored score(Answer answer, Report report) {
         AttemptResult result = RESULTS.judged(
                 Paper.of(answer.name(), answer.exercise(), answer.text(), answer.seed()),
-                new Examined(report, "", new TreeMap<>(), List.of(), Duration.ZERO, Spent.nothing(), Map.of()),
+                new Examined(
+                        report, "", new TreeMap<>(), List.of(), List.of(), Duration.ZERO, Spent.nothing(), Map.of()),
                 false);
         Declared declared = Declared.of(answer.lab());
         return Rubric.plain(Map.of(result.exercise(), declared)).scored(result);

@@ -1,6 +1,7 @@
 package quorumbook.agent;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -8,7 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.WeakHashMap;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -28,7 +29,9 @@ import quorumbook.agent.worker.WorkerLogs;
 
 /** The learner's {@code admin}, and producers and consumers of text that know the lab's brokers. */
 public final class GivenKafka {
-    private static final List<AutoCloseable> OPEN = new CopyOnWriteArrayList<>();
+    /** Weak, because nothing tells when the learner closes a producer. */
+    private static final Set<AutoCloseable> OPEN =
+            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
     private static volatile Map<String, Integer> limits = Map.of();
 
@@ -120,7 +123,7 @@ public final class GivenKafka {
             ProgramResources.track(client);
         }
         Given.kafkaOpened(() -> {
-            OPEN.forEach(GivenKafka::close);
+            List.copyOf(OPEN).forEach(GivenKafka::close);
             OPEN.clear();
         });
         return client;

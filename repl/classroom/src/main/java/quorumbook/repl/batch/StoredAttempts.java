@@ -7,11 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import quorumbook.labs.Report;
 import quorumbook.labs.history.History;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.engine.advice.ProgramWarnings;
+import quorumbook.repl.engine.program.TrialLine;
 import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.report.Stored;
@@ -100,7 +102,8 @@ public record StoredAttempts(Store store, Book book, Map<String, String> refusal
                 .lab(LessonId.of(result.exercise()))
                 .filter(any -> !book.translator().isEnglish())
                 .stream()
-                .flatMap(lab -> ProgramWarnings.notes(submission, lab).stream())
+                .flatMap(lab -> Stream.concat(
+                        ProgramWarnings.notes(submission, lab).stream(), TrialLine.possibleNotes(submission)))
                 .filter(note::equals)
                 .findFirst()
                 .orElseGet(() -> LimitNotes.translatable(note, submission, Limits.of(receipt)));

@@ -1,31 +1,93 @@
 package quorumbook.agent.instrument;
 
-import java.lang.ref.SoftReference;
+import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.Timer;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import quorumbook.agent.protocol.GeneratedNames;
 
-/** The clients, executors and shutdown hooks that one snippet has created, on its own thread or on those that it has started. */
+/** The threads, executors, clients and shutdown hooks that the learner's code has created at the prompt. */
 public final class ProgramResources {
-    private static final ThreadLocal<ProgramResources> OF_THREAD = new InheritableThreadLocal<>();
+    private static final ThreadLocal<ThreadGroup> SNIPPET = new InheritableThreadLocal<>();
 
     /** Is initialized once in each thread that runs the learner's code. */
     private static final ThreadLocal<Boolean> IS_TRACKED = ThreadLocal.withInitial(() -> {
-        track(Thread.currentThread());
+        if (Thread.currentThread().getClass().getName().endsWith("VirtualThread")) {
+            track(Thread.currentThread());
+        }
         return true;
     });
 
-    // Soft, so that a loop which opens and closes clients does not fill the heap.
-    private final Queue<SoftReference<Object>> created = new ConcurrentLinkedQueue<>();
+    // Both guarded by the class.
+    private static final Map<Object, Resource> ALL = new IdentityHashMap<>();
+    private static int sizeAfterPruning;
 
-    public ProgramResources() {}
-
-    /** Called by the learner's instrumented classes. A thread is a shutdown hook, or has run their code. */
-    public static void track(Object resource) {
-        ProgramResources resources = OF_THREAD.get();
-        if (resources != null) {
-            resources.created.add(new SoftReference<>(resource));
+    /**
+     * @param snippet the thread group of the snippet that has created it, on its own thread or on one that it has started
+     * @param creators the owners of the code that was on the stack then; see {@link GeneratedNames#ownerOf}
+     */
+    public record Resource(Object value, @Nullable ThreadGroup snippet, Set<String> creators, AtomicBoolean isClosed) {
+        /** Whether it would keep a program of its own from ending. */
+        public boolean hasThreads() {
+            if (value instanceof Thread thread) {
+                return thread.isAlive();
+            }
+            return (value instanceof ExecutorService || value instanceof Timer) && !hasEnded();
         }
+
+        public boolean isActive() {
+            return hasThreads() || (value instanceof AutoCloseable && !hasEnded());
+        }
+
+        private boolean hasEnded() {
+            if (value instanceof Thread thread) {
+                return thread.getState() == Thread.State.TERMINATED;
+            }
+            return value instanceof ExecutorService executor ? executor.isTerminated() : isClosed.get();
+        }
+    }
+
+    private ProgramResources() {}
+
+    /** Called by the learner's instrumented classes. A thread that is never started is a shutdown hook. */
+    public static void track(Object value) {
+        boolean isWorkerJvm = CodeVersions.started().isEmpty();
+        if (!isWorkerJvm) {
+            Set<String> creators = ownersOn(Thread.currentThread());
+            if (value instanceof ProgramInstances.Reference instance) {
+                creators = Set.of(GeneratedNames.ownerOf(instance.type().getName()));
+            }
+            add(new Resource(value, SNIPPET.get(), creators, new AtomicBoolean()));
+        }
+    }
+
+    private static synchronized void add(Resource resource) {
+        // A loop that opens and closes clients must not fill the heap.
+        if (ALL.size() > 2 * sizeAfterPruning) {
+            ALL.values().removeIf(Resource::hasEnded);
+            sizeAfterPruning = ALL.size();
+        }
+        ALL.putIfAbsent(resource.value(), resource);
+    }
+
+    /** Called with the receiver of each method named {@code start}. */
+    public static void starting(Object receiver) {
+        if (receiver instanceof Thread) {
+            track(receiver);
+        }
+    }
+
+    /** Called with the receiver of each method named {@code close} or {@code cancel}. */
+    public static synchronized void closing(Object receiver) {
+        Optional.ofNullable(ALL.get(receiver)).ifPresent(each -> each.isClosed().set(true));
     }
 
     /** Called at the start of each of the learner's methods, because the JDK has no list of virtual threads. */
@@ -33,34 +95,24 @@ public final class ProgramResources {
         var unused = IS_TRACKED.get();
     }
 
-    public void trackThisThread() {
-        OF_THREAD.set(this);
+    /** What this thread and its descendants create belongs to the snippet that it runs. */
+    public static void beginSnippet() {
+        SNIPPET.set(Thread.currentThread().getThreadGroup());
     }
 
-    /** Tells whether there were any. */
-    public boolean wakeUpConsumers() {
-        boolean any = false;
-        for (AutoCloseable client : all(AutoCloseable.class)) {
-            any |= wakeUp(client);
-        }
-        return any;
+    /** The owners of the learner's code that the thread is running. */
+    public static Set<String> ownersOn(Thread thread) {
+        return Stream.of(thread.getStackTrace())
+                .filter(frame -> "learner".equals(frame.getClassLoaderName()))
+                .map(frame -> GeneratedNames.ownerOf(frame.getClassName()))
+                .collect(Collectors.toSet());
     }
 
-    /** By reflection, because Kafka's two kinds of consumer share no interface. */
-    private static boolean wakeUp(AutoCloseable client) {
-        try {
-            client.getClass().getMethod("wakeup").invoke(client);
-            return true;
-        } catch (ReflectiveOperationException e) {
-            return false;
-        }
+    public static synchronized List<Resource> select(Predicate<Resource> wanted) {
+        return ALL.values().stream().filter(wanted).toList();
     }
 
-    public <T> List<T> all(Class<T> type) {
-        return created.stream()
-                .map(SoftReference::get)
-                .filter(type::isInstance)
-                .map(type::cast)
-                .toList();
+    public static synchronized void forget(Predicate<Resource> wanted) {
+        ALL.values().removeIf(wanted);
     }
 }

@@ -1,7 +1,6 @@
 /**
  * The methods that {@code repl.engine.instrument} makes the learner's classes call, in every agent JVM. The hooks that
- * only workers have are in {@code agent.worker} and {@code agent.trace}. The entries are the two classes, one for each
- * transformation.
+ * only workers have are in {@code agent.worker} and {@code agent.trace}. Each class is an entry.
  *
  * <p>Any thread of the learner's code calls them. They close nothing; {@code agent.snippet} closes the tracked
  * resources.

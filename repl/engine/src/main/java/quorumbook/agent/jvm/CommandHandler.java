@@ -57,6 +57,11 @@ final class CommandHandler {
                 case INVOKE_PROGRAM -> perform(snippets.program(Wire.readText(in), Wire.readText(in)));
                 case VALUE -> perform(snippets.value(Wire.readText(in), Wire.readText(in)));
                 case RUN -> perform(ToolRunner.task(Wire.readText(in), Wire.readList(in, Wire::readText), stdin));
+                case END_VERSION ->
+                    snippets.endVersion(Wire.readList(in, Wire::readText), Wire.readList(in, Wire::readText));
+                case END_SOURCES -> snippets.endSources(Wire.readList(in, Wire::readText));
+                case HAS_THREADS -> snippets.hasThreads();
+                case STOP_THREADS -> snippets.stopThreads();
                 case CONNECT -> connect(in);
                 case SESSION -> Payload.of(ReplyType.VALUE, Long.toString(Given.session()));
                 case OPEN_INSTANCE -> {

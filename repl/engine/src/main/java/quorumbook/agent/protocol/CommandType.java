@@ -31,5 +31,16 @@ public enum CommandType {
     /** Delay the ZooKeeper call that gets an instance's next reply, until its watchers have run: its id. */
     DELAY_RETURN,
     /** Make an instance's current report fail: its id. */
-    FAIL_REPORT
+    FAIL_REPORT,
+    /**
+     * End the code of all snippets and programs but the current ones: their classes, then all classes that must stay defined. The reply names the
+     * variables that hold an object of the ended code.
+     */
+    END_VERSION,
+    /** End the code of source files: their top-level classes. */
+    END_SOURCES,
+    /** Tell whether threads of earlier snippets still run. */
+    HAS_THREADS,
+    /** End those threads, and the clients of their snippets. */
+    STOP_THREADS
 }

@@ -16,6 +16,10 @@ public enum Notice {
     EXPIRED("zk: the session is over, and so is this client; /java restart opens another (Expired)"),
     OTHER_STATE("zk: {0}"),
     FOREIGN_ADDRESS("{0} is not a server of this lab. Use {1} as the address."),
+    PROGRAM_ENDED("The program that was running has been stopped, with its threads, clients and watchers."),
+    FIELDS_RESET("Your program's fields will be initialized again at its next use."),
+    VARIABLES_LOST(
+            "These variables have lost their values, because the code behind them was replaced: {0}. Declare them again."),
     CLIENTS_CLOSED("The clients that the stopped code created end with it."),
     CLIENT_NOT_CLOSED("A client of the stopped code could not be closed. /java restart ends it.");
 

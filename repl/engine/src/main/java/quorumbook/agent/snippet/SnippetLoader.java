@@ -6,14 +6,22 @@ import java.lang.reflect.Field;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import quorumbook.agent.instrument.CodeVersions;
+import quorumbook.agent.instrument.ProgramInstances;
 import quorumbook.agent.protocol.GeneratedNames;
+import quorumbook.agent.protocol.Notice;
 import quorumbook.agent.worker.WorkerInstance;
 
 /** Defines the learner's classes: the snippets that JShell compiled, and the source files that javac did. */
@@ -57,36 +65,94 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
         boolean onlyAdds = classes.size() > sources.size()
                 && sources.entrySet().stream()
                         .allMatch(each -> Arrays.equals(each.getValue(), classes.get(each.getKey())));
-        SnippetLoader next = onlyAdds ? this : new SnippetLoader(instance);
-        next.sources.putAll(classes);
-        if (!onlyAdds) {
-            next.snippets.putAll(snippets);
-            next.byWrittenName.putAll(byWrittenName);
-            snippets.keySet().forEach(name -> copyVariable(name, next));
+        if (onlyAdds) {
+            sources.putAll(classes);
+            clients.forEach(this::setClient);
+            return this;
         }
+        List<String> lost = namesOfVariables(variables(any -> true), this::hasDefinedClassOf);
+        if (!lost.isEmpty()) {
+            Notice.VARIABLES_LOST.send(String.join(", ", lost));
+        }
+        return successor(classes, any -> true);
+    }
+
+    /** The JVM unloads classes only with their loader. A new one can take over unless an object may still run the code of this one. */
+    SnippetLoader withOnly(Set<String> keptClasses) {
+        boolean isInUse = Stream.of(snippets, sources)
+                .flatMap(each -> each.entrySet().stream())
+                .anyMatch(each -> CodeVersions.started().contains(GeneratedNames.ownerOf(each.getKey()))
+                        && mayHaveObjects(each.getKey(), each.getValue()));
+        return isInUse ? this : successor(sources, name -> keptClasses.containsAll(GeneratedNames.mentionedIn(name)));
+    }
+
+    private static boolean mayHaveObjects(String className, byte[] classFile) {
+        return isClassOfSnippet(className)
+                ? new String(classFile, StandardCharsets.ISO_8859_1).contains("lambda$")
+                : !className.equals(WORKBOOK);
+    }
+
+    /** Not one that the snippet declares. */
+    private static boolean isClassOfSnippet(String className) {
+        Matcher snippet = SNIPPET.matcher(className);
+        return snippet.matches() && snippet.group(1) == null && !className.startsWith(GeneratedNames.PROGRAM_PREFIX);
+    }
+
+    /** An object of one of the learner's classes is not copied, since it would run the earlier code. A program's fields are initialized again. */
+    private SnippetLoader successor(Map<String, byte[]> nextSources, Predicate<String> isKept) {
+        SnippetLoader next = new SnippetLoader(instance);
+        next.sources.putAll(nextSources);
+        next.snippets.putAll(snippets);
+        next.snippets.keySet().removeIf(isKept.negate());
+        next.byWrittenName.putAll(byWrittenName);
+        next.byWrittenName.values().removeIf(isKept.negate());
+        variables(isKept).forEach((variable, value) -> {
+            if (!hasDefinedClassOf(value)) {
+                next.set(variable, value);
+            }
+        });
         clients.forEach(next::setClient);
         return next;
     }
 
-    /** An object of one of the learner's classes is not copied, since it would run the earlier code. */
-    private void copyVariable(String className, SnippetLoader next) {
-        Matcher snippet = SNIPPET.matcher(className);
-        Class<?> before = findLoadedClass(className);
-        // A program's fields are initialized again at their next use.
-        boolean isProgram = className.startsWith(GeneratedNames.PROGRAM_PREFIX);
-        if (before == null || isProgram || !snippet.matches() || snippet.group(1) != null) {
-            return;
-        }
-        try {
-            for (Field variable : before.getDeclaredFields()) {
-                variable.setAccessible(true);
-                Object value = variable.get(null);
-                if (value != null && !equals(value.getClass().getClassLoader())) {
-                    Field copy = next.loadClass(className).getDeclaredField(variable.getName());
-                    copy.setAccessible(true);
-                    copy.set(null, value);
+    private boolean hasDefinedClassOf(Object value) {
+        return equals(value.getClass().getClassLoader());
+    }
+
+    /** Without the results of expressions, such as {@code $1}. */
+    static List<String> namesOfVariables(Map<Field, Object> variables, Predicate<Object> hasValue) {
+        return variables.entrySet().stream()
+                .filter(each -> hasValue.test(each.getValue()))
+                .map(each -> each.getKey().getName())
+                .filter(name -> !name.startsWith("$"))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** The variables of the selected snippets that have a value. */
+    Map<Field, Object> variables(Predicate<String> isSelected) {
+        Map<Field, Object> values = new HashMap<>();
+        for (String name : snippets.keySet()) {
+            Class<?> snippet = isSelected.test(name) && isClassOfSnippet(name) ? findLoadedClass(name) : null;
+            try {
+                for (Field variable : snippet == null ? new Field[0] : snippet.getFields()) {
+                    variable.setAccessible(true);
+                    Optional.ofNullable(variable.get(null)).ifPresent(value -> values.put(variable, value));
                 }
+            } catch (ReflectiveOperationException | LinkageError e) {
+                // Its declaration uses a class that no longer exists.
+                continue;
             }
+        }
+        return values;
+    }
+
+    private void set(Field earlier, Object value) {
+        try {
+            Field variable = loadClass(earlier.getDeclaringClass().getName()).getField(earlier.getName());
+            variable.setAccessible(true);
+            variable.set(null, value);
         } catch (ReflectiveOperationException | LinkageError e) {
             // Its declaration uses a class that no longer exists.
             return;
@@ -112,7 +178,9 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
         if (actual == null) {
             throw new ClassNotFoundException(name);
         }
-        return loadClass(actual);
+        Class<?> found = loadClass(actual);
+        ProgramInstances.initializeWithoutWaiting(found.getNestHost());
+        return found;
     }
 
     @Override

@@ -2,10 +2,20 @@ package quorumbook.agent.snippet;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import quorumbook.agent.instrument.CodeVersions;
+import quorumbook.agent.instrument.ProgramResources;
+import quorumbook.agent.protocol.GeneratedNames;
+import quorumbook.agent.protocol.Notice;
 import quorumbook.agent.protocol.Payload;
 import quorumbook.agent.protocol.ReplyType;
 import quorumbook.agent.protocol.Wire;
@@ -60,6 +70,69 @@ public final class SnippetRunner {
 
     public byte[] loadSources(Map<String, byte[]> classes) {
         loader = loader.withSources(classes);
+        return Payload.done();
+    }
+
+    /** Returns the reply to {@code CommandType.END_VERSION}. */
+    public byte[] endVersion(List<String> current, List<String> kept) throws InterruptedException {
+        Set<String> ended = new HashSet<>(CodeVersions.started());
+        ended.removeIf(owner -> !GeneratedNames.isGenerated(owner));
+        current.stream().map(GeneratedNames::ownerOf).forEach(ended::remove);
+        Map<Field, Object> variables = loader.variables(current::contains);
+        end(ended, variables);
+        List<String> lost = SnippetLoader.namesOfVariables(variables, value -> isOwnedBy(ended, value));
+        loader = loader.withOnly(Set.copyOf(kept));
+        return Payload.of(ReplyType.VALUE, String.join(" ", lost));
+    }
+
+    public byte[] endSources(List<String> classes) throws InterruptedException {
+        end(Set.copyOf(classes), loader.variables(any -> true));
+        return Payload.done();
+    }
+
+    /** A client or an executor that a variable of the prompt holds stays open, such as a new {@code zk}. */
+    private static void end(Set<String> owners, Map<Field, Object> variables) throws InterruptedException {
+        Predicate<Object> staysOpen = resource -> !(resource instanceof Thread)
+                && !SnippetLoader.namesOfVariables(variables, resource::equals).isEmpty();
+        Shutdown shutdown = new Shutdown(
+                each -> !Collections.disjoint(each.creators(), owners) && !staysOpen.test(each.value()),
+                each -> !Collections.disjoint(ProgramResources.ownersOn(each), owners));
+        boolean wasRunning = shutdown.isAnythingRunning();
+        shutdown.askToEnd();
+        owners.forEach(CodeVersions::end);
+        var unused = shutdown.finish();
+        shutdown.releaseInstances();
+        for (Object value : variables.values()) {
+            wasRunning |= Watchers.remove(value, watcher -> isOwnedBy(owners, watcher));
+        }
+        if (wasRunning) {
+            Notice.PROGRAM_ENDED.send();
+        }
+    }
+
+    private static boolean isOwnedBy(Set<String> owners, Object value) {
+        return owners.contains(GeneratedNames.ownerOf(value.getClass().getName()));
+    }
+
+    /** The snippets that have returned, and whose threads still run. */
+    private static List<ThreadGroup> snippetsWithThreads() {
+        return ProgramResources.select(ProgramResources.Resource::hasThreads).stream()
+                .flatMap(each -> Stream.ofNullable(each.snippet()))
+                .distinct()
+                .toList();
+    }
+
+    public byte[] hasThreads() {
+        return Payload.of(
+                ReplyType.VALUE, Boolean.toString(!snippetsWithThreads().isEmpty()));
+    }
+
+    public byte[] stopThreads() throws InterruptedException {
+        Set<Notice> notices = EnumSet.noneOf(Notice.class);
+        for (ThreadGroup each : snippetsWithThreads()) {
+            notices.addAll(Shutdown.ofSnippet(each).finish());
+        }
+        notices.forEach(Notice::send);
         return Payload.done();
     }
 

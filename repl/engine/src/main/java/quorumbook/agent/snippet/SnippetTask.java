@@ -62,9 +62,13 @@ class SnippetTask extends StoppableTask {
         RemoteThrowable.write(out, unresolved.getStackTrace());
     }
 
-    /** Interrupts the thread first, and stops it by force if that was not enough. */
     @Override
     protected void requestStop(Thread running, int times) {
+        stop(running, times);
+    }
+
+    /** Interrupts the thread first, and stops it by force if that was not enough. */
+    static void stop(Thread running, int times) {
         running.interrupt();
         // More than once, since the learner's code may catch everything.
         if (times % ATTEMPTS_BETWEEN_STOPS == 1) {

@@ -3,8 +3,8 @@
  * quorumbook.agent.snippet.SnippetRunner}, and the other end is {@code repl.engine.shell}.
  *
  * <p>Runs in an agent JVM. The thread that executes commands calls it, and each snippet runs on a new thread named
- * {@code main}. A stopped {@code ProgramTask} closes what its snippet has opened; everything else stays until the JVM
- * ends.
+ * {@code main}. {@code Shutdown} closes what a stopped snippet or a replaced program has opened; everything else stays
+ * until the JVM ends.
  */
 @NullMarked
 package quorumbook.agent.snippet;

@@ -14,7 +14,8 @@ public abstract class StoppableTask {
     private volatile byte[] reply = new byte[0];
     private volatile boolean stopping;
     // The group keeps the threads that the learner's code starts apart from ours.
-    private final Thread thread = new Thread(new ThreadGroup("learner"), this::body, "main");
+    private final ThreadGroup group = new ThreadGroup("learner");
+    private final Thread thread = new Thread(group, this::body, "main");
     private final CountDownLatch started = new CountDownLatch(1);
 
     /** Computes the reply on the task's thread. */
@@ -32,7 +33,7 @@ public abstract class StoppableTask {
     protected abstract void requestStop(Thread running, int times);
 
     /** Called when the thread has ended after a stop, before the reply is sent. */
-    protected void afterStop(Thread ended) throws InterruptedException {}
+    protected void afterStop() throws InterruptedException {}
 
     /** Runs to its end and returns the reply. */
     public final byte[] run(ClassLoader loader) throws InterruptedException {
@@ -41,9 +42,13 @@ public abstract class StoppableTask {
         started.countDown();
         thread.join();
         if (stopping) {
-            afterStop(thread);
+            afterStop();
         }
         return reply.length > 0 ? reply : stopped();
+    }
+
+    protected final ThreadGroup group() {
+        return group;
     }
 
     protected final boolean isStopping() {

@@ -7,13 +7,18 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.cluster.Trouble;
+import quorumbook.labs.kit.RequiredMethods;
+import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.Output;
+import quorumbook.repl.engine.program.ProgramDraft;
 import quorumbook.repl.engine.snippet.LearnerJava;
+import quorumbook.repl.engine.tools.BackgroundJobs;
 import quorumbook.repl.engine.tools.Pipes;
-import quorumbook.repl.engine.tools.kafka.BackgroundJobs;
+import quorumbook.repl.engine.tools.kafka.ConsumerJob;
 import quorumbook.repl.engine.tools.kafka.KafkaTools;
 import quorumbook.repl.engine.tools.zookeeper.ZkFileTools;
 import quorumbook.repl.engine.tools.zookeeper.ZkTool;
+import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.Pipeline;
 import quorumbook.repl.input.ShellCommand;
 import quorumbook.repl.input.ZkFileLine;
@@ -34,7 +39,7 @@ public final class CommandLineTools {
         this.kafka = kafka;
         this.pipes = pipes;
         this.copies = copies;
-        this.jobs = new BackgroundJobs(screen, kafka::inAnotherJvm);
+        this.jobs = new BackgroundJobs(screen);
     }
 
     void connect(Attempt attempt) {
@@ -118,6 +123,22 @@ public final class CommandLineTools {
     /** For the prompt only: a job may write files of this machine. */
     public BackgroundJobs jobs() {
         return jobs;
+    }
+
+    /** Returns the job's number. */
+    public int startJob(Pipeline consumer) {
+        String brokers = connected.orElseThrow().cluster().bootstrapServers();
+        return jobs.start(consumer.command(), output -> ConsumerJob.of(consumer, brokers, kafka, output));
+    }
+
+    /** Runs these inputs of Java in a session of their own, and returns the job's number. */
+    public int startJob(String command, List<String> java) {
+        Connections cluster = connected.map(Reach::of).orElse(Connections.none());
+        Optional<ProgramDraft> program = connected
+                .map(Attempt::lab)
+                .filter(lab -> lab.programs() > 0)
+                .map(lab -> new ProgramDraft("", InputReader.write(java), RequiredMethods.ofAllChecks(lab), cluster));
+        return jobs.start(command, output -> new JavaJob(java, program, cluster, output));
     }
 
     private String withBrokerFiles(String command) {

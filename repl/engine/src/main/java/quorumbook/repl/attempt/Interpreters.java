@@ -19,6 +19,7 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.Output;
 import quorumbook.repl.engine.launch.ProcessLauncher;
+import quorumbook.repl.engine.program.DeclaredProgram;
 import quorumbook.repl.engine.program.ProgramDraft;
 import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.engine.result.Result;
@@ -33,6 +34,7 @@ import quorumbook.repl.engine.tools.kafka.KafkaTools;
 import quorumbook.repl.engine.tools.zookeeper.ZkTool;
 import quorumbook.repl.engine.worker.LearnerPrograms;
 import quorumbook.repl.engine.worker.WorkerJvmPool;
+import quorumbook.repl.input.MainMethod;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
@@ -184,7 +186,7 @@ public final class Interpreters implements AutoCloseable {
      *
      * @param text the program with its helpers, as in a submission
      */
-    public List<String> declareProgram(Lab lab, String fileName, String text) {
+    public DeclaredProgram declareProgram(Lab lab, String fileName, String text) {
         ProgramDraft draft =
                 new ProgramDraft(fileName, text, RequiredMethods.ofAllChecks(lab), Connections.ofShape(lab.cluster()));
         return runningJava(() -> openJava().declareProgram(draft));
@@ -254,10 +256,7 @@ public final class Interpreters implements AutoCloseable {
             connected = Optional.empty();
             programs.endAll();
             tools.disconnect();
-            java.ifPresent(open -> {
-                open.connect(Connections.none());
-                open.restart();
-            });
+            java.ifPresent(LearnerJava::endAttempt);
         }
     }
 
@@ -269,6 +268,12 @@ public final class Interpreters implements AutoCloseable {
     public Evaluation java(String source) {
         Evaluation evaluation = define(source);
         show(evaluation);
+        if (screen.isAttended()
+                && MainMethod.Call.of(source).isPresent()
+                && javaWithThreads().isPresent()) {
+            screen.show(
+                    Page.of(Span.faint("main has ended, but threads of your Java still run. /jobs stop ends them.")));
+        }
         return evaluation;
     }
 
@@ -337,6 +342,16 @@ public final class Interpreters implements AutoCloseable {
 
     public List<Variable> variables() {
         return runningJava(() -> java.map(LearnerJava::variables).orElse(List.of()));
+    }
+
+    /** See {@link LearnerJava#initializedVariables}. */
+    public List<String> initializedVariables() {
+        return java.map(LearnerJava::initializedVariables).orElse(List.of());
+    }
+
+    /** Empty unless threads of the learner's Java still run. */
+    public Optional<LearnerJava> javaWithThreads() {
+        return java.filter(LearnerJava::hasThreads);
     }
 
     public List<String> snippets() {

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.repl.input.JavaFile;
@@ -48,7 +47,7 @@ public final class Predefined {
 
     /**
      * A new predefined variable needs a constant here and its name in {@link #NAMES}. {@code Preloader} declares it,
-     * {@code Initializers} must know that it is a client, and {@code HelpCommand} lists its help page.
+     * {@link #namesAClient} must know it, and {@code HelpCommand} lists its help page.
      */
     public static final PredefinedVariable ZK = new PredefinedVariable(
             "zk", "org.apache.zookeeper.ZooKeeper zk;", "zk = quorumbook.agent.GivenZooKeeper.open();");
@@ -65,9 +64,18 @@ public final class Predefined {
     /** Begins the ids that JShell gives to our snippets. The learner's have numbers. */
     public static final String SNIPPET_ID_PREFIX = "s";
 
-    /** Any mention of a client, and of standard input, which would block. */
-    private static final Pattern MAY_USE_A_CLIENT = Pattern.compile(
-            "\\b(zk|admin|report|producer|consumer|\\w*(ZooKeeper|Admin|Producer|Consumer)|System\\.in)\\b");
+    private static final Set<String> CLIENTS = Set.of(
+            "zk",
+            "admin",
+            "producer",
+            "consumer",
+            "ZooKeeper",
+            "ZooKeeperAdmin",
+            "Admin",
+            "AdminClient",
+            "KafkaProducer",
+            "KafkaConsumer",
+            "KafkaShareConsumer");
 
     private static final Connections BOTH = new Connections("zookeeper", "kafka", Map.of());
 
@@ -111,9 +119,9 @@ public final class Predefined {
         return names;
     }
 
-    /** @param code without comments and the contents of literals */
-    public static boolean mayUseAClient(String code) {
-        return MAY_USE_A_CLIENT.matcher(code).find();
+    /** For snippets, which JShell compiles without telling their types. In a program, javac's types decide. */
+    public static boolean namesAClient(String snippet) {
+        return new JavaWords(snippet).names().anyMatch(CLIENTS::contains);
     }
 
     public static List<String> allImports() {

@@ -11,13 +11,14 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import javax.lang.model.SourceVersion;
 
 /**
  * An import, type, method or variable of an input, as javac's parser reads it.
  *
  * @param name what {@code /drop} takes: a simple name, or a package with its star
- * @param parameters a method's parameter types, without type arguments and packages; the full name of a static import
+ * @param parameters a method's parameter types, without type arguments; the full name of a static import
  * @param start its offset in the input; the variables of {@code int a, b;} have the same
  */
 public record Declaration(Kind kind, String name, List<String> parameters, int start, int end) {
@@ -120,22 +121,36 @@ public record Declaration(Kind kind, String name, List<String> parameters, int s
     }
 
     private static String erased(String types) {
-        String simpler = types.replace("...", "[]").replaceAll("<[^<>]*>|\\b\\p{Ll}\\w*\\.", "");
+        String simpler = types.replace("...", "[]").replaceAll("<[^<>]*>", "");
         return simpler.equals(types) ? types : erased(simpler);
     }
 
     /** Whether only one of the two can hold. */
     public boolean replaces(Declaration other) {
-        return kind == other.kind && name.equals(other.name) && parameters.equals(other.parameters);
+        return kind == other.kind
+                && name.equals(other.name)
+                && parameters.size() == other.parameters.size()
+                && IntStream.range(0, parameters.size())
+                        .allMatch(index -> mayBeSameType(parameters.get(index), other.parameters.get(index)));
+    }
+
+    /** {@code Date} may be {@code java.sql.Date}, but {@code java.util.Date} is not. */
+    private static boolean mayBeSameType(String one, String other) {
+        return one.equals(other) || one.equals(withoutPackages(other)) || other.equals(withoutPackages(one));
+    }
+
+    private static String withoutPackages(String types) {
+        return types.replaceAll("\\b\\p{Ll}\\w*\\.", "");
     }
 
     /** The name, with the parameter types of a method: {@code show(String,int)}. */
     public String label() {
-        return kind == Kind.METHOD ? name + "(" + String.join(",", parameters) + ")" : name;
+        return kind == Kind.METHOD ? name + "(" + withoutPackages(String.join(",", parameters)) + ")" : name;
     }
 
     /** @param typed a name, or a method's name with its parameters, whose own names may be left out */
     public boolean isCalled(String typed) {
-        return typed.equals(name) || label().equals(erased(typed).replaceAll("(?<=[\\w\\]])\\s+\\w+|\\s", ""));
+        return typed.equals(name)
+                || label().equals(withoutPackages(erased(typed)).replaceAll("(?<=[\\w\\]])\\s+\\w+|\\s", ""));
     }
 }

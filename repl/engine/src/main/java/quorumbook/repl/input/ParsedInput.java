@@ -3,7 +3,6 @@ package quorumbook.repl.input;
 import com.sun.source.tree.BlockTree;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -134,15 +133,10 @@ public record ParsedInput(String text, List<Declaration> declarations, Set<Strin
 
     /** The candidates that the users need, directly or through other candidates, in their given order. */
     public static List<ParsedInput> neededBy(List<ParsedInput> users, List<ParsedInput> candidates) {
-        List<ParsedInput> reached = new ArrayList<>(users);
-        Set<ParsedInput> needed = new HashSet<>();
-        for (int next = 0; next < reached.size(); next++) {
-            for (ParsedInput each : candidates) {
-                if (reached.get(next).needs(each) && needed.add(each)) {
-                    reached.add(each);
-                }
-            }
-        }
+        List<ParsedInput> direct = candidates.stream()
+                .filter(each -> users.stream().anyMatch(user -> user.needs(each)))
+                .toList();
+        Set<ParsedInput> needed = Dependencies.reachedFrom(direct, candidates, ParsedInput::needs);
         return candidates.stream().filter(needed::contains).toList();
     }
 

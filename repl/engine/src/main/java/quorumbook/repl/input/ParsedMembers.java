@@ -54,7 +54,16 @@ public final class ParsedMembers {
 
     /** The source with spaces in place of its package declaration and imports. */
     public static String blankHeader(String source) {
-        return HEADER.matcher(source).replaceAll(found -> found.group().replaceAll("\\S", " "));
+        // The outline has no comments and literals, but other offsets if the source has Unicode escapes.
+        String code = JavaOutline.unescaped(source).equals(source)
+                ? JavaOutline.of(source).code()
+                : source;
+        StringBuilder blanked = new StringBuilder(source);
+        HEADER.matcher(code)
+                .results()
+                .forEach(found -> blanked.replace(
+                        found.start(), found.end(), found.group().replaceAll("\\S", " ")));
+        return blanked.toString();
     }
 
     /** The trees around that offset, the innermost first. */

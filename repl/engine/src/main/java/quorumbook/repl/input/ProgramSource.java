@@ -36,7 +36,7 @@ public final class ProgramSource {
                     commandEnds.getOrDefault(each.line(), end)));
         }
         placed.sort(Comparator.comparingInt(Placed::start));
-        this.declarations = findDeclarations();
+        this.declarations = inputs().stream().filter(ParsedInput::isDeclaration).toList();
     }
 
     public List<Placed> placed() {
@@ -51,32 +51,17 @@ public final class ProgramSource {
         return placed.stream().map(Placed::input).toList();
     }
 
-    /** What a check needs. A variable below a statement or a command is one of the {@link #actions}, unless a member uses it. */
     public List<ParsedInput> declarations() {
         return declarations;
     }
 
-    private List<ParsedInput> findDeclarations() {
-        List<ParsedInput> all =
-                inputs().stream().filter(ParsedInput::isDeclaration).toList();
-        List<ParsedInput> leading = inputs().stream()
+    /** The inputs above the first statement or command. A prediction does not count, because it changes nothing that code could use. */
+    public List<ParsedInput> aboveStatements() {
+        return inputs().stream()
                 .takeWhile(each -> each.isDeclaration()
                         || each.isInitializerBlock()
                         || each.text().startsWith("/predict "))
                 .toList();
-        List<ParsedInput> used = ParsedInput.neededBy(
-                inputs().stream()
-                        .filter(each -> each.isDeclaration() ? !each.isVariable() : each.isInitializerBlock())
-                        .toList(),
-                all);
-        return all.stream()
-                .filter(each -> !each.isVariable() || leading.contains(each) || used.contains(each))
-                .toList();
-    }
-
-    /** The other inputs, which run in their order. */
-    public List<ParsedInput> actions() {
-        return inputs().stream().filter(Predicate.not(declarations()::contains)).toList();
     }
 
     /** @param line counted from 1 */

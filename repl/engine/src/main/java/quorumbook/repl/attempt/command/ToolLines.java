@@ -69,18 +69,8 @@ record ToolLines(AttemptSession session, boolean isSubmission) {
         if (isSubmission) {
             throw new IllegalArgumentException("A submission cannot run a tool in the background. Leave out the &.");
         }
-        Pipeline line = parse(input);
-        int number = session.interpreters()
-                .tools()
-                .jobs()
-                .start(line, session.attempt().cluster().bootstrapServers());
         session.screen()
-                .show(Page.of(
-                        Span.faint(Message.of("Job {0} runs in the background. /jobs stop {0} ends it.", number))));
-        if (session.hasExercise()) {
-            session.screen()
-                    .show(Page.of(Span.warning("Use it only to watch: it is not handed in, and /check ends it.")));
-        }
+                .show(JobStarted.page(session, session.interpreters().tools().startJob(parse(input))));
     }
 
     boolean kafka(String input) throws InterruptedException {

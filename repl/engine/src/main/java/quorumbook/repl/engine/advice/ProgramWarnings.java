@@ -23,6 +23,7 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Predefined;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.input.Declaration;
+import quorumbook.repl.input.Dependencies;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.JavaSources;
 import quorumbook.repl.input.Language;
@@ -125,8 +126,8 @@ public final class ProgramWarnings {
         if (members.size() + statements.size() > MAX_PARTS) {
             return List.of();
         }
-        List<Code> fromMain = reachedFrom(each -> each.isMethod() && each.name().equals("main"));
-        List<Code> checked = reachedFrom(each ->
+        Set<Code> fromMain = reachedFrom(each -> each.isMethod() && each.name().equals("main"));
+        Set<Code> checked = reachedFrom(each ->
                 !each.isMethod() || (required.isEmpty() ? !fromMain.contains(each) : required.contains(each.name())));
         List<Code> unchecked =
                 members.stream().filter(each -> !checked.contains(each)).toList();
@@ -151,18 +152,9 @@ public final class ProgramWarnings {
                 .toList();
     }
 
-    private List<Code> reachedFrom(Predicate<Code> isRoot) {
-        List<Code> reached = new ArrayList<>(members.stream().filter(isRoot).toList());
-        List<Code> others =
-                new ArrayList<>(members.stream().filter(isRoot.negate()).toList());
-        for (int next = 0; next < reached.size(); next++) {
-            Effects user = reached.get(next).effects;
-            List<Code> used =
-                    others.stream().filter(each -> user.mentions(each.name())).toList();
-            others.removeAll(used);
-            reached.addAll(used);
-        }
-        return reached;
+    private Set<Code> reachedFrom(Predicate<Code> isRoot) {
+        return Dependencies.reachedFrom(
+                members.stream().filter(isRoot).toList(), members, (user, each) -> user.effects.mentions(each.name()));
     }
 
     /** @param unchecked the methods that the check does not call, to which the statement may leave the change */
@@ -238,13 +230,7 @@ public final class ProgramWarnings {
     }
 
     private CompileProblem warning(Code code, Tree part, String message, String repair) {
-        int index = code.lineOf.applyAsInt(part);
-        int start = Stream.of(text.split("\n", -1))
-                .limit(index)
-                .mapToInt(line -> line.length() + 1)
-                .sum();
-        String line = text.lines().skip(index).findFirst().orElse("");
-        return CompileProblem.at(text, start + line.indexOf(line.strip()), start + line.length(), message, false)
+        return CompileProblem.warningAtLine(text, code.lineOf.applyAsInt(part), message)
                 .withAdvice(repair);
     }
 }

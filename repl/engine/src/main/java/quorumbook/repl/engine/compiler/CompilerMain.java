@@ -75,8 +75,7 @@ public final class CompilerMain implements AgentLink {
                 Wire.writeOptional(reply, shell().preloadEachTime(Wire.readText(arguments)), ShellCodec::result);
             case HAS_PRELOADED -> reply.writeBoolean(shell().hasPreloaded(Wire.readText(arguments)));
             case DROP -> shell().drop(Wire.readText(arguments));
-            case DECLARE_PROGRAM ->
-                Wire.writeList(reply, shell().declareProgram(ShellCodec.program(arguments)), Wire::writeText);
+            case DECLARE_PROGRAM -> ShellCodec.declared(reply, shell().declareProgram(ShellCodec.program(arguments)));
             case EVALUATE ->
                 Wire.writeOptional(
                         reply,

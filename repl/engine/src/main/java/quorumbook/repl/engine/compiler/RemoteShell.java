@@ -17,6 +17,7 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.launch.JvmLauncher;
 import quorumbook.repl.engine.launch.KillReason;
+import quorumbook.repl.engine.program.DeclaredProgram;
 import quorumbook.repl.engine.program.ProgramDraft;
 import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.engine.result.Result.Cause;
@@ -109,10 +110,10 @@ final class RemoteShell implements Shell {
     }
 
     @Override
-    public List<String> declareProgram(ProgramDraft program) {
+    public DeclaredProgram declareProgram(ProgramDraft program) {
         return request(CompilerRequest.DECLARE_PROGRAM, out -> ShellCodec.program(out, program))
-                .map(reply -> read(reply, in -> Wire.readList(in, Wire::readText)))
-                .orElse(List.of());
+                .map(reply -> read(reply, ShellCodec::declared))
+                .orElse(DeclaredProgram.NONE);
     }
 
     @Override

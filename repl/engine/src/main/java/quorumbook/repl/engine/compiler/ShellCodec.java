@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.util.Map;
 import quorumbook.agent.protocol.Wire;
 import quorumbook.repl.engine.Connections;
+import quorumbook.repl.engine.program.DeclaredProgram;
 import quorumbook.repl.engine.program.ProgramDraft;
+import quorumbook.repl.engine.program.TrialLine;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.result.ExceptionInfo;
 import quorumbook.repl.engine.result.Result;
@@ -37,6 +39,24 @@ final class ShellCodec {
                 Wire.readText(in),
                 Wire.readList(in, Wire::readText),
                 new Connections(Wire.readText(in), Wire.readText(in), Map.of()));
+    }
+
+    static void declared(DataOutput out, DeclaredProgram program) throws IOException {
+        Wire.writeList(out, program.members(), Wire::writeText);
+        Wire.writeList(out, program.trialLines(), (to, each) -> {
+            to.writeInt(each.line());
+            Wire.writeList(to, each.variables(), Wire::writeText);
+            to.writeBoolean(each.runsWithStatements());
+        });
+    }
+
+    static DeclaredProgram declared(DataInput in) throws IOException {
+        return new DeclaredProgram(
+                Wire.readList(in, Wire::readText),
+                Wire.readList(
+                        in,
+                        from -> new TrialLine(
+                                from.readInt(), Wire.readList(from, Wire::readText), from.readBoolean())));
     }
 
     static void snippetLine(DataOutput out, SnippetLine line) throws IOException {

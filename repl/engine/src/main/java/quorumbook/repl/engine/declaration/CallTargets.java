@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import quorumbook.agent.SolutionObjects;
+import quorumbook.agent.instrument.ProgramInstances;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.repl.engine.Predefined;
@@ -119,7 +119,7 @@ public record CallTargets(List<CallTarget> declarations, List<String> fields) {
                     "{0} is not static, so {1} must be a class with a constructor without parameters",
                     invocation.name(), target.name()));
         }
-        return SolutionObjects.class.getName() + ".of(" + target.name() + ".class).";
+        return ProgramInstances.class.getName() + ".of(" + target.name() + ".class).";
     }
 
     private static List<Invocation> invocationsLastFirst(String call) {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.input.MainMethod;
@@ -45,6 +46,12 @@ public final class DeclarationLog {
     public void retain(List<String> inputs) {
         errors.keySet().retainAll(inputs);
         parsed.keySet().retainAll(inputs);
+    }
+
+    /** Forgets the inputs that no longer hold, except for errors that no later declaration has corrected. */
+    public void forgetReplaced(List<String> active) {
+        retain(Stream.concat(active.stream(), current(active).stream().map(CallTarget::input))
+                .toList());
     }
 
     public void moveToEnd(String input) {

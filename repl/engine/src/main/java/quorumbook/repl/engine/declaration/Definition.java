@@ -1,9 +1,11 @@
 package quorumbook.repl.engine.declaration;
 
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import quorumbook.repl.input.Dependencies;
 import quorumbook.repl.input.JavaWords;
 
 /** A snippet or source files, with the names that they declare or import. */
@@ -14,16 +16,19 @@ public record Definition(String source, List<String> names) {
      * may find too many but never too few.
      */
     public static List<Definition> usedBy(String source, List<Definition> all) {
-        Set<String> names = new JavaWords(source).names().collect(Collectors.toSet());
-        List<Definition> unused = new ArrayList<>(all);
-        List<Definition> found;
-        do {
-            found = unused.stream()
-                    .filter(each -> each.names().stream().anyMatch(name -> names.contains(name) || name.endsWith("*")))
-                    .toList();
-            unused.removeAll(found);
-            found.forEach(each -> new JavaWords(each.source()).names().forEach(names::add));
-        } while (!found.isEmpty());
-        return all.stream().filter(each -> !unused.contains(each)).toList();
+        Map<Definition, Set<String>> words = new HashMap<>();
+        Set<Definition> used = Dependencies.reachedFrom(
+                List.of(new Definition(source, List.of())),
+                all,
+                (user, each) -> each.isNamedBy(words.computeIfAbsent(user, Definition::words)));
+        return all.stream().filter(used::contains).toList();
+    }
+
+    private Set<String> words() {
+        return new JavaWords(source).names().collect(Collectors.toSet());
+    }
+
+    private boolean isNamedBy(Set<String> words) {
+        return names.stream().anyMatch(name -> words.contains(name) || name.endsWith("*"));
     }
 }

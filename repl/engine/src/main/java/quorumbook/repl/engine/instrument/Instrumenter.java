@@ -7,22 +7,27 @@ import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Type;
+import quorumbook.agent.instrument.CodeVersions;
 import quorumbook.agent.protocol.CommandType;
 import quorumbook.agent.protocol.Payload;
 import quorumbook.agent.protocol.Wire;
+import quorumbook.agent.worker.WorkerInstance;
 
 /** Rewrites the learner's classes on their way to a JVM. */
 public final class Instrumenter {
     private Instrumenter() {}
 
-    /** For the JVM of snippets, where Ctrl-C closes what a program has opened. */
+    /** For the JVM of snippets, where Ctrl-C or a new version ends a program. */
     public static byte[] forSnippets(byte[] command) {
-        return apply(command, (next, type) -> new ResourceTracking(next));
+        return apply(command, (next, type) -> new StopChecks(new ResourceTracking(next), type, CodeVersions.class));
     }
 
     /** For a worker, which can be stopped at any point, and whose exceptions and client calls are recorded. */
     public static byte[] forWorkers(byte[] command) {
-        return apply(command, (next, type) -> new StopChecks(new ExceptionProbes(new ClientTracing(next)), type));
+        return apply(
+                command,
+                (next, type) ->
+                        new StopChecks(new ExceptionProbes(new ClientTracing(next)), type, WorkerInstance.class));
     }
 
     /** Instruments the classes of a command that loads some, and returns any other command unchanged. */

@@ -8,7 +8,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import quorumbook.agent.instrument.ProgramResources;
 
-/** Makes the learner's classes tell {@link ProgramResources} of each client, executor and shutdown hook that they create. */
+/** Makes the learner's classes tell {@link ProgramResources} of each thread, client, executor and shutdown hook that they create. */
 final class ResourceTracking extends ClassVisitor {
     private static final boolean HAS_VIRTUAL_THREADS = Runtime.version().feature() >= 21;
 
@@ -25,6 +25,7 @@ final class ResourceTracking extends ClassVisitor {
     private static final Pattern FACTORY =
             Pattern.compile("org/apache/kafka/clients/admin/\\w*Admin(?:Client)?\\.create"
                     + "|org/apache/curator/framework/CuratorFrameworkFactory(?:\\.newClient|\\$Builder\\.build)"
+                    + "|java/lang/Thread(?:\\$Builder.*\\.start|\\.startVirtualThread)"
                     + "|java/util/concurrent/Executors\\.new\\w+");
 
     ResourceTracking(ClassVisitor next) {
@@ -59,6 +60,9 @@ final class ResourceTracking extends ClassVisitor {
                 if (owner.equals("java/lang/Runtime") && method.equals("addShutdownHook")) {
                     trackTopOfStack();
                 }
+                if (opcode != Opcodes.INVOKESTATIC) {
+                    reportReceiver(method + type);
+                }
                 super.visitMethodInsn(opcode, owner, method, type, isInterface);
                 boolean constructs = method.equals("<init>") && CONSTRUCTED.contains(owner);
                 if (constructs && uninitialized == 0) {
@@ -73,12 +77,35 @@ final class ResourceTracking extends ClassVisitor {
                 }
             }
 
+            private void reportReceiver(String signature) {
+                switch (signature) {
+                    case "start()V" -> {
+                        visitInsn(Opcodes.DUP);
+                        report("starting");
+                    }
+                    case "close()V", "cancel()V" -> {
+                        visitInsn(Opcodes.DUP);
+                        report("closing");
+                    }
+                    case "close(Ljava/time/Duration;)V" -> {
+                        visitInsn(Opcodes.DUP2);
+                        visitInsn(Opcodes.POP);
+                        report("closing");
+                    }
+                    default -> {}
+                }
+            }
+
             private void trackTopOfStack() {
                 visitInsn(Opcodes.DUP);
+                report("track");
+            }
+
+            private void report(String method) {
                 super.visitMethodInsn(
                         Opcodes.INVOKESTATIC,
                         Type.getInternalName(ProgramResources.class),
-                        "track",
+                        method,
                         "(Ljava/lang/Object;)V",
                         false);
             }

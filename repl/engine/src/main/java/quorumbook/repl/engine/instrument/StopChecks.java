@@ -2,29 +2,53 @@ package quorumbook.repl.engine.instrument;
 
 import java.util.HashSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
-import quorumbook.agent.worker.WorkerInstance;
+import quorumbook.agent.instrument.CodeVersions;
 
 /**
- * Inserts calls of {@link WorkerInstance#checkStop} into the learner's classes. An interrupt alone does not end a retry
+ * Inserts calls of {@code checkStop} into the learner's classes. An interrupt alone does not end a retry
  * loop that catches every exception, and such a loop would take the processor from all later cases.
  */
 final class StopChecks extends ClassVisitor {
     private final Type type;
+    private final Class<?> checker;
 
-    StopChecks(ClassVisitor next, Type type) {
+    /** @param checker has that method */
+    StopChecks(ClassVisitor next, Type type, Class<?> checker) {
         super(Opcodes.ASM9, next);
         this.type = type;
+        this.checker = checker;
     }
 
     @Override
     public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] thrown) {
         return new MethodVisitor(api, super.visitMethod(access, name, descriptor, signature, thrown)) {
             private final Set<Label> earlierLabels = new HashSet<>();
+            private final Set<Label> catchBlocks = new HashSet<>();
+            private boolean beginsCatchBlock;
+
+            /** At the prompt, a catch block would print the interrupt, or pass it on to the event thread of {@code zk}. */
+            @Override
+            public void visitTryCatchBlock(Label start, Label end, Label handler, @Nullable String caught) {
+                boolean cleansUp = caught == null || caught.equals(Type.getInternalName(Throwable.class));
+                if (!cleansUp && checker == CodeVersions.class) {
+                    catchBlocks.add(handler);
+                }
+                super.visitTryCatchBlock(start, end, handler, caught);
+            }
+
+            @Override
+            public void visitFrame(int kind, int localCount, Object[] locals, int stackCount, Object[] stack) {
+                super.visitFrame(kind, localCount, locals, stackCount, stack);
+                if (beginsCatchBlock) {
+                    insertCheck();
+                }
+            }
 
             @Override
             public void visitCode() {
@@ -35,6 +59,7 @@ final class StopChecks extends ClassVisitor {
             @Override
             public void visitLabel(Label label) {
                 earlierLabels.add(label);
+                beginsCatchBlock = catchBlocks.contains(label);
                 super.visitLabel(label);
             }
 
@@ -50,7 +75,7 @@ final class StopChecks extends ClassVisitor {
                 visitLdcInsn(type);
                 visitMethodInsn(
                         Opcodes.INVOKESTATIC,
-                        Type.getInternalName(WorkerInstance.class),
+                        Type.getInternalName(checker),
                         "checkStop",
                         "(Ljava/lang/Class;)V",
                         false);

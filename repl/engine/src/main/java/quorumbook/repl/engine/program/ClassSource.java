@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import javax.lang.model.element.Modifier;
 import javax.tools.SimpleJavaFileObject;
-import quorumbook.agent.SolutionObjects;
+import quorumbook.agent.instrument.ProgramInstances;
 import quorumbook.repl.engine.source.SourceCompiler;
 
 /** The source file of a program's class. It remembers which part each of its characters has come from. */
@@ -40,6 +40,7 @@ final class ClassSource extends SimpleJavaFileObject {
      *
      * @param ownImports those of the learner, in which an error is reported like any other
      * @param madeStatic the members that get that modifier
+     * @param earlyReferences the names that must be qualified, each with the field that it means
      * @param initializersMayThrow whether the initializers of instance fields may throw checked exceptions
      */
     record Layout(
@@ -48,6 +49,7 @@ final class ClassSource extends SimpleJavaFileObject {
             List<Part> ownImports,
             List<Part> members,
             Set<Part> madeStatic,
+            Map<Origin, Part> earlyReferences,
             boolean initializersMayThrow) {}
 
     private ClassSource(Layout layout, Map<String, String> inferredTypes) {
@@ -55,9 +57,14 @@ final class ClassSource extends SimpleJavaFileObject {
         this.inferredTypes = inferredTypes;
         generate("package " + SourceCompiler.SNIPPET_PACKAGE + ";" + String.join("", layout.imports()) + "\n");
         layout.ownImports().forEach(each -> addPart(each, new TreeMap<>()));
-        generate("public final class " + layout.simpleName() + " {");
+        generate("public final class " + layout.simpleName() + " implements java.io.Serializable {");
+        // An inner class refers to the program, whose fields must not be serialized with it.
+        generate("private java.lang.Object writeReplace() { return new "
+                + ProgramInstances.Reference.class.getCanonicalName() + "(getClass()); }");
         // An initializer may make a library create an inner class, which needs the instance before that is complete.
-        generate("{ " + SolutionObjects.class.getName() + ".begin(this); }");
+        generate("{ " + ProgramInstances.class.getName() + ".begin(this); }");
+        // With this, javac always writes a static initializer.
+        generate("static {}");
         if (layout.initializersMayThrow()) {
             generate(layout.simpleName() + "() throws Throwable {}");
         }
@@ -70,6 +77,12 @@ final class ClassSource extends SimpleJavaFileObject {
         ClassSource source = new ClassSource(layout, types);
         for (Part part : layout.members()) {
             NavigableMap<Integer, Edit> edits = staticModifiers(layout, part);
+            layout.earlyReferences().forEach((name, field) -> {
+                if (name.part().equals(part)) {
+                    boolean isStatic = field.isStatic() || layout.madeStatic().contains(field);
+                    edits.put(name.offset(), new Edit(0, layout.simpleName() + (isStatic ? "." : ".this.")));
+                }
+            });
             part.variables()
                     .filter(part::isDeclaredWithVar)
                     .forEach(field -> edits.merge(

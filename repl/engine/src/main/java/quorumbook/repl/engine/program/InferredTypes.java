@@ -10,8 +10,10 @@ import com.sun.source.util.Trees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import javax.lang.model.element.NestingKind;
 import javax.lang.model.element.TypeElement;
@@ -21,6 +23,7 @@ import javax.lang.model.type.IntersectionType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.type.WildcardType;
+import javax.tools.DiagnosticCollector;
 import org.jspecify.annotations.Nullable;
 import quorumbook.agent.protocol.GeneratedNames;
 import quorumbook.repl.engine.source.SourceCompiler;
@@ -28,7 +31,8 @@ import quorumbook.repl.engine.source.SourceCompiler;
 /** Asks javac for the types of the fields that are declared with {@code var}, and writes them as source code. */
 final class InferredTypes {
     private final Map<String, String> byField = new HashMap<>();
-    private boolean areExact = true;
+    private final Set<String> approximated = new HashSet<>();
+    private String currentField = "";
 
     private InferredTypes() {}
 
@@ -36,7 +40,7 @@ final class InferredTypes {
         InferredTypes types = new InferredTypes();
         if (layout.members().stream().anyMatch(part -> part.variables().anyMatch(part::isDeclaredWithVar))) {
             try {
-                types.read(compiler.task(List.of(ClassSource.forInference(layout))));
+                types.read(compiler.task(List.of(ClassSource.forInference(layout)), new DiagnosticCollector<>()));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -49,9 +53,9 @@ final class InferredTypes {
         return byField;
     }
 
-    /** False if a supertype stands for a type that has no name, such as an anonymous class. */
-    boolean areExact() {
-        return areExact;
+    /** The fields for which a supertype stands for a type that has no name, such as an anonymous class. */
+    Set<String> approximated() {
+        return approximated;
     }
 
     private void read(JavacTask task) throws IOException {
@@ -65,7 +69,8 @@ final class InferredTypes {
                     for (StatementTree local : method.getBody().getStatements()) {
                         TypeMirror type = trees.getTypeMirror(trees.getPath(unit, local));
                         if (local instanceof VariableTree variable && isKnown(type)) {
-                            byField.put(variable.getName().toString(), written(type));
+                            currentField = variable.getName().toString();
+                            byField.put(currentField, written(type));
                         }
                     }
                 }
@@ -110,7 +115,7 @@ final class InferredTypes {
     }
 
     private String approximate(List<? extends TypeMirror> supertypes) {
-        areExact = false;
+        approximated.add(currentField);
         return supertypes.stream()
                 .filter(each -> !each.toString().equals(Object.class.getName()))
                 .findFirst()

@@ -5,10 +5,6 @@ import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -68,6 +64,15 @@ public final class Part {
         return !parsed.hasErrors() && !parsed.members().isEmpty();
     }
 
+    boolean isBlock() {
+        return canBeInAClass() && parsed.members().stream().allMatch(BlockTree.class::isInstance);
+    }
+
+    /** Whether it runs when the class is initialized. */
+    boolean isInitializer() {
+        return input.isVariable() || isBlock();
+    }
+
     boolean isStatic() {
         return parsed.members().stream().allMatch(Part::isStatic);
     }
@@ -102,30 +107,8 @@ public final class Part {
                 && text().substring(parsed.start(type), parsed.end(type)).equals("var");
     }
 
-    /** The roots, and the candidates that they use directly or through other candidates. It compares names. */
-    static Set<Part> reachedFrom(Collection<Part> roots, Collection<Part> candidates) {
-        Set<Part> reached = new LinkedHashSet<>(roots);
-        List<Part> queue = new ArrayList<>(reached);
-        for (int next = 0; next < queue.size(); next++) {
-            for (Part each : candidates) {
-                if (!reached.contains(each) && queue.get(next).input.needs(each.input)) {
-                    reached.add(each);
-                    queue.add(each);
-                }
-            }
-        }
-        return reached;
-    }
-
-    /** The used parts, and the candidates that use them directly or through other candidates. */
-    static Set<Part> withUsers(Collection<Part> used, Collection<Part> candidates) {
-        Set<Part> found = new LinkedHashSet<>(used);
-        boolean hasGrown = true;
-        while (hasGrown) {
-            hasGrown = found.addAll(candidates.stream()
-                    .filter(user -> found.stream().anyMatch(each -> user.input.needs(each.input)))
-                    .toList());
-        }
-        return found;
+    /** It compares names, so it also works for code that does not compile. */
+    boolean needs(Part other) {
+        return input.needs(other.input);
     }
 }

@@ -1,8 +1,8 @@
 package quorumbook.repl.engine.program;
 
 import com.sun.source.tree.BlockTree;
+import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.Tree;
-import com.sun.source.tree.VariableTree;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,6 +24,20 @@ import quorumbook.repl.engine.result.Result;
  */
 record PartError(Part part, CompileProblem problem, boolean isInLearnersText) {
     private static final Pattern STATIC_CONTEXT = Pattern.compile("non-static|enclosing instance");
+
+    /** JShell ignores the modifiers of a snippet, makes it static, and lets a later declaration replace an earlier one. */
+    private static final List<String> CODES_ABOUT_DECLARATIONS = List.of(
+            "mod.not.allowed",
+            "illegal.combination.of.modifiers",
+            "repeated.modifier",
+            "var.not.initialized",
+            "var.might",
+            "already.defined",
+            "name.clash",
+            "cant.inherit.from",
+            "non.sealed",
+            "sealed",
+            "invalid.permits");
 
     /** @param first takes an error that belongs to no part */
     static PartError of(Diagnostic<?> error, ClassSource source, Part first) {
@@ -65,11 +79,18 @@ record PartError(Part part, CompileProblem problem, boolean isInLearnersText) {
         return STATIC_CONTEXT.matcher(problem.message()).find();
     }
 
-    /** Whether it is among the statements of a method or an initializer block. */
-    boolean isInABody() {
+    boolean isEarlyReferenceInALambda() {
+        return List.of("illegal.self.ref", "illegal.forward.ref").contains(problem.code())
+                && part.parsed().around(problem.from()).stream().anyMatch(LambdaExpressionTree.class::isInstance);
+    }
+
+    /** Whether JShell does not have the rule that this error is about. */
+    boolean breaksOnlyARuleOfClasses() {
         List<Tree> around = part.parsed().around(problem.from());
-        return isInLearnersText
-                && around.stream().anyMatch(BlockTree.class::isInstance)
-                && !(around.get(around.size() - 1) instanceof VariableTree);
+        boolean isInABody = isInLearnersText
+                && around.stream().anyMatch(each -> each instanceof BlockTree || each instanceof LambdaExpressionTree);
+        boolean isAboutTheDeclaration = CODES_ABOUT_DECLARATIONS.stream().anyMatch(problem.code()::startsWith)
+                || (isUncaughtException() && part.input().isVariable());
+        return problem.code().startsWith("cant.assign.val.to") || (isAboutTheDeclaration && !isInABody);
     }
 }

@@ -13,6 +13,7 @@ import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.engine.source.ClassFile;
 import quorumbook.repl.engine.source.SnippetLine;
 import quorumbook.repl.engine.source.SourceCompiler;
+import quorumbook.repl.input.Dependencies;
 import quorumbook.repl.input.JavaWords;
 
 /** A program's compiled class, and the declarations that had to be left out of it. */
@@ -93,7 +94,7 @@ public final class ProgramClass {
                 .filter(each ->
                         rejections.containsKey(each) || parts.unparsable().contains(each))
                 .toList();
-        List<Part> reached = Part.reachedFrom(called, excluded).stream()
+        List<Part> reached = Dependencies.reachedFrom(called, excluded, Part::needs).stream()
                 .filter(broken::contains)
                 .toList();
         // No name leads to an initializer block.

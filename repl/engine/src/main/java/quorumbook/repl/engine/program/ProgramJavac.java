@@ -1,6 +1,8 @@
 package quorumbook.repl.engine.program;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +16,7 @@ import quorumbook.repl.engine.advice.Advice;
 import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.engine.source.ClassFile;
 import quorumbook.repl.engine.source.SourceCompiler;
+import quorumbook.repl.input.Dependencies;
 import quorumbook.repl.input.JavaFile;
 import quorumbook.repl.input.ParsedInput;
 
@@ -33,6 +36,8 @@ public final class ProgramJavac {
     private final List<Part> members;
     private final List<PartError> errors = new ArrayList<>();
     private final List<Part> excluded = new ArrayList<>();
+    private final Map<ClassSource.Origin, Part> earlyReferences = new HashMap<>();
+    private Set<Part> trialLines = Set.of();
     private boolean isAllStatic;
     private boolean initializersMayThrow;
 
@@ -50,7 +55,7 @@ public final class ProgramJavac {
         this.simpleName = simpleName;
         this.compiler = compiler;
         this.ownImports = new ArrayList<>(parts.imports());
-        this.members = new ArrayList<>(parts.members());
+        this.members = new ArrayList<>(parts.members(Set.of()));
         Stream.concat(Predefined.importsFor(parts.draft().cluster()).stream(), sourceImports.stream())
                 .filter(each -> ownImports.stream().noneMatch(own -> importsSameName(own, each)))
                 .forEach(imports::add);
@@ -63,11 +68,26 @@ public final class ProgramJavac {
     }
 
     public static boolean hasMembers(ProgramParts parts) {
-        return !parts.members().isEmpty();
+        return !parts.members(Set.of()).isEmpty();
+    }
+
+    /** Complete after {@link #compile}. */
+    public Set<Part> trialLines() {
+        return trialLines;
+    }
+
+    /** The names of the variables that are no trial lines. Complete after {@link #compile}. */
+    public List<String> fields() {
+        return parts.members(trialLines).stream()
+                .flatMap(Part::variables)
+                .map(each -> each.getName().toString())
+                .toList();
     }
 
     public Outcome compile() {
         try {
+            trialLines = TrialLines.among(parts, this::resolve);
+            members.retainAll(parts.members(trialLines));
             exclude(parts.unparsable());
             for (int round = 0; round < MAX_ROUNDS && !members.isEmpty(); round++) {
                 Optional<Outcome> outcome = tryOnce();
@@ -81,6 +101,18 @@ public final class ProgramJavac {
             Unexpected.log("javac failed on the class of a program.", e);
             return Outcome.NO_CLASS;
         }
+    }
+
+    private ResolvedCode resolve() {
+        ResolvedCode code = new ResolvedCode(allDeclarations(), compiler, members.get(0));
+        return addImports(code.errors()) ? new ResolvedCode(allDeclarations(), compiler, members.get(0)) : code;
+    }
+
+    private boolean addImports(List<PartError> found) {
+        List<String> written = ownImports.stream().map(Part::text).toList();
+        return imports.addAll(found.stream()
+                .flatMap(each -> Advice.importFor(each.problem(), written).stream())
+                .toList());
     }
 
     /** Empty if something was changed for another round. */
@@ -100,7 +132,7 @@ public final class ProgramJavac {
         }
         List<PartError> causes = withoutUsesOfUntypedFields(found, types);
         errors.addAll(causes);
-        if (!types.areExact() || causes.stream().anyMatch(this::snippetsMayAccept)) {
+        if (causes.stream().anyMatch(each -> snippetsMayAccept(each, types))) {
             return Optional.of(asSnippets());
         }
         ownImports.removeAll(causes.stream().map(PartError::part).toList());
@@ -110,10 +142,7 @@ public final class ProgramJavac {
 
     /** Makes the first change that these errors call for, and tells whether there was one. Each allows what JShell allows. */
     private boolean adapt(List<PartError> found) {
-        List<String> written = ownImports.stream().map(Part::text).toList();
-        if (imports.addAll(found.stream()
-                .flatMap(each -> Advice.importFor(each.problem(), written).stream())
-                .toList())) {
+        if (addImports(found) || qualifyEarlyReferences(found)) {
             return true;
         }
         // A record or a static method may use the other members only if they are static too.
@@ -123,37 +152,46 @@ public final class ProgramJavac {
             isAllStatic = true;
             return true;
         }
-        List<Part> throwing = found.stream()
-                .filter(PartError::isUncaughtException)
-                .map(PartError::part)
-                .filter(each -> !each.isStatic()
-                        && (each.input().isVariable() || each.input().isInitializerBlock()))
-                .toList();
-        // No class can have such a block, so it is a statement.
-        if (members.removeIf(each -> throwing.contains(each)
-                && each.input().isInitializerBlock()
-                && !parts.givesANeededFieldItsValue(each))) {
-            return true;
-        }
-        boolean mayThrowNow = !initializersMayThrow && !throwing.isEmpty();
+        boolean mayThrowNow = !initializersMayThrow
+                && found.stream()
+                        .anyMatch(each -> each.isUncaughtException()
+                                && each.part().isInitializer()
+                                && !each.part().isStatic());
         initializersMayThrow |= mayThrowNow;
         return mayThrowNow;
     }
 
-    /**
-     * The one decision for snippets. JShell ignores modifiers, has no rules for the order of variables, and sees what statements declare.
-     * So a program with such an error may be one that runs. Any other error is one in JShell too.
-     */
-    private boolean snippetsMayAccept(PartError error) {
+    /** A lambda may use its own field, as a watcher that renews itself does, or a later one. Java allows that with a qualified name. */
+    private boolean qualifyEarlyReferences(List<PartError> found) {
+        int before = earlyReferences.size();
+        found.stream()
+                .filter(PartError::isEarlyReferenceInALambda)
+                .forEach(error -> members.stream()
+                        .filter(each -> each.input().isVariable()
+                                && each.input().names().contains(error.problem().marked()))
+                        .forEach(field -> earlyReferences.put(
+                                new ClassSource.Origin(
+                                        error.part(), error.problem().from()),
+                                field)));
+        return earlyReferences.size() > before;
+    }
+
+    /** The one decision for snippets. Any other error is one in JShell too, and only takes its member out of the class. */
+    private boolean snippetsMayAccept(PartError error, InferredTypes types) {
         if (error.part().input().isImport()) {
             return false;
         }
-        Optional<String> unknown = error.problem().unresolvedName();
-        if (unknown.isPresent()) {
-            boolean isMemberOfAnother = error.problem().marked().contains(".");
-            return !isMemberOfAnother && parts.mayBeDeclaredOutside(unknown.get());
-        }
-        return !error.isInABody() || error.problem().code().startsWith("cant.assign.val.to");
+        boolean usesTypeWithoutName = !Collections.disjoint(error.part().input().uses(), types.approximated())
+                || !Collections.disjoint(error.part().input().names(), types.approximated());
+        boolean usesVariableOfThePrompt = !error.problem().marked().contains(".")
+                && error.problem()
+                        .unresolvedName()
+                        .filter(parts::mayBeDeclaredOutside)
+                        .isPresent();
+        return error.breaksOnlyARuleOfClasses()
+                || usesTypeWithoutName
+                || usesVariableOfThePrompt
+                || parts.usesRedeclaredVariable(error.part());
     }
 
     /** A {@code var} field whose initializer has an error is compiled as an Object, which causes errors wherever it is used. */
@@ -179,7 +217,7 @@ public final class ProgramJavac {
                         .forEach(unusable::add);
             }
         }
-        Set<Part> all = Part.withUsers(unusable, members);
+        Set<Part> all = Dependencies.withUsers(unusable, members, Part::needs);
         members.removeAll(all);
         excluded.addAll(all);
     }
@@ -194,13 +232,14 @@ public final class ProgramJavac {
                 List.copyOf(ownImports),
                 List.copyOf(included),
                 madeStatic,
+                Map.copyOf(earlyReferences),
                 initializersMayThrow);
     }
 
-    /** Static code may call a helper, and serializing an inner class would also serialize the program. */
+    /** Static code may call a helper, and a serialized object should hold nothing but its own fields. */
     private static boolean needsNoInstance(Part part, List<Part> included) {
         return isBetterStatic(part)
-                && Part.reachedFrom(List.of(part), included).stream()
+                && Dependencies.reachedFrom(List.of(part), included, Part::needs).stream()
                         .allMatch(each -> each.isStatic() || isBetterStatic(each));
     }
 
@@ -236,8 +275,11 @@ public final class ProgramJavac {
 
     /** All declarations as the members of a class, for completion. They need not compile. */
     public String classBody() {
+        return allDeclarations().body();
+    }
+
+    private ClassSource allDeclarations() {
         ClassSource.Layout layout = layout(parts.declarations());
-        return ClassSource.of(layout, InferredTypes.of(layout, compiler).byField())
-                .body();
+        return ClassSource.of(layout, InferredTypes.of(layout, compiler).byField());
     }
 }

@@ -1,19 +1,21 @@
 package quorumbook.repl.engine.program;
 
-import com.sun.source.tree.VariableTree;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import quorumbook.repl.engine.Predefined;
+import quorumbook.repl.input.Dependencies;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.JavaSources;
 import quorumbook.repl.input.JavaWords;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ProgramSource;
+import quorumbook.repl.input.ShellAssignment;
 import quorumbook.repl.input.SubmittedProgram;
 
 /** Sorts the inputs of a program by what becomes of them. It only parses. */
@@ -29,10 +31,13 @@ public final class ProgramParts {
     /** The declarations that a statement has used so far. */
     private final List<Part> tried = new ArrayList<>();
 
-    /** The text that stays outside the class. */
+    /** The text outside the class that may declare a variable. */
     private final List<String> outside = new ArrayList<>();
 
-    private final TrialLines trialLines;
+    /** With the earlier versions of variables, which run too. */
+    private final List<Part> statements = new ArrayList<>();
+
+    private final int firstStatementLine;
 
     /** @param snippets splits an input as JShell does */
     public ProgramParts(ProgramDraft draft, InputReader reader, Function<String, List<String>> snippets) {
@@ -41,18 +46,14 @@ public final class ProgramParts {
         SubmittedProgram sections = SubmittedProgram.of(draft.text());
         reader.split(sections.helpers()).forEach(each -> add(ParsedInput.of(each), OptionalInt.empty()));
         ProgramSource program = new ProgramSource(sections.program(), reader);
-        for (ProgramSource.Placed each : program.placed()) {
-            boolean isVariableOfStatements =
-                    each.input().isVariable() && !program.declarations().contains(each.input());
-            if (isVariableOfStatements) {
-                addStatement(each.input());
-            } else {
-                add(each.input(), OptionalInt.of(each.start()));
-            }
-        }
+        this.firstStatementLine = program.placed().stream()
+                .skip(program.aboveStatements().size())
+                .mapToInt(ProgramSource.Placed::start)
+                .findFirst()
+                .orElse(Integer.MAX_VALUE);
+        program.placed().forEach(each -> add(each.input(), OptionalInt.of(each.start())));
         outside.add(sections.typed());
         addHiddenOverloads();
-        this.trialLines = new TrialLines(declarations, draft.taskMethods());
     }
 
     private void add(ParsedInput input, OptionalInt line) {
@@ -65,6 +66,7 @@ public final class ProgramParts {
         } else if (JavaSources.of(input.text()).isPresent()) {
             sourceFiles.add(input.text());
         } else {
+            ShellAssignment.of(input.text()).ifPresent(each -> outside.add(each.name()));
             split(new Part(input, line)).forEach(this::add);
         }
     }
@@ -101,7 +103,10 @@ public final class ProgramParts {
             removeVersionsBefore(input, unparsable);
             (part.canBeInAClass() ? declarations : unparsable).add(part);
         } else {
-            addStatement(input);
+            statements.add(part);
+        }
+        if (!input.isDeclaration() || isBelowAStatement(part)) {
+            declarations.stream().filter(part::needs).forEach(tried::add);
         }
     }
 
@@ -112,16 +117,15 @@ public final class ProgramParts {
                         && each.input().declarations().stream().allMatch(latest::replaces))
                 .toList();
         parts.removeAll(earlier);
+        earlier.stream().filter(each -> each.input().isVariable()).forEach(statements::add);
         earlier.stream()
                 .filter(each -> each.canBeInAClass() && !each.input().isVariable() && !tried.contains(each))
                 .forEach(replaced::add);
     }
 
-    private void addStatement(ParsedInput statement) {
-        outside.add(statement.text());
-        tried.addAll(declarations.stream()
-                .filter(each -> statement.needs(each.input()))
-                .toList());
+    /** Only for a variable. */
+    boolean isBelowAStatement(Part part) {
+        return part.input().isVariable() && part.line().orElse(0) > firstStatementLine;
     }
 
     /** In a class, a method hides all imported methods of its name. The predefined ones are added, so that they stay overloads. */
@@ -159,11 +163,11 @@ public final class ProgramParts {
     }
 
     /** The declarations without trial lines, and without the helpers that only statements use. */
-    List<Part> members() {
+    List<Part> members(Set<Part> trialLines) {
         List<Part> rest =
                 declarations.stream().filter(each -> !trialLines.contains(each)).toList();
-        Set<Part> used =
-                Part.reachedFrom(rest.stream().filter(each -> !each.isHelper()).toList(), rest);
+        Set<Part> used = Dependencies.reachedFrom(
+                rest.stream().filter(each -> !each.isHelper()).toList(), rest, Part::needs);
         return rest.stream()
                 .filter(each -> used.contains(each) || isPredefined(each))
                 .toList();
@@ -171,6 +175,17 @@ public final class ProgramParts {
 
     private static boolean isPredefined(Part part) {
         return part.isHelper() && part.input().names().stream().anyMatch(Predefined.NAMES::contains);
+    }
+
+    public List<ParsedInput> ownDeclarations() {
+        return declarations.stream()
+                .filter(each -> !each.isHelper())
+                .map(Part::input)
+                .toList();
+    }
+
+    public List<ParsedInput> statements() {
+        return statements.stream().map(Part::input).toList();
     }
 
     /** The declarations with a syntax error. JShell reports that. */
@@ -183,17 +198,23 @@ public final class ProgramParts {
         return List.copyOf(replaced);
     }
 
-    boolean givesANeededFieldItsValue(Part part) {
-        return trialLines.assignsNeededField(part);
+    /** These parts and the statements, in the order of the file. */
+    public List<TrialLine> describe(Set<Part> trialLines) {
+        Set<Part> loaded = Dependencies.reachedFrom(
+                declarations.stream().filter(each -> !each.isInitializer()).toList(), declarations, Part::needs);
+        return Stream.concat(trialLines.stream(), statements.stream())
+                .filter(each -> !each.isHelper())
+                .map(each -> new TrialLine(
+                        each.line().getAsInt() + 1,
+                        each.input().isVariable() ? List.copyOf(each.input().names()) : List.of(),
+                        !each.input().isDeclaration() || (isBelowAStatement(each) && !loaded.contains(each))))
+                .sorted(Comparator.comparingInt(TrialLine::line))
+                .toList();
     }
 
-    /** The names of the variables that the task's methods need. */
-    public List<String> neededVariables() {
-        return trialLines.needed().stream()
-                .flatMap(Part::variables)
-                .map(VariableTree::getName)
-                .map(String::valueOf)
-                .toList();
+    /** In JShell, such a part sees the variable's earlier version, which may have another type. */
+    boolean usesRedeclaredVariable(Part part) {
+        return part.isInitializer() && statements.stream().anyMatch(part::needs);
     }
 
     /** Whether text outside the class could declare that name, as {@code TOPIC=pears} does. JShell itself declares {@code $1}. */

@@ -1,6 +1,5 @@
 package quorumbook.repl.engine.program;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +13,7 @@ import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
-import quorumbook.agent.SolutionObjects;
+import quorumbook.agent.instrument.ProgramInstances;
 import quorumbook.agent.protocol.GeneratedNames;
 import quorumbook.repl.engine.source.ClassFile;
 import quorumbook.repl.input.JavaFile;
@@ -24,7 +23,8 @@ import quorumbook.repl.input.JavaFile;
  *
  * <p>So a second class, the facade, has a static method for each method, which calls that on the program's one instance. It also has a
  * static field for each field. Those are only for javac: {@link #link} replaces each use of them by a call that reaches the real field.
- * An inner class gets constructors that need no enclosing instance, and is described to javac as static.
+ * An inner class gets constructors that need no enclosing instance, and is described to javac as static. The static initializers become a
+ * method, which {@link ProgramInstances} runs.
  */
 public final class PromptFacade {
     private static final String SUFFIX = "A";
@@ -66,13 +66,16 @@ public final class PromptFacade {
         return className.replace('.', '/');
     }
 
-    /** Makes a snippet's class use the real fields of a program. */
+    /** Makes a snippet's class initialize the programs that it mentions, and use their real fields. */
     public static byte[] link(byte[] snippetClass) {
-        if (!new String(snippetClass, StandardCharsets.ISO_8859_1).contains(PROGRAM_PREFIX)) {
+        List<String> programs = GeneratedNames.mentionedIn(snippetClass).stream()
+                .filter(GeneratedNames::isProgram)
+                .toList();
+        if (programs.isEmpty() || new ClassReader(snippetClass).getClassName().startsWith(PROGRAM_PREFIX)) {
             return snippetClass;
         }
-        ClassWriter writer = new ClassWriter(0);
-        new ClassReader(snippetClass).accept(new Linker(writer), 0);
+        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+        new ClassReader(snippetClass).accept(new Linker(writer, programs), 0);
         return writer.toByteArray();
     }
 
@@ -90,15 +93,14 @@ public final class PromptFacade {
         return classes;
     }
 
-    private void loadInstance(MethodVisitor code) {
-        code.visitLdcInsn(Type.getObjectType(program));
+    private static void callProgramInstances(MethodVisitor code, String method, String program, Class<?> result) {
+        code.visitLdcInsn(Type.getObjectType(internal(program)));
         code.visitMethodInsn(
                 Opcodes.INVOKESTATIC,
-                Type.getInternalName(SolutionObjects.class),
-                "of",
-                "(Ljava/lang/Class;)Ljava/lang/Object;",
+                Type.getInternalName(ProgramInstances.class),
+                method,
+                "(Ljava/lang/Class;)" + Type.getDescriptor(result),
                 false);
-        code.visitTypeInsn(Opcodes.CHECKCAST, program);
     }
 
     /**
@@ -109,11 +111,15 @@ public final class PromptFacade {
      */
     private void forward(MethodVisitor code, String descriptor, int firstSlot, boolean isStatic, Runnable action) {
         code.visitCode();
-        if (firstSlot > 0) {
+        boolean isConstructor = firstSlot > 0;
+        if (isConstructor) {
             code.visitVarInsn(Opcodes.ALOAD, 0);
         }
-        if (!isStatic) {
-            loadInstance(code);
+        if (isStatic) {
+            callProgramInstances(code, "initialize", program, void.class);
+        } else {
+            callProgramInstances(code, isConstructor ? "withoutWaiting" : "of", program, Object.class);
+            code.visitTypeInsn(Opcodes.CHECKCAST, program);
         }
         int slot = firstSlot;
         for (Type argument : Type.getArgumentTypes(descriptor)) {
@@ -188,12 +194,19 @@ public final class PromptFacade {
                 int write = isStatic ? Opcodes.PUTSTATIC : Opcodes.PUTFIELD;
                 addAccessor(SETTER + field, "(" + type + ")V", isStatic, write, field, type);
             }
-            return super.visitField(access, field, type, signature, constant);
+            // The JVM lets only its own static initializer assign a final field.
+            boolean isAssignedLate = name.equals(program) && has(access, Opcodes.ACC_STATIC) && constant == null;
+            return super.visitField(
+                    isAssignedLate ? access & ~Opcodes.ACC_FINAL : access, field, type, signature, constant);
         }
 
         @Override
         public MethodVisitor visitMethod(
                 int access, String method, String descriptor, String signature, String[] thrown) {
+            if (name.equals(program) && method.equals("<clinit>")) {
+                return new CodeAdapter(super.visitMethod(
+                        access | Opcodes.ACC_SYNTHETIC, GeneratedNames.STATIC_INITIALIZER, descriptor, null, null));
+            }
             int varargs = access & Opcodes.ACC_VARARGS;
             int written = access;
             if (name.equals(program) && !method.startsWith("<") && !has(access, Opcodes.ACC_SYNTHETIC)) {
@@ -244,14 +257,23 @@ public final class PromptFacade {
     }
 
     private static final class Linker extends ClassVisitor {
-        Linker(ClassVisitor next) {
+        private final List<String> programs;
+
+        Linker(ClassVisitor next, List<String> programs) {
             super(Opcodes.ASM9, next);
+            this.programs = programs;
         }
 
         @Override
         public MethodVisitor visitMethod(
                 int access, String method, String descriptor, String signature, String[] thrown) {
             return new MethodVisitor(Opcodes.ASM9, super.visitMethod(access, method, descriptor, signature, thrown)) {
+                @Override
+                public void visitCode() {
+                    super.visitCode();
+                    programs.forEach(each -> callProgramInstances(this, "initialize", each, void.class));
+                }
+
                 @Override
                 public void visitFieldInsn(int opcode, String owner, String field, String type) {
                     boolean isFacade = owner.startsWith(PROGRAM_PREFIX)

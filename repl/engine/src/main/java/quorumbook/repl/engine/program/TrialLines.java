@@ -1,56 +1,189 @@
 package quorumbook.repl.engine.program;
 
-import com.sun.source.tree.VariableTree;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
-import quorumbook.repl.engine.Predefined;
+import quorumbook.repl.engine.program.ResolvedCode.Effect;
+import quorumbook.repl.engine.program.ResolvedCode.Facts;
+import quorumbook.repl.input.Dependencies;
+import quorumbook.repl.input.ParsedInput;
 
 /**
- * Tells a line that tries the program, such as {@code String made = createOnce();}, from a field. A field is initialized in every
- * worker. A trial line stays outside the class and runs once, and so does whatever uses its variable.
+ * The one place that tells a field, which is initialized in every worker, from a trial line, which stays outside the class and runs once.
  *
- * <p>A variable is never a trial line if the task's methods need it, if it has an access modifier, or if it sets up a field that they
- * need.
+ * <ol>
+ *   <li>A variable is a field if the task's methods use it, if it starts background work for them, or if it is private.
+ *   <li>Otherwise it is a trial line if it calls those methods, only sends a request, or stands below a statement.
+ *   <li>The rest are fields, except for one that only keeps the result of a call and has nothing to do with the program.
+ * </ol>
+ *
+ * Whatever uses the variable of a trial line stays outside the class too.
  */
-final class TrialLines {
-    private static final Set<Modifier> ACCESS = EnumSet.of(Modifier.PRIVATE, Modifier.PROTECTED, Modifier.PUBLIC);
+public final class TrialLines {
+    /** A local variable cannot have these. */
+    private static final Set<Modifier> OF_FIELDS =
+            EnumSet.of(Modifier.PRIVATE, Modifier.PROTECTED, Modifier.PUBLIC, Modifier.VOLATILE, Modifier.TRANSIENT);
 
     /** The JDK calls these, although no code names them. */
     private static final List<String> CALLED_IMPLICITLY = List.of("toString", "hashCode", "equals");
 
+    private final ProgramParts parts;
+    private final ResolvedCode code;
     private final List<Part> all;
     private final List<Part> task;
     private final Set<Part> usedByTask;
-    private final Set<Part> needed;
-    private final Set<Part> trial;
+    private final Set<Part> usedByMethods;
 
-    /** @param taskMethods if the program has none of these methods, any method may be one that the check calls */
-    TrialLines(List<Part> declarations, List<String> taskMethods) {
-        this.all = List.copyOf(declarations);
-        this.task = select(each -> !each.isHelper() && declaresAny(each, taskMethods));
-        List<Part> called = task.isEmpty()
-                ? select(each -> each.input().isDeclaration() && !each.input().isVariable())
-                : task;
-        this.usedByTask = Part.reachedFrom(called, all);
-        List<Part> roots = new ArrayList<>(called);
-        roots.addAll(select(this::isAlwaysAMember));
-        this.needed = Part.reachedFrom(roots, all);
-        this.trial = Part.withUsers(select(each -> !needed.contains(each) && onlyTries(each)), all);
+    private TrialLines(ProgramParts parts, ResolvedCode code) {
+        this.parts = parts;
+        this.code = code;
+        this.all = parts.declarations();
+        this.task = select(
+                each -> !each.isHelper() && declaresAny(each, parts.draft().taskMethods()));
+        // If the program has none of the task's methods, the check may call any method.
+        this.usedByTask = reachedFrom(task.isEmpty() ? select(each -> !each.isInitializer()) : task);
+        this.usedByMethods = reachedFrom(select(each -> !each.input().isVariable()));
     }
 
-    boolean contains(Part part) {
-        return trial.contains(part);
+    /** @param code runs javac, so it is asked only if there is something to decide */
+    static Set<Part> among(ProgramParts parts, Supplier<ResolvedCode> code) {
+        boolean hasCandidates =
+                parts.declarations().stream().anyMatch(each -> each.isInitializer() && !isAlwaysAMember(each));
+        return hasCandidates ? new TrialLines(parts, code.get()).find() : Set.of();
     }
 
-    Set<Part> needed() {
-        return needed;
+    /** Whether only a class can have this variable or block, whatever the rest of the program is. */
+    public static boolean isAlwaysAMember(ParsedInput input) {
+        return isAlwaysAMember(new Part(input, OptionalInt.of(0)));
+    }
+
+    private static boolean isAlwaysAMember(Part part) {
+        return part.input().usesThis()
+                || (part.isBlock() && part.isStatic())
+                || (!part.isHelper() && modifiers(part).anyMatch(OF_FIELDS::contains));
+    }
+
+    private Set<Part> find() {
+        Set<Part> needed =
+                reachedFrom(select(each -> usedByTask.contains(each) || isAlwaysAMember(each) || servesTask(each)));
+        return Dependencies.withUsers(
+                select(each -> each.isInitializer() && !needed.contains(each) && onlyTries(each)), all, this::uses);
+    }
+
+    private boolean servesTask(Part part) {
+        return part.isInitializer()
+                ? !part.isHelper() && (startsBackgroundWork(part) || setsUpAField(part))
+                : part.input().isMethod() && declaresAny(part, CALLED_IMPLICITLY);
+    }
+
+    /** The work must share data with the task's methods, or report. A thread that calls them only tries them. */
+    private boolean startsBackgroundWork(Part line) {
+        List<Facts> starting =
+                facts(line, code::immediate, each -> !each.input().isVariable() && !needsArguments(each));
+        if (!has(starting, Effect.STARTS_THREAD) || callsTask(starting)) {
+            return false;
+        }
+        boolean repeats = has(starting, Effect.REPEATS);
+        List<Facts> work = facts(line, code::whole, each -> !task.contains(each) && (repeats || !needsArguments(each)));
+        boolean waitsForResult = has(callsTask(work) ? starting : List.of(code.immediate(line)), Effect.WAITS);
+        boolean sharesData = fieldsOfTask(work).anyMatch(this::canChange);
+        return !waitsForResult && (sharesData || (has(work, Effect.REPORTS) && !callsTask(work)));
+    }
+
+    /** A line that calls such a helper of the task with its own arguments tries that helper. */
+    private boolean needsArguments(Part part) {
+        return usedByTask.contains(part)
+                && part.input().declarations().stream()
+                        .anyMatch(each -> !each.parameters().isEmpty());
+    }
+
+    private boolean canChange(Part field) {
+        return code.whole(field).effects().contains(Effect.HOLDS_OBJECT)
+                || all.stream()
+                        .anyMatch(each -> !Collections.disjoint(
+                                code.whole(each).assigned(), field.input().names()));
+    }
+
+    /** A request counts only if it gives a field its first value. */
+    private boolean setsUpAField(Part line) {
+        List<Facts> run = codeRunBy(line);
+        if (callsTask(run) || followsStatements(line)) {
+            return false;
+        }
+        return sendsRequest(line, run)
+                ? fieldsOfTask(run)
+                        .flatMap(Part::variables)
+                        .filter(field -> field.getInitializer() == null)
+                        .anyMatch(field -> run.stream()
+                                .anyMatch(each ->
+                                        each.assigned().contains(field.getName().toString())))
+                : fieldsOfTask(run).findAny().isPresent();
+    }
+
+    private boolean onlyTries(Part line) {
+        List<Facts> run = codeRunBy(line);
+        boolean looksLikeAMember =
+                usedByMethods.contains(line) || modifiers(line).findAny().isPresent();
+        boolean calls = code.whole(line).effects().contains(Effect.CALLS);
+        return followsStatements(line) || (calls && (callsTask(run) || sendsRequest(line, run) || !looksLikeAMember));
+    }
+
+    /** Its initializer may depend on what a statement has done, and no worker runs that. */
+    private boolean followsStatements(Part line) {
+        return parts.isBelowAStatement(line) && !usedByMethods.contains(line);
+    }
+
+    /** A block that javac accepts in a class is an initializer, so only a checked exception counts there. */
+    private boolean sendsRequest(Part line, List<Facts> run) {
+        return line.isBlock()
+                ? code.errors().stream().anyMatch(each -> each.part().equals(line) && each.isUncaughtException())
+                : has(run, Effect.USES_CLIENT) || has(run, Effect.REPORTS);
+    }
+
+    /** Without the callbacks that it only stores. */
+    private List<Facts> codeRunBy(Part line) {
+        List<Facts> immediate = facts(line, code::immediate, any -> true);
+        boolean runsCallbacks = has(immediate, Effect.RUNS_CALLBACK) || has(immediate, Effect.STARTS_THREAD);
+        return runsCallbacks ? facts(line, code::whole, any -> true) : immediate;
+    }
+
+    /** Those of the line, and of the selected parts that it reaches. */
+    private List<Facts> facts(Part line, Function<Part, Facts> view, Predicate<Part> selected) {
+        return Dependencies.reachedFrom(
+                        List.of(line),
+                        select(selected),
+                        (user, each) -> view.apply(user).uses(each))
+                .stream()
+                .map(view)
+                .toList();
+    }
+
+    private static boolean has(List<Facts> facts, Effect effect) {
+        return facts.stream().anyMatch(each -> each.effects().contains(effect));
+    }
+
+    private boolean callsTask(List<Facts> facts) {
+        return facts.stream().anyMatch(each -> task.stream().anyMatch(each::uses));
+    }
+
+    private Stream<Part> fieldsOfTask(List<Facts> users) {
+        return usedByTask.stream()
+                .filter(field -> field.input().isVariable() && users.stream().anyMatch(each -> each.uses(field)));
+    }
+
+    private Set<Part> reachedFrom(List<Part> roots) {
+        return Dependencies.reachedFrom(roots, all, this::uses);
+    }
+
+    private boolean uses(Part user, Part used) {
+        return code.whole(user).uses(used);
     }
 
     private List<Part> select(Predicate<Part> wanted) {
@@ -61,67 +194,7 @@ final class TrialLines {
         return !part.input().isVariable() && !Collections.disjoint(part.input().methods(), methods);
     }
 
-    private boolean isAlwaysAMember(Part part) {
-        if (part.input().usesThis()) {
-            return true;
-        }
-        if (part.input().isInitializerBlock()) {
-            return part.isStatic() || (!callsTask(part) && usesNeededField(part));
-        }
-        if (part.input().isVariable()) {
-            boolean hasAccessModifier = modifiers(part).anyMatch(ACCESS::contains);
-            boolean setsUp = mayUseAClient(part) ? assignsNeededField(part) : usesNeededField(part);
-            return !part.isHelper() && (hasAccessModifier || (setsUp && !callsTask(part)));
-        }
-        return part.input().isMethod() && declaresAny(part, CALLED_IMPLICITLY);
-    }
-
-    private boolean onlyTries(Part part) {
-        if (!part.input().isVariable()) {
-            return part.input().isInitializerBlock() && callsTask(part);
-        }
-        boolean isUsedByMember = all.stream()
-                .anyMatch(each -> !each.input().isVariable() && each.input().needs(part.input()));
-        boolean looksLikeAField = isUsedByMember || modifiers(part).findAny().isPresent();
-        boolean callsSomething = part.code().contains("(");
-        return callsSomething && (!looksLikeAField || callsTask(part) || mayUseAClient(part));
-    }
-
     private static Stream<Modifier> modifiers(Part variables) {
         return variables.variables().flatMap(each -> Part.modifiers(each).stream());
-    }
-
-    private Stream<Part> codeRunBy(Part part) {
-        return Part.reachedFrom(List.of(part), all).stream();
-    }
-
-    private boolean callsTask(Part part) {
-        return codeRunBy(part).anyMatch(task::contains);
-    }
-
-    private boolean mayUseAClient(Part part) {
-        return codeRunBy(part).anyMatch(each -> Predefined.mayUseAClient(each.code()));
-    }
-
-    private boolean usesNeededField(Part part) {
-        return codeRunBy(part).anyMatch(each -> each.input().isVariable() && usedByTask.contains(each));
-    }
-
-    /** Whether it assigns a field that the task's methods use, and that has no initializer of its own. */
-    boolean assignsNeededField(Part part) {
-        List<String> blank = usedByTask.stream()
-                .flatMap(Part::variables)
-                .filter(each -> each.getInitializer() == null)
-                .map(VariableTree::getName)
-                .map(String::valueOf)
-                .toList();
-        return codeRunBy(part).anyMatch(code -> blank.stream().anyMatch(field -> assigns(code, field)));
-    }
-
-    private static boolean assigns(Part part, String field) {
-        return part.input().uses().contains(field)
-                && Pattern.compile("\\b" + Pattern.quote(field) + "\\s*=(?!=)")
-                        .matcher(part.code())
-                        .find();
     }
 }

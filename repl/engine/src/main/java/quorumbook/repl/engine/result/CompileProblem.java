@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.Part;
 
@@ -51,6 +52,16 @@ public record CompileProblem(
         String text = source.substring(lineStart, lineEnd < 0 ? source.length() : lineEnd);
         return new CompileProblem(
                 message, isError, start, end, line, start - lineStart + 1, text.replace('\r', ' '), "", "", "");
+    }
+
+    /** @param index that of the line, counted from 0 */
+    public static CompileProblem warningAtLine(String text, int index, String message) {
+        int start = Stream.of(text.split("\n", -1))
+                .limit(index)
+                .mapToInt(line -> line.length() + 1)
+                .sum();
+        String line = text.lines().skip(index).findFirst().orElse("");
+        return at(text, start + line.indexOf(line.strip()), start + line.length(), message, false);
     }
 
     public CompileProblem withMessage(String other) {

@@ -4,9 +4,14 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import jdk.jshell.execution.LoaderDelegate;
 import jdk.jshell.execution.LocalExecutionControl;
 import quorumbook.agent.protocol.CommandType;
@@ -24,7 +29,10 @@ import quorumbook.repl.engine.program.PromptFacade;
 final class AgentExecutionControl extends LocalExecutionControl {
     private final AgentLink link;
     private final RemoteLoader loader;
+    private final RetiredClasses retired = new RetiredClasses();
+    private Supplier<Set<String>> currentClasses = Set::of;
     private volatile boolean keepsInvocations;
+    private volatile List<StackTraceElement> lastThrown = List.of();
     private volatile Optional<Consumer<byte[]>> observer = Optional.empty();
 
     private AgentExecutionControl(RemoteLoader loader, AgentLink link) {
@@ -47,6 +55,11 @@ final class AgentExecutionControl extends LocalExecutionControl {
         loader.capturing = Optional.of(capture);
     }
 
+    /** The stack of the latest exception of the learner's code. */
+    List<StackTraceElement> lastThrown() {
+        return lastThrown;
+    }
+
     void endCapture() {
         loader.capturing = Optional.empty();
     }
@@ -56,10 +69,51 @@ final class AgentExecutionControl extends LocalExecutionControl {
         observer = Optional.of(next);
     }
 
+    /** Returns the names that the current classes have in the learner's JVM. See {@link RetiredClasses}. */
+    Set<String> retireAllBut(Supplier<Set<String>> current) {
+        currentClasses = current;
+        loadReused();
+        retired.retireAllBut(current.get());
+        return inJvm(current.get());
+    }
+
+    Set<String> inJvm(Set<String> classes) {
+        return classes.stream().map(retired::inJvm).collect(Collectors.toSet());
+    }
+
+    /** Even while a call is captured, because they belong to the learner's snippets. */
+    private void loadReused() {
+        Optional<CapturedCommands> capturing = loader.capturing;
+        loader.capturing = Optional.empty();
+        try {
+            load(CommandType.LOAD, retired.takeReused(currentClasses));
+        } finally {
+            loader.capturing = capturing;
+        }
+    }
+
+    @Override
+    public void redefine(ClassBytecodes[] classes) throws NotImplementedException {
+        if (!Arrays.stream(classes).allMatch(retired::contains)) {
+            throw new NotImplementedException("JShell has to choose another name.");
+        }
+        Arrays.stream(classes).forEach(retired::remember);
+    }
+
     @Override
     public void load(ClassBytecodes[] classes)
             throws ClassInstallException, NotImplementedException, EngineTerminationException {
-        ClassBytecodes[] linked = Arrays.stream(classes)
+        Arrays.stream(classes).forEach(retired::remember);
+        send(Arrays.stream(classes).filter(Predicate.not(retired::contains)).toList());
+    }
+
+    private void send(List<ClassBytecodes> classes)
+            throws ClassInstallException, NotImplementedException, EngineTerminationException {
+        if (classes.isEmpty()) {
+            return;
+        }
+        ClassBytecodes[] linked = classes.stream()
+                .map(retired::inJvm)
                 .map(each -> new ClassBytecodes(each.name(), PromptFacade.link(each.bytecodes())))
                 .toArray(ClassBytecodes[]::new);
         try {
@@ -81,11 +135,17 @@ final class AgentExecutionControl extends LocalExecutionControl {
     }
 
     private void load(CommandType type, Map<String, byte[]> classes) {
+        load(
+                type,
+                classes.entrySet().stream()
+                        .map(each -> new ClassBytecodes(each.getKey(), each.getValue()))
+                        .toList());
+    }
+
+    private void load(CommandType type, List<ClassBytecodes> classes) {
         loader.op = type;
         try {
-            load(classes.entrySet().stream()
-                    .map(each -> new ClassBytecodes(each.getKey(), each.getValue()))
-                    .toArray(ClassBytecodes[]::new));
+            send(classes);
         } catch (ExecutionControlException e) {
             throw new IllegalStateException("The compiled classes could not be loaded.", e);
         } finally {
@@ -96,8 +156,9 @@ final class AgentExecutionControl extends LocalExecutionControl {
     @Override
     public String invoke(String className, String methodName)
             throws RunException, InternalException, EngineTerminationException {
+        loadReused();
         byte[] invocation = Payload.of(CommandType.INVOKE, out -> {
-            Wire.writeText(out, className);
+            Wire.writeText(out, retired.inJvm(className));
             Wire.writeText(out, methodName);
         });
         Optional<CapturedCommands> capturing = loader.capturing;
@@ -116,10 +177,16 @@ final class AgentExecutionControl extends LocalExecutionControl {
     @Override
     public String varValue(String className, String name)
             throws RunException, InternalException, EngineTerminationException {
-        return perform(Payload.of(CommandType.VALUE, out -> {
-            Wire.writeText(out, className);
-            Wire.writeText(out, name);
-        }));
+        loadReused();
+        try {
+            return perform(Payload.of(CommandType.VALUE, out -> {
+                Wire.writeText(out, retired.inJvm(className));
+                Wire.writeText(out, name);
+            }));
+        } catch (UserException e) {
+            // The object's toString has thrown.
+            return "?";
+        }
     }
 
     @Override
@@ -140,6 +207,9 @@ final class AgentExecutionControl extends LocalExecutionControl {
     private String perform(byte[] command) throws RunException, InternalException {
         try (DataInputStream in = Payload.open(link.perform(command))) {
             return read(in);
+        } catch (RunException e) {
+            lastThrown = List.of(e.getStackTrace());
+            throw e;
         } catch (IOException e) {
             throw new InternalException(e.toString());
         }
@@ -152,14 +222,16 @@ final class AgentExecutionControl extends LocalExecutionControl {
                 return Wire.readText(in);
             }
             case THROWN -> throw exception(RemoteThrowable.read(in));
-            case UNRESOLVED -> throw new ResolutionException(in.readInt(), RemoteThrowable.readStack(in));
+            case UNRESOLVED ->
+                throw new ResolutionException(in.readInt(), RetiredClasses.inJShell(RemoteThrowable.readStack(in)));
             case STOPPED -> throw new StoppedException();
             default -> throw new InternalException(answer + ": " + Wire.readText(in));
         }
     }
 
     private static UserException exception(RemoteThrowable thrown) {
-        UserException exception = new UserException(thrown.message().orElse(null), thrown.className(), thrown.stack());
+        UserException exception = new UserException(
+                thrown.message().orElse(null), thrown.className(), RetiredClasses.inJShell(thrown.stack()));
         thrown.cause().ifPresent(cause -> exception.initCause(exception(cause)));
         return exception;
     }

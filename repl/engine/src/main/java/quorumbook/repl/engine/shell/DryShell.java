@@ -11,6 +11,7 @@ import quorumbook.agent.protocol.ReplyType;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.Predefined;
 import quorumbook.repl.engine.program.ProgramDraft;
+import quorumbook.repl.engine.program.TrialLine;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.input.Declaration;
@@ -184,6 +185,10 @@ final class DryShell implements AutoCloseable {
         }
         shell.learnerCode().unresolved().forEach(each -> errors.addAll(locate(each, steps.size() - 1)));
         return errors;
+    }
+
+    List<TrialLine> trialLines() {
+        return shell.learnerCode().program().trialLines();
     }
 
     /** If the program runs as snippets, the errors for which javac has refused its class. */

@@ -2,13 +2,13 @@ package quorumbook.repl.engine.shell;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import jdk.jshell.Snippet.Status;
 import jdk.jshell.Snippet.SubKind;
@@ -16,6 +16,7 @@ import jdk.jshell.SnippetEvent;
 import jdk.jshell.VarSnippet;
 import quorumbook.repl.engine.Predefined;
 import quorumbook.repl.engine.declaration.Definition;
+import quorumbook.repl.input.Dependencies;
 import quorumbook.repl.input.JavaWords;
 
 /**
@@ -50,20 +51,23 @@ final class Initializers {
 
     /** The names of those declarations that may act on the cluster: they name a client, or another one that may. */
     static Set<String> namesThatUseAClient(List<Definition> declared) {
-        Set<String> acting = new HashSet<>();
-        boolean more = true;
-        while (more) {
-            more = acting.addAll(declared.stream()
-                    .filter(each -> mayUseAClient(each.source(), acting))
-                    .flatMap(each -> each.names().stream())
-                    .toList());
-        }
-        return acting;
+        List<Definition> direct =
+                declared.stream().filter(each -> hasEffects(each.source())).toList();
+        return Dependencies.withUsers(
+                        direct,
+                        declared,
+                        (user, each) -> each.names().stream().anyMatch(new JavaWords(user.source())::contain))
+                .stream()
+                .flatMap(each -> each.names().stream())
+                .collect(Collectors.toSet());
     }
 
-    private static boolean mayUseAClient(String source, Set<String> acting) {
+    /** Reading standard input counts, because it would block. */
+    private static boolean hasEffects(String source) {
         JavaWords words = new JavaWords(source);
-        return Predefined.mayUseAClient(words.code()) || acting.stream().anyMatch(words::contain);
+        return Predefined.namesAClient(source)
+                || words.contain("report")
+                || words.code().contains("System.in");
     }
 
     /**

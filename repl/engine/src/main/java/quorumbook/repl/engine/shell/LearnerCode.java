@@ -198,7 +198,7 @@ record LearnerCode(
         return new Definition(member.text(), List.copyOf(member.names()));
     }
 
-    private static Definition definition(Snippet snippet) {
+    static Definition definition(Snippet snippet) {
         return new Definition(written(snippet.source()), List.of(((PersistentSnippet) snippet).name()));
     }
 

@@ -22,6 +22,7 @@ import quorumbook.repl.engine.declaration.DeclarationLog;
 import quorumbook.repl.engine.declaration.Definition;
 import quorumbook.repl.engine.javadoc.JavadocEntry;
 import quorumbook.repl.engine.javadoc.JavadocLookup;
+import quorumbook.repl.engine.program.DeclaredProgram;
 import quorumbook.repl.engine.program.ProgramDraft;
 import quorumbook.repl.engine.program.ProgramParts;
 import quorumbook.repl.engine.result.CompileProblem;
@@ -43,6 +44,7 @@ final class LocalShell implements Shell {
     private final ShellProgram program;
     private final LearnerCode learnerCode;
     private final SnippetEvaluator evaluator;
+    private final SessionState state;
     private final Initializers initializers = new Initializers();
     private final List<String> notes = new ArrayList<>();
     private boolean preloading;
@@ -71,6 +73,7 @@ final class LocalShell implements Shell {
         this.learnerCode =
                 new LearnerCode(shell, new WaitingDeclarations(shell, overloads), sourceClasses, program, log);
         this.evaluator = new SnippetEvaluator(learnerCode, control, overloads, initializers, this::preload);
+        this.state = new SessionState(learnerCode, control, each -> evaluate(each, each, 0));
     }
 
     /** @param classPath what the compiler finds, as one string */
@@ -154,11 +157,12 @@ final class LocalShell implements Shell {
     }
 
     @Override
-    public List<String> declareProgram(ProgramDraft draft) {
-        List<String> members = program.declare(partsOf(draft));
-        members.forEach(each ->
-                Declaration.in(each).forEach(declared -> learnerCode.waiting().remove(declared.name())));
-        return members;
+    public DeclaredProgram declareProgram(ProgramDraft draft) {
+        DeclaredProgram result = program.declare(partsOf(draft));
+        result.members()
+                .forEach(each -> Declaration.in(each)
+                        .forEach(declared -> learnerCode.waiting().remove(declared.name())));
+        return result;
     }
 
     ProgramParts partsOf(ProgramDraft draft) {
@@ -192,6 +196,9 @@ final class LocalShell implements Shell {
         if (result.filter(each -> !(each instanceof Result.Rejected)).isPresent()) {
             program.members().removeReplacedBy(snippetSource);
         }
+        if (result.orElse(null) instanceof Result.Thrown) {
+            notes.addAll(program.failedInitializer(control.lastThrown()));
+        }
         return result;
     }
 
@@ -202,6 +209,11 @@ final class LocalShell implements Shell {
         notes.stream().distinct().map(Result.Note::new).forEach(results::add);
         notes.clear();
         return results;
+    }
+
+    @Override
+    public Optional<SessionState> state() {
+        return Optional.of(state);
     }
 
     LearnerCode learnerCode() {
@@ -261,7 +273,7 @@ final class LocalShell implements Shell {
         return initializers.of(
                 each -> shell.status(each).isActive()
                         && !isPreloaded(each)
-                        && (program.needs(each.name()) || Initializers.isHarmless(each.source(), acting)),
+                        && program.isField(each.name()).orElseGet(() -> Initializers.isHarmless(each.source(), acting)),
                 this::tryToCapture);
     }
 
@@ -280,10 +292,8 @@ final class LocalShell implements Shell {
 
     @Override
     public List<Variable> variables() {
-        Stream<Variable> ofSnippets = shell.variables()
-                // A variable of an unknown type has no value to ask for.
-                .filter(each -> !isPreloaded(each) && shell.status(each) == Status.VALID)
-                .map(each -> new Variable(each.typeName(), each.name(), shell.varValue(each)));
+        Stream<Variable> ofSnippets =
+                state.variables().map(each -> new Variable(each.typeName(), each.name(), shell.varValue(each)));
         return Stream.concat(ofSnippets, program.fields().stream()).toList();
     }
 
@@ -330,7 +340,7 @@ final class LocalShell implements Shell {
 
     @Override
     public Optional<SnippetLine> snippetLine(String className, int line) {
-        return learnerCode.line(className, line);
+        return learnerCode.line(RetiredClasses.inJShell(className), line);
     }
 
     @Override

@@ -21,6 +21,7 @@ import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.advice.Advice;
 import quorumbook.repl.engine.javadoc.JavadocEntry;
 import quorumbook.repl.engine.program.ProgramDraft;
+import quorumbook.repl.engine.program.TrialLine;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.InputReader.Input;
@@ -64,6 +65,15 @@ public final class ProgramCompiler {
     /** Those of each declaration, even if another one has a syntax error. */
     public List<CompileProblem> allErrors(String text, List<String> helpers) {
         return in("", shell -> allErrors(shell, ProgramText.of(text, shell.reader()), helpers));
+    }
+
+    /** The Java of the text that no worker runs. */
+    public List<TrialLine> trialLines(String text, List<String> helpers) {
+        return factory.submit(cluster, shell -> {
+                    load(shell, ProgramText.of(text, shell.reader()), helpers);
+                    return shell.trialLines();
+                })
+                .join();
     }
 
     /** For a program that runs as snippets, a warning at each place where javac has refused its class. */

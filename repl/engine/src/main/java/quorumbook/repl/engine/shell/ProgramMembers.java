@@ -1,10 +1,13 @@
 package quorumbook.repl.engine.shell;
 
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -17,6 +20,7 @@ import jdk.jshell.Snippet;
 import jdk.jshell.TypeDeclSnippet;
 import jdk.jshell.VarSnippet;
 import quorumbook.agent.protocol.GeneratedNames;
+import quorumbook.repl.engine.Predefined;
 import quorumbook.repl.engine.program.Part;
 import quorumbook.repl.engine.program.ProgramClass;
 import quorumbook.repl.engine.program.PromptFacade;
@@ -112,6 +116,29 @@ final class ProgramMembers {
         return members.keySet().removeIf(each -> each.names().contains(name));
     }
 
+    Set<String> classNames() {
+        return members.values().stream().map(Origin::className).collect(Collectors.toSet());
+    }
+
+    /** A class is replaced when none of its file's declarations holds any more. Returns the helpers that were left in such classes. */
+    List<ParsedInput> removeReplacedClasses(Optional<String> latest) {
+        Set<String> kept = new HashSet<>(latest.stream().toList());
+        members.forEach((member, origin) -> {
+            if (member.isDeclaration() && !origin.isHelper()) {
+                kept.add(origin.className());
+            }
+        });
+        List<ParsedInput> left = new ArrayList<>(members.keySet());
+        members.values().removeIf(each -> !kept.contains(each.className()));
+        left.removeIf(each ->
+                members.containsKey(each) || !each.isDeclaration() || Predefined.NAMES.containsAll(each.names()));
+        shell.imports()
+                .filter(each -> isOwnImport(each) && !kept.contains(GeneratedNames.ownerOf(each.fullname())))
+                .toList()
+                .forEach(each -> LearnerCode.drop(shell, each));
+        return left;
+    }
+
     void clear() {
         members.clear();
     }
@@ -150,12 +177,13 @@ final class ProgramMembers {
     private void importAll(Predicate<String> isMentioned) {
         Map<String, String> byKey = new LinkedHashMap<>();
         members.forEach((member, owner) -> {
- for (Declaration each : member.declarations()) {
+            for (Declaration each : member.declarations()) {
                 if (each.kind() == Declaration.Kind.TYPE) {
                     byKey.put(TYPE + each.name(), "import %s.%s;".formatted(owner.className(), each.name()));
                 } else if (isMentioned.test(each.name())) {
                     byKey.put(
-                            each.name(), "import static %s.%s;".formatted(PromptFacade.of(owner.className()), each.name()));
+                            each.name(),
+                            "import static %s.%s;".formatted(PromptFacade.of(owner.className()), each.name()));
                 }
             }
         });

@@ -6,6 +6,7 @@ import java.util.Optional;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.javadoc.JavadocEntry;
+import quorumbook.repl.engine.program.DeclaredProgram;
 import quorumbook.repl.engine.program.ProgramDraft;
 import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.engine.source.SnippetLine;
@@ -73,10 +74,8 @@ public interface Shell extends AutoCloseable {
     /**
      * Compiles a program's declarations as one class, unless only snippets can give them their meaning. Nothing runs. Afterwards evaluate
      * the program's inputs in their order, whichever way was chosen.
-     *
-     * @return the inputs, and the helpers, that have become members of the class
      */
-    List<String> declareProgram(ProgramDraft program);
+    DeclaredProgram declareProgram(ProgramDraft program);
 
     /**
      * Evaluates one snippet, or source files. For the latter, an empty result means that they must be given as {@link #snippetsOf}.
@@ -114,6 +113,11 @@ public interface Shell extends AutoCloseable {
     List<Variable> variables();
 
     List<String> snippets();
+
+    /** Empty in a compiler JVM, because a submission has one version and one attempt. */
+    default Optional<SessionState> state() {
+        return Optional.empty();
+    }
 
     /** The snippets that declare something, and can be evaluated again elsewhere without side effects. */
     default List<String> definitions() {

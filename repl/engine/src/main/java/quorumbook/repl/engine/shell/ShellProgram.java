@@ -12,19 +12,25 @@ import jdk.jshell.JShell;
 import jdk.jshell.VarSnippet;
 import jdk.jshell.spi.ExecutionControl;
 import quorumbook.agent.protocol.GeneratedNames;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.declaration.CallTarget;
 import quorumbook.repl.engine.declaration.DeclarationLog;
+import quorumbook.repl.engine.program.DeclaredProgram;
 import quorumbook.repl.engine.program.Part;
 import quorumbook.repl.engine.program.ProgramClass;
 import quorumbook.repl.engine.program.ProgramJavac;
 import quorumbook.repl.engine.program.ProgramParts;
 import quorumbook.repl.engine.program.PromptFacade;
+import quorumbook.repl.engine.program.TrialLine;
 import quorumbook.repl.engine.program.TypedMember;
 import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.engine.source.ClassFile;
 import quorumbook.repl.engine.source.SnippetLine;
 import quorumbook.repl.engine.source.SourceClasses;
+import quorumbook.repl.input.Declaration;
 import quorumbook.repl.input.JavaSources;
+import quorumbook.repl.input.JavaWords;
+import quorumbook.repl.input.ParsedInput;
 
 /**
  * The program of a shell. Its class is compiled and loaded first. Its inputs are then evaluated in their order like any others, and this
@@ -37,14 +43,39 @@ final class ShellProgram {
     private final DeclarationLog log;
     private final ProgramMembers members;
 
-    
-
     /** The parts whose inputs have not been evaluated yet. */
     private final Set<Part> pending = new HashSet<>();
 
     private ProgramJavac.Outcome latest = ProgramJavac.Outcome.NO_CLASS;
-    private List<String> neededVariables = List.of();
+    private List<String> fieldNames = List.of();
+    private List<TrialLine> trialLines = List.of();
+    private Version version = Version.NONE;
     private int versions;
+
+    /** @param definitions what an edit replaces: the file's declarations without its trial variables, and the helpers in its class */
+    record Version(List<ParsedInput> definitions, List<ParsedInput> statements) {
+        static final Version NONE = new Version(List.of(), List.of());
+
+        boolean isMentionedIn(String source) {
+            return definitions.stream().flatMap(each -> each.names().stream()).anyMatch(new JavaWords(source)::contain);
+        }
+
+        boolean isUsedBy(String source) {
+            return isMentionedIn(source) && definitions.stream().anyMatch(ParsedInput.of(source)::needs);
+        }
+
+        boolean declaresTypeIn(String typeName) {
+            return definitions.stream()
+                    .flatMap(each -> each.declarations().stream())
+                    .anyMatch(each ->
+                            each.kind() == Declaration.Kind.TYPE && new JavaWords(typeName).contain(each.name()));
+        }
+
+        boolean hasStatement(String snippet) {
+            return Stream.concat(statements.stream(), definitions.stream())
+                    .anyMatch(each -> each.text().equals(snippet.strip()));
+        }
+    }
 
     ShellProgram(
             JShell shell,
@@ -63,13 +94,24 @@ final class ShellProgram {
         return members;
     }
 
-    /** Compiles and loads the class, and returns the texts of its members. None of the program runs. */
-    List<String> declare(ProgramParts parts) {
+    /** Compiles and loads the class. None of the program runs. */
+    DeclaredProgram declare(ProgramParts parts) {
         pending.clear();
-        neededVariables = parts.neededVariables();
-        latest = ProgramJavac.hasMembers(parts) ? javac(parts).compile() : ProgramJavac.Outcome.NO_CLASS;
+        Optional<ProgramJavac> javac =
+                Optional.of(parts).filter(ProgramJavac::hasMembers).map(this::javac);
+        latest = javac.map(ProgramJavac::compile).orElse(ProgramJavac.Outcome.NO_CLASS);
+        fieldNames = javac.map(ProgramJavac::fields).orElse(List.of());
+        trialLines = parts.describe(javac.map(ProgramJavac::trialLines).orElse(Set.of()));
         latest.compiled().ifPresent(this::install);
-        return currentMembers().map(Part::text).toList();
+        Stream<ParsedInput> own = parts.ownDeclarations().stream()
+                .filter(each -> !each.isVariable() || fieldNames.containsAll(each.names()));
+        version = new Version(
+                Stream.concat(own, currentMembers().map(Part::input)).distinct().toList(), parts.statements());
+        return new DeclaredProgram(currentMembers().map(Part::text).toList(), trialLines);
+    }
+
+    List<TrialLine> trialLines() {
+        return trialLines;
     }
 
     ProgramJavac javac(ProgramParts parts) {
@@ -92,7 +134,7 @@ final class ShellProgram {
         List<ClassFile> files = compiled.classFiles(clients);
         sources.addToClassPath(files);
         control.loadProgram(files.stream().collect(Collectors.toMap(ClassFile::binaryName, ClassFile::bytes)));
-        
+
         members.add(compiled.members(), compiled);
         compiled.members().forEach(each -> log.add(each.text(), new Result.Done(each.text())));
         compiled.rejections().forEach((part, rejection) -> log.add(part.text(), rejection));
@@ -114,9 +156,11 @@ final class ShellProgram {
         return latest.refusals();
     }
 
-    /** Whether the task's methods need the variable of that name. */
-    boolean needs(String variable) {
-        return neededVariables.contains(variable);
+    /** Empty if the variable is not the program's. */
+    Optional<Boolean> isField(String variable) {
+        boolean isTrialLine =
+                trialLines.stream().anyMatch(each -> each.variables().contains(variable));
+        return Optional.of(fieldNames.contains(variable)).filter(isField -> isField || isTrialLine);
     }
 
     /** Whether {@link #take} would answer for that snippet. */
@@ -220,12 +264,47 @@ final class ShellProgram {
                 .orElse(List.of());
     }
 
+    Version version() {
+        return version;
+    }
+
+    /** Returns the helpers that were members of those classes, and that the latest version does not use. */
+    List<ParsedInput> removeReplacedClasses() {
+        List<ParsedInput> helpers =
+                members.removeReplacedClasses(latest.compiled().map(ProgramClass::name));
+        sources.retainProgramClasses(members.classNames());
+        return helpers;
+    }
+
+    /** Says which initializer has thrown the exception of that stack, if one has. */
+    List<String> failedInitializer(List<StackTraceElement> stack) {
+        return stack.stream()
+                .filter(GeneratedNames::isInitializer)
+                .findFirst()
+                .flatMap(
+                        frame -> line(frame.getClassName(), frame.getLineNumber())
+                                .map(
+                                        line -> List.of(
+                                                Texts.of(
+                                                        "Your program could not start, because the initializer in line {0} failed: {1}",
+                                                        frame.getLineNumber(), line.text()),
+                                                Texts.of(
+                                                        "Initializers run again after each edit, and in each worker of a check. Make that line safe to repeat, or move it into a method."))))
+                .orElse(List.of());
+    }
+
+    /** The members stay, as helpers for other programs. */
+    void unload() {
+        latest = ProgramJavac.Outcome.NO_CLASS;
+        fieldNames = List.of();
+        trialLines = List.of();
+        pending.clear();
+    }
+
     /** Only for a shell that has run nothing. */
     void clear() {
-        latest = ProgramJavac.Outcome.NO_CLASS;
-        pending.clear();
-        
+        unload();
         members.clear();
-        sources.clearProgramClasses();
+        sources.retainProgramClasses(Set.of());
     }
 }

@@ -17,8 +17,7 @@ final class StackFrames {
             boolean isInProgram = each.getClassName().startsWith(GeneratedNames.PROGRAM_PREFIX);
             // Generated methods, such as those of the facade, have no lines.
             boolean isOurs = each.getClassName().startsWith(AGENT_PACKAGE) || (isInProgram && each.getLineNumber() < 0);
-            if (GeneratedNames.isProgram(each.getClassName())
-                    && each.getMethodName().startsWith("<")) {
+            if (GeneratedNames.isInitializer(each)) {
                 // The frames below an initializer only show how we create the program's instance.
                 frames.add("at " + place(each));
                 break;

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import quorumbook.agent.protocol.CommandType;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.repl.engine.Predefined.PredefinedVariable;
@@ -33,7 +34,7 @@ public record CompiledCall(
     /** @param earlier calls of the same definitions, whose openings need not be compiled again */
     static CompiledCall of(
             Shell shell,
-            List<byte[]> defined,
+            SnippetJvm jvm,
             List<PredefinedVariable> mentioned,
             String call,
             Collection<CompiledCall> earlier)
@@ -43,7 +44,7 @@ public record CompiledCall(
         if (unfinished.isPresent()) {
             throw new NotRunnableException(unfinished.get());
         }
-        List<byte[]> definitions = new ArrayList<>(defined);
+        List<byte[]> definitions = new ArrayList<>();
         List<Opening> openings = new ArrayList<>();
         for (PredefinedVariable each : mentioned) {
             Optional<Opening> known = earlier.stream()
@@ -58,6 +59,10 @@ public record CompiledCall(
         List<byte[]> initializers = new ArrayList<>();
         shell.initializers()
                 .forEach(each -> (each[0] == CommandType.LOAD.ordinal() ? definitions : initializers).add(each));
+        definitions.addAll(
+                0,
+                jvm.definitionsFor(Stream.concat(definitions.stream(), initializers.stream())
+                        .toList()));
         return new CompiledCall(definitions, openings, initializers, called.invocations());
     }
 

@@ -15,6 +15,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import quorumbook.agent.protocol.CommandType;
+import quorumbook.agent.protocol.Payload;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.Output;
@@ -25,6 +27,7 @@ import quorumbook.repl.engine.compiler.CompilerPool;
 import quorumbook.repl.engine.javadoc.JavadocEntry;
 import quorumbook.repl.engine.jvm.JvmExitedException;
 import quorumbook.repl.engine.launch.KillReason;
+import quorumbook.repl.engine.program.DeclaredProgram;
 import quorumbook.repl.engine.program.ProgramDraft;
 import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.engine.result.Result;
@@ -32,6 +35,7 @@ import quorumbook.repl.engine.shell.AgentLink;
 import quorumbook.repl.engine.shell.Completeness;
 import quorumbook.repl.engine.shell.Completion;
 import quorumbook.repl.engine.shell.JavaLevel;
+import quorumbook.repl.engine.shell.SessionState;
 import quorumbook.repl.engine.shell.Shell;
 import quorumbook.repl.engine.shell.Variable;
 import quorumbook.repl.engine.source.SnippetLine;
@@ -56,6 +60,7 @@ public final class LearnerJava implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock(true);
     private final Shell shell;
     private final Preloader preloader;
+    private final Optional<RunningCode> running;
     /** Calls that were compiled since the learner's last snippet. */
     private final Map<String, CompiledCall> compiled = new HashMap<>();
 
@@ -75,6 +80,7 @@ public final class LearnerJava implements AutoCloseable {
         this.stopper = new EvaluationStopper(jvm);
         this.shell = openShell.apply(new SnippetJvmLink(jvm, () -> current));
         this.preloader = new Preloader(jvm, shell, () -> current, compiled::clear);
+        this.running = shell.state().map(state -> new RunningCode(jvm, state));
     }
 
     /** For untrusted code, which is compiled in a compiler JVM of that pool. */
@@ -111,21 +117,24 @@ public final class LearnerJava implements AutoCloseable {
     public Evaluation evaluate(String source) {
         return stoppable(settings.snippetLimit(), run -> {
             compiled.clear();
-            Evaluation evaluation = new Evaluation(evaluateAll(source, run));
+            Optional<Result> lostValues = shell.state().flatMap(state -> state.noteOnLostValues(source));
+            Evaluation evaluation = new Evaluation(Stream.concat(evaluateAll(source, run).stream(), lostValues.stream())
+                    .toList());
             mayHaveCompileErrors |= !evaluation.isFullyCompiled();
             return evaluation;
         });
     }
 
     /** See {@link Shell#declareProgram}. */
-    public List<String> declareProgram(ProgramDraft program) {
+    public DeclaredProgram declareProgram(ProgramDraft program) {
         return stoppable(settings.snippetLimit(), run -> {
             compiled.clear();
             preloader.declare(program.text());
-            List<String> members = shell.declareProgram(program);
+            DeclaredProgram declared = shell.declareProgram(program);
+            running.ifPresent(RunningCode::endEarlierVersion);
             // If a client cannot be opened, the first input that mentions it says so.
-            Optional<Result> unused = preloader.prepare(String.join("\n", members));
-            return members;
+            Optional<Result> unused = preloader.prepare(String.join("\n", declared.members()));
+            return declared;
         });
     }
 
@@ -170,7 +179,7 @@ public final class LearnerJava implements AutoCloseable {
             List<String> all =
                     Stream.concat(shell.snippets().stream(), Stream.of(call)).toList();
             List<PredefinedVariable> mentioned = preloader.mentionedIn(all);
-            CompiledCall made = CompiledCall.of(shell, jvm.definitions(), mentioned, call, compiled.values());
+            CompiledCall made = CompiledCall.of(shell, jvm, mentioned, call, compiled.values());
             compiled.put(call, made);
             return made;
         } finally {
@@ -204,6 +213,17 @@ public final class LearnerJava implements AutoCloseable {
         Optional<RunningEvaluation> run = current;
         run.ifPresent(each -> stopper.requestStop(each, Result.Cause.INTERRUPTED));
         return run.isPresent();
+    }
+
+    /** Ends the program, and lets go of the cluster and of the values of all variables. */
+    public void endAttempt() {
+        interrupt();
+        connect(Connections.none());
+        locked(() -> {
+            running.ifPresent(RunningCode::endAttempt);
+            restart();
+            return true;
+        });
     }
 
     /** Closes the learner's JVM and its sessions, and starts another with the same definitions. */
@@ -286,9 +306,19 @@ public final class LearnerJava implements AutoCloseable {
         return jvm.cpu();
     }
 
-    /** How many JVMs took the place of one that ended. */
-    public long restarts() {
-        return jvm.restarts();
+    /** Whether threads that earlier snippets have started still run. */
+    public boolean hasThreads() {
+        return locked(() -> Boolean.parseBoolean(jvm.ask(Payload.of(CommandType.HAS_THREADS))));
+    }
+
+    /** Ends those threads, and the clients of their snippets. */
+    public void stopThreads() {
+        locked(() -> jvm.ask(Payload.of(CommandType.STOP_THREADS)));
+    }
+
+    /** The declarations of the learner's variables that have run in this attempt. */
+    public List<String> initializedVariables() {
+        return locked(() -> shell.state().map(SessionState::sourcesOfVariables).orElse(List.of()));
     }
 
     /** Ends the learner's JVM. A snippet that runs is not waited for. */
@@ -334,6 +364,10 @@ public final class LearnerJava implements AutoCloseable {
             shell.snippetsOf(files.files().get(0)).forEach(each -> results.addAll(evaluateSnippets(each, run)));
         } else {
             results.addAll(shell.retryWaiting());
+            // A submission of an earlier release may rely on the clients of a replaced class.
+            if (results.get(0).succeeded() && jvm.stopEndsProgram()) {
+                running.ifPresent(each -> each.endEarlierVersionOf(files.files().get(0)));
+            }
         }
         return results;
     }
@@ -354,6 +388,7 @@ public final class LearnerJava implements AutoCloseable {
             result.ifPresent(results::add);
             if (result.filter(each -> each instanceof Result.Declared
                             || each instanceof Result.Value
+                            || each instanceof Result.Thrown
                             || each.source().startsWith("import"))
                     .isPresent()) {
                 results.addAll(shell.retryWaiting());

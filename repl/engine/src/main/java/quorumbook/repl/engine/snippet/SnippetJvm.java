@@ -5,11 +5,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.Set;
 import java.util.function.Consumer;
 import quorumbook.agent.protocol.CommandType;
+import quorumbook.agent.protocol.GeneratedNames;
 import quorumbook.agent.protocol.Payload;
 import quorumbook.agent.protocol.ReplyType;
 import quorumbook.agent.protocol.ReportMessage;
@@ -37,10 +39,9 @@ final class SnippetJvm implements AutoCloseable {
     private final JvmSpec spec;
     private final Output output;
     private final Consumer<byte[]> observer;
-    private final AtomicLong restarts = new AtomicLong();
 
     // Guarded by this: the state that a new JVM must get.
-    private final List<byte[]> loaded = new ArrayList<>();
+    private final LoadedClasses loaded = new LoadedClasses();
     private final List<byte[]> repeated = new ArrayList<>();
     private Connections connected = Connections.none();
     private boolean restored;
@@ -61,14 +62,16 @@ final class SnippetJvm implements AutoCloseable {
         this.output = output;
     }
 
+    Output output() {
+        return output;
+    }
+
     /** Forks a JVM if there is none; does not wait for it. */
     synchronized void start() {
         if (closed || jvm.filter(ChildJvm::isAlive).isPresent()) {
             return;
         }
-        if (jvm.isPresent()) {
-            restarts.incrementAndGet();
-        }
+
         restored = false;
         try {
             jvm = Optional.of(ChildJvm.start(spec, LifecycleLog.Purpose.SNIPPETS, new OutputListener()));
@@ -85,10 +88,6 @@ final class SnippetJvm implements AutoCloseable {
     /** The processor time of the current JVM. It starts none. */
     Duration cpu() {
         return jvm.map(ChildJvm::cpu).orElse(Duration.ZERO);
-    }
-
-    long restarts() {
-        return restarts.get();
     }
 
     /** Sends a command to a JVM that knows all definitions. */
@@ -115,18 +114,37 @@ final class SnippetJvm implements AutoCloseable {
         byte[] reply = ready().commandWithTimeout(Instrumenter.forSnippets(load));
         if (reply.length > 0 && reply[0] == ReplyType.DONE.ordinal()) {
             synchronized (this) {
-                boolean isSources = load[0] == CommandType.LOAD_SOURCES.ordinal();
-                // They replace all earlier ones, and any snippet may use them.
-                loaded.removeIf(each -> isSources && each[0] == load[0]);
-                loaded.add(isSources ? 0 : loaded.size(), load);
+                loaded.add(load);
             }
         }
         return reply;
     }
 
-    /** The commands that define all current classes, also in a worker. */
-    synchronized List<byte[]> definitions() {
-        return List.copyOf(loaded);
+    /** The commands that define the classes with which a worker can run these commands. */
+    synchronized List<byte[]> definitionsFor(List<byte[]> commands) {
+        return loaded.neededFor(commands);
+    }
+
+    /** Later JVMs get only these classes, and what they refer to. Returns the names of all those. */
+    synchronized List<String> retain(Set<String> current) {
+        Set<String> needed = new HashSet<>(current);
+        repeated.forEach(each -> needed.addAll(GeneratedNames.mentionedIn(each)));
+        return loaded.retain(needed);
+    }
+
+    /** For a command that has nothing to do in a new JVM. The reply is empty if it has no value. */
+    String ask(byte[] command) {
+        Optional<ChildJvm> running;
+        synchronized (this) {
+            running = jvm.filter(each -> restored && each.isAlive());
+        }
+        try (DataInputStream in =
+                Payload.open(running.isEmpty() ? Payload.done() : running.get().commandWithTimeout(command))) {
+            return ReplyType.read(in) == ReplyType.VALUE ? Wire.readText(in) : "";
+        } catch (IOException | JvmExitedException e) {
+            // Everything in that JVM has ended with it.
+            return "";
+        }
     }
 
     /** Each later JVM repeats that invocation after the classes are defined. */
@@ -213,7 +231,7 @@ final class SnippetJvm implements AutoCloseable {
             ready.allowAddresses(connected.addresses(), connected.ensemble());
             ready.commandWithTimeout(connection(connected));
             waited = waited.plusNanos(System.nanoTime() - begun);
-            for (byte[] each : loaded) {
+            for (byte[] each : loaded.all()) {
                 ready.commandWithTimeout(Instrumenter.forSnippets(each));
             }
             for (byte[] each : repeated) {

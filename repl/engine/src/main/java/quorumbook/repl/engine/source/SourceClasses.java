@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -14,6 +15,7 @@ import javax.tools.Diagnostic;
 import javax.tools.JavaFileObject;
 import jdk.jshell.ImportSnippet;
 import jdk.jshell.JShell;
+import quorumbook.agent.protocol.GeneratedNames;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Predefined;
 import quorumbook.repl.engine.advice.Advice;
@@ -103,8 +105,10 @@ public final class SourceClasses {
         compiler.libraries().programClasses().addAll(program);
     }
 
-    public void clearProgramClasses() {
-        compiler.libraries().programClasses().clear();
+    public void retainProgramClasses(Set<String> programs) {
+        compiler.libraries()
+                .programClasses()
+                .removeIf(each -> !programs.contains(GeneratedNames.ownerOf(each.binaryName())));
     }
 
     /** The import declarations for the top-level types of all source files. */

@@ -95,9 +95,9 @@ public record SourceCompiler(LibraryFiles libraries, List<String> options) {
                         .toList());
     }
 
-    /** For a caller that analyzes these files itself, and ignores their errors. */
-    public JavacTask task(List<? extends JavaFileObject> units) {
-        return task(units, libraries, new DiagnosticCollector<>());
+    /** For a caller that analyzes these files itself. */
+    public JavacTask task(List<? extends JavaFileObject> units, DiagnosticCollector<JavaFileObject> diagnostics) {
+        return task(units, libraries, diagnostics);
     }
 
     private JavacTask task(

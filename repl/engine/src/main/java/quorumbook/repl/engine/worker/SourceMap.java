@@ -26,7 +26,8 @@ final class SourceMap {
     private static final Pattern LAMBDA = Pattern.compile("^lambda\\$(.*)\\$\\d+$");
 
     /** What javac calls the initializers of a class, and the lambdas in them. */
-    private static final Set<String> INITIALIZERS = Set.of("<init>", "<clinit>", "new", "static");
+    private static final Set<String> INITIALIZERS =
+            Set.of("<init>", GeneratedNames.STATIC_INITIALIZER, "new", "static");
 
     private final LearnerJava java;
     private final OpenedFiles files;

@@ -120,10 +120,6 @@ final class ProgramClassIT {
         assertThat(session.members()).isEmpty();
         assertThat(session.resultOf("run()")).isEqualTo("3");
 
-        load(
-                "IntUnaryOperator down = n -> n == 0 ? 9 : down.applyAsInt(n - 1);~int run() { return down.applyAsInt(2); }");
-        assertThat(session.resultOf("run()")).isEqualTo("9");
-
         load("var box = new Object() { int n = 4; };~int run() { return box.n; }");
         assertThat(session.resultOf("run()")).isEqualTo("4");
     }
@@ -184,7 +180,9 @@ final class ProgramClassIT {
                         .extracting(each -> each.method() + " " + each.file() + ":" + each.line())
                         .containsExactly(" mine.jsh:3");
             }
-            assertThat(session.type("run()")).endsWith("at (mine.jsh:3)").doesNotContain("REPL", "$");
+            assertThat(session.type("run()"))
+                    .contains("at (mine.jsh:3)\n", "the initializer in line 3 failed: " + modifier + "int size")
+                    .doesNotContain("REPL", "$");
         }
     }
 
@@ -237,5 +235,58 @@ final class ProgramClassIT {
 
         assertThat(session.type("kept.run()\ndoubled() + run().n()")).endsWith("==> 3");
         assertThat(session.type("int count = 7\ncount")).endsWith("count ==> 7");
+    }
+
+    @Test
+    void aLambdaMayNameItsOwnFieldOrALaterOne() throws Exception {
+        assertClassReturns(
+                "9",
+                "final IntUnaryOperator down = n -> n == 0 ? LAST : down.applyAsInt(n - 1);~int LAST = 9;~int run() { return this.down.applyAsInt(2); }");
+        assertClassReturns(
+                "0",
+                "static IntUnaryOperator down = n -> n == 0 ? 0 : down.applyAsInt(n - 1);~int run() { return down.applyAsInt(2); }");
+    }
+
+    @Test
+    void aStaticInitializerMayWaitForAnotherThread() throws Exception {
+        assertClassReturns("5", """
+                int retries = 3;
+                static int limit() { return retries; }
+                String connect() { return CompletableFuture.supplyAsync(() -> "up").join(); }
+                String client = connect();
+                int run() { return client.length() + limit(); }""");
+        assertClassReturns(
+                "1",
+                "static final List<Integer> ALL = List.of(7);~static class Solution { static int run() { return ALL.size(); } }");
+    }
+
+    @Test
+    void otherThreadsWaitUntilTheInstanceIsComplete() {
+        load("""
+                int slowly() { return IntStream.range(0, 3_000_000).map(n -> 0).sum(); }
+                final int zero = slowly();
+                final Set<Object> instances = ConcurrentHashMap.newKeySet();
+                int run() { instances.add(this); return zero + instances.size(); }""");
+        assertThat(session.type("""
+                var results = Executors.newFixedThreadPool(4).invokeAll(Collections.<Callable<Integer>>nCopies(4, () -> run()))
+                results.get(0).get() + results.get(1).get() + results.get(2).get() + results.get(3).get()""")).endsWith("==> 4");
+    }
+
+    @Test
+    void rareFormsThatRanAsSnippetsRunAsAClass() throws Exception {
+        assertClassReturns("8", """
+                Object notSerializable = new Object();
+                int eight() { return notSerializable == null ? 0 : 8; }
+                class Base implements Serializable {}
+                class Message extends Base { int n() { return eight(); } }
+                int run() throws Exception {
+                    var bytes = new ByteArrayOutputStream();
+                    new ObjectOutputStream(bytes).writeObject(new Message());
+                    return ((Message) new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray())).readObject()).n();
+                }""");
+        assertClassReturns(
+                "12",
+                "int f(java.util.Date d) { return 10; }~int f(java.sql.Date d) { return 2; }~int run() { return f(new java.util.Date()) + f(new java.sql.Date(0)); }");
+        assertClassReturns("0", "// no need to import~int~count;~int run() { return count; }");
     }
 }

@@ -36,7 +36,8 @@ final class ProgramSession implements AutoCloseable {
     /** Returns what the prompt shows for the program's inputs. */
     String load(String text) {
         programs.files().add("mine.jsh", text);
-        members = java.declareProgram(new ProgramDraft("mine.jsh", text, List.of("run"), Connections.none()));
+        members = java.declareProgram(new ProgramDraft("mine.jsh", text, List.of("run"), Connections.none()))
+                .members();
         return type(text);
     }
 

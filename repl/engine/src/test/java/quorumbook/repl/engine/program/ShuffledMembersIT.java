@@ -22,12 +22,13 @@ import quorumbook.repl.input.ParsedInput;
 
 /**
  * Programs whose members are in a random order return in a worker what they return as a class that javac has compiled. Their result
- * shows the order of initialization. {@code -Dprograms=N} and {@code -Dseed=FIRST} try others.
+ * shows the order of initialization. It stays the same with other names, a lambda for a method reference, and an unrelated
+ * error. {@code -Dprograms=N} and {@code -Dseed=FIRST} try others.
  */
 @Tag("ci")
 final class ShuffledMembersIT {
     private static final int FIRST = Integer.getInteger("seed", 0);
-    private static final int PROGRAMS = Integer.getInteger("programs", 15);
+    private static final int PROGRAMS = Integer.getInteger("programs", 8);
 
     private static final List<String> ALWAYS = List.of(
             "static class Log { static final StringBuilder TEXT = new StringBuilder(); }",
@@ -89,10 +90,39 @@ final class ShuffledMembersIT {
                     "new Path(1).n()",
                     "record Path(int n) {}",
                     "@SuppressWarnings({\"a\"}) protected transient volatile long unused = note(\"unused\");"),
+            List.of(
+                    "registry.get(0).applyAsInt(1)",
+                    "static final List<java.util.function.IntUnaryOperator> registry = new ArrayList<>();",
+                    "boolean registered = registry.add(this::thrice);",
+                    "int thrice(int n) { return 3 * n; }"),
+            List.of(
+                    "inbox.join()",
+                    "static final java.util.concurrent.CompletableFuture<String> inbox = new java.util.concurrent.CompletableFuture<>();",
+                    "Object started = java.util.concurrent.CompletableFuture.runAsync(this::deliver);",
+                    "void deliver() { inbox.complete(\"mail\"); }"),
             List.of("blank", "final String blank;", "{ this.blank = \"b\" + note(\"blank\"); }"));
 
     private static final List<String> SEPARATORS =
             List.of("\n", "\n\n", "\n// a comment\n", " ", "\n/** Javadoc. */\n");
+
+    private static final List<String> ERRORS = List.of(
+            "int limit = \"3\";",
+            "Missing unknown;",
+            "int broken() { return typo; }",
+            "void wrong(int a, int a2) throws String {}",
+            "Runnable bad = () -> 1;",
+            "class Half implements Runnable {}");
+
+    /** The new names look like those of clients. */
+    private static String variant(int seed) {
+        return program(seed)
+                        .replaceAll("\\bregistry\\b", "consumer")
+                        .replaceAll("\\binbox\\b", "myZooKeeper")
+                        .replaceAll("\\bhistory\\b", "admin")
+                        .replaceAll("this::(twice|thrice)", "zk -> $1(zk)")
+                        .replace("this::deliver", "() -> deliver()")
+                + "\n" + ERRORS.get(seed % ERRORS.size());
+    }
 
     private static String program(int seed) {
         // Consecutive seeds would begin with almost the same number.
@@ -127,9 +157,10 @@ final class ShuffledMembersIT {
                 String context = "seed %d:%n%s%n%s".formatted(seed, program(seed), shown);
                 assertThat(shown).as("%s", context).doesNotContain("Error", "however");
                 assertThat(session.resultOf("run()")).as("%s", context).isEqualTo("\"" + expected + "\"");
-                session.java().snippets().stream()
-                        .flatMap(each -> ParsedInput.of(each).names().stream())
-                        .forEach(session.java()::drop);
+                dropAll(session);
+                session.load(variant(seed));
+                assertThat(session.resultOf("run()")).as("%s", variant(seed)).isEqualTo("\"" + expected + "\"");
+                dropAll(session);
             }
         }
     }
@@ -144,5 +175,11 @@ final class ShuffledMembersIT {
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         int status = ToolProvider.getSystemJavaCompiler().run(null, errors, errors, arguments.toArray(String[]::new));
         assertThat(status).as(errors.toString(StandardCharsets.UTF_8)).isZero();
+    }
+
+    private static void dropAll(ProgramSession session) {
+        session.java().snippets().stream()
+                .flatMap(each -> ParsedInput.of(each).names().stream())
+                .forEach(session.java()::drop);
     }
 }

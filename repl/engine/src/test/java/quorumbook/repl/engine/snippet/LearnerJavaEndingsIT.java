@@ -45,7 +45,6 @@ final class LearnerJavaEndingsIT {
 
     private void nothingWasLost() {
         assertThat(java.evaluate("lost").shown()).containsExactly("lost ==> 7");
-        assertThat(java.restarts()).isZero();
     }
 
     private Result.Ended ended(Evaluation evaluation) {
@@ -70,7 +69,6 @@ final class LearnerJavaEndingsIT {
         assertThat(ended.sentence()).startsWith("The learner's JVM ended by System.exit(3). A new one runs:");
         assertThat(heard.out()).isEqualTo("bye\n");
         definitionsAreBack();
-        assertThat(java.restarts()).isEqualTo(1);
     }
 
     @Test

@@ -341,12 +341,13 @@ final class LearnerProgramsIT {
     @Test
     void seesThatACopyExits() throws Exception {
         define("void leave() { System.out.println(\"bye\"); System.exit(3); }");
+        define("int survivor = 7;");
 
         try (Program program = start("leave()")) {
             assertThat(end(program)).isEqualTo(new End.JvmGone("ended by System.exit(3)"));
             assertThat(program.printed()).isEqualTo("bye\n");
         }
-        assertThat(java.restarts()).isZero();
+        assertThat(java.evaluate("survivor").shown()).containsExactly("survivor ==> 7");
     }
 
     @Test

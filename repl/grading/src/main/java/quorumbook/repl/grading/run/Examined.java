@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import quorumbook.labs.Report;
+import quorumbook.repl.engine.program.TrialLine;
 
 /**
  * What became of one submission.
@@ -12,6 +13,7 @@ import quorumbook.labs.Report;
  * @param transcript what the learner would have seen while it ran, its beginning and its end
  * @param failed the inputs that reported an error, by their number, counted from 1
  * @param limits what was ended because it was too long or too much, a sentence each that begins with {@code limit:}
+ * @param trialLines the lines of its program that no worker has run
  * @param took from a ready cluster to the verdict
  * @param spent what that and the time before and after it went into
  * @param serverLogs what each server has written last since the attempt began, unless it passed, by the server's name
@@ -21,6 +23,7 @@ public record Examined(
         String transcript,
         SortedMap<Integer, String> failed,
         List<String> limits,
+        List<TrialLine> trialLines,
         Duration took,
         Spent spent,
         Map<String, String> serverLogs) {
@@ -30,6 +33,6 @@ public record Examined(
     }
 
     Examined with(Spent all) {
-        return new Examined(report, transcript, failed, limits, took, all, serverLogs);
+        return new Examined(report, transcript, failed, limits, trialLines, took, all, serverLogs);
     }
 }

@@ -25,6 +25,7 @@ import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.engine.advice.ProgramWarnings;
+import quorumbook.repl.engine.program.TrialLine;
 import quorumbook.repl.grading.intake.Handed;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
@@ -94,6 +95,7 @@ public final class Results {
         Disagreement.firstFailure(paper.text(), examined).ifPresent(notes::add);
         if (report.outcome() != Verdict.Outcome.PASS) {
             notes.addAll(ProgramWarnings.notes(paper.text(), lab(paper)));
+            notes.addAll(TrialLine.notes(examined.trialLines()));
         }
         return result(paper, trouble, notes, checks, examined.transcript(), examined.took(), again);
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeoutException;
@@ -35,6 +36,7 @@ import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.attempt.SessionListener;
 import quorumbook.repl.attempt.command.InputDispatcher;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.engine.program.TrialLine;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.page.BoundedScreen;
@@ -193,7 +195,8 @@ public final class SubmissionRunner implements Runner {
         String withHelpers = BareProgram.of(book, paper.exercise(), submission)
                 .map(bare -> bare.withLessonHelpers(session.given().values()))
                 .orElse(submission);
-        boolean returned = runInputs(session, inputs, withHelpers);
+        List<TrialLine> trialLines = new CopyOnWriteArrayList<>();
+        boolean returned = runInputs(session, inputs, withHelpers, trialLines);
         laps.lap(Stage.SUBMISSION);
         laps.move(session.interpreters().waitedForJava(), Stage.SUBMISSION, Stage.JVM);
         if (session.interpreters().haveJava()) {
@@ -224,15 +227,18 @@ public final class SubmissionRunner implements Runner {
                 .toList();
         Map<String, String> logs = logs(report, attempt, doubt.isPresent());
         return new Checked(
-                new Examined(report, screen.text(), inputs.failed(), reached, took, Spent.nothing(), logs), doubt);
+                new Examined(report, screen.text(), inputs.failed(), reached, trialLines, took, Spent.nothing(), logs),
+                doubt);
     }
 
-    /** Returns false if an input did not stop, and its thread was abandoned. */
-    private boolean runInputs(AttemptSession session, TimedInputs inputs, String submission)
+    /** Returns false if an input did not stop, and its thread was abandoned. Adds those of the program to {@code trialLines}. */
+    private boolean runInputs(AttemptSession session, TimedInputs inputs, String submission, List<TrialLine> trialLines)
             throws InterruptedException {
         BackgroundTask<Object> task = BackgroundTask.run("quorumbook-submission", () -> {
             if (session.lab().programs() > 0 && Language.hasJava(submission)) {
-                session.interpreters().declareProgram(session.lab(), fileName, submission);
+                trialLines.addAll(session.interpreters()
+                        .declareProgram(session.lab(), fileName, submission)
+                        .trialLines());
             }
             inputs.run(submission);
         });

@@ -98,6 +98,7 @@ public final class Samples {
                     "输出",
                     new TreeMap<>(),
                     List.of(),
+                    List.of(),
                     Duration.ofMillis(5),
                     Spent.nothing().and(Stage.CHECKS, Duration.ofMillis(3)),
                     text.equals("large") ? largeLogs() : Map.of("zk1", "INFO ready\n")));

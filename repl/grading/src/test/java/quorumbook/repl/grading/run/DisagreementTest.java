@@ -59,6 +59,7 @@ class DisagreementTest {
                 "",
                 new TreeMap<>(Map.of(3, "zk set /a 1", 7, "zk set /b 2")),
                 List.of(),
+                List.of(),
                 Duration.ZERO,
                 Spent.nothing(),
                 Map.of());

@@ -92,6 +92,7 @@ final class Pretended implements Grading.Ledger, Grading.Watcher {
                     "",
                     new TreeMap<>(),
                     List.of(),
+                    List.of(),
                     Duration.ofMillis(5),
                     Spent.nothing().and(Stage.CHECKS, Duration.ofMillis(3)),
                     Map.of("zk1", "INFO all is well\n"));

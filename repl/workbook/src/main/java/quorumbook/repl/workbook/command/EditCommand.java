@@ -90,8 +90,7 @@ final class EditCommand implements CommandHandler<Workbook> {
         ProgramSource before = program.saved();
         List<CompileProblem> errors = program.hasOwnCode() ? program.errors(before) : List.of();
         Path file = program.file().path();
-        return switch (edit(
-                workbook, file, before.text(), errors.isEmpty() ? program.warnings(before.text()) : errors)) {
+        return switch (edit(workbook, file, before.text(), errors.isEmpty() ? program.marks(before.text()) : errors)) {
             case SAVED -> SavedProgram.withUsedVariables(workbook).afterEdit();
             case NOT_SAVED ->
                 Reply.done(Page.of(Span.plain(Texts.of(

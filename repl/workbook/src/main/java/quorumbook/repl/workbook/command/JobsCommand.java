@@ -1,16 +1,18 @@
 package quorumbook.repl.workbook.command;
 
 import java.util.List;
+import java.util.Optional;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Words;
-import quorumbook.repl.engine.tools.kafka.BackgroundJobs;
+import quorumbook.repl.engine.snippet.LearnerJava;
+import quorumbook.repl.engine.tools.BackgroundJobs;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Lists or stops the consumers that run in the background. */
+/** Lists or stops the jobs, and the threads that the learner's Java has left running. */
 final class JobsCommand implements CommandHandler<AttemptSession> {
     @Override
     public List<String> choices(AttemptSession session, Words before) {
@@ -28,15 +30,23 @@ final class JobsCommand implements CommandHandler<AttemptSession> {
                     ? Reply.done(Page.empty())
                     : Reply.refused(Message.of("Job {0} is not running. /jobs lists those that are.", words.rest()));
         }
-        if (jobs.running().isEmpty()) {
+        Optional<LearnerJava> java = session.interpreters().javaWithThreads();
+        if (jobs.running().isEmpty() && java.isEmpty()) {
             return Reply.done(
-                    Page.of(Span.faint("No job is running. To start one, end a kafka-console-consumer line with &.")));
+                    Page.of(
+                            Span.faint(
+                                    "No job is running. To start one, put & after /open FILE or after a kafka-console-consumer line.")));
         }
         Page.Writing page = Page.writing();
         if (words.isEmpty()) {
             jobs.running().forEach((number, command) -> page.line(Span.code("[" + number + "] " + command)));
+            java.ifPresent(any -> page.line(Span.plain("Threads of your Java still run. /jobs stop ends them.")));
         } else {
             jobs.stopAll();
+            java.ifPresent(each -> {
+                each.stopThreads();
+                page.line(Span.plain("The threads of your Java were stopped."));
+            });
         }
         return Reply.done(page.done());
     }

@@ -10,24 +10,30 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import quorumbook.labs.kit.Message;
+import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.command.CommandHandler;
+import quorumbook.repl.attempt.command.JobStarted;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.input.CompactSource;
 import quorumbook.repl.input.InputReader;
+import quorumbook.repl.input.Language;
 import quorumbook.repl.input.MainMethod;
+import quorumbook.repl.input.Pipeline;
 import quorumbook.repl.input.ShellWords;
 import quorumbook.repl.input.SolutionFiles;
 import quorumbook.repl.workbook.Workbook;
 
-/** Runs a file as if it were typed. The words after a Java file are the arguments of its {@code main}. */
+/** Runs a file as if it were typed. The words after a Java file are the arguments of its {@code main}. With {@code &} at the end, it runs as a job. */
 final class OpenCommand implements CommandHandler<Workbook> {
     private static final Pattern WITH_ARGUMENTS = Pattern.compile("(.+?\\.(?:java|jsh)[\"']?)\\s+(.+)");
 
     @Override
-    public Reply run(Workbook workbook, Words words) throws Exception {
+    public Reply run(Workbook workbook, Words typed) throws Exception {
+        Optional<String> job = Pipeline.inBackground(typed.text());
+        Words words = job.map(Words::new).orElse(typed);
         if (words.isEmpty()) {
             return Reply.refused("Which file? /open my-answer.jsh");
         }
@@ -35,6 +41,13 @@ final class OpenCommand implements CommandHandler<Workbook> {
         boolean hasArguments = split.matches() && !new File(words.text()).exists();
         Path file = resolve(workbook, hasArguments ? new Words(split.group(1)) : words);
         try {
+            if (job.isPresent()) {
+                return startJob(
+                        workbook.session(),
+                        "/open " + job.get(),
+                        file,
+                        hasArguments ? ShellWords.of(split.group(2)) : List.of());
+            }
             if (isProgram(workbook, file) && !hasArguments) {
                 return SavedProgram.withUsedVariables(workbook).afterEdit();
             }
@@ -60,6 +73,24 @@ final class OpenCommand implements CommandHandler<Workbook> {
         } catch (IOException e) {
             return Reply.refused(SavedText.unreadable(file, e));
         }
+    }
+
+    /** The job has its own JVM, so the file does not become part of the session or of the program. */
+    private static Reply startJob(AttemptSession session, String command, Path file, List<String> arguments)
+            throws IOException, InterruptedException {
+        List<String> inputs = new InputReader(session.interpreters()::isUnfinished)
+                .split(CompactSource.runnable(SolutionFiles.read(file)));
+        if (inputs.stream().anyMatch(each -> Language.of(each) != Language.JAVA)) {
+            return Reply.refused(Message.of(
+                    "{0} has commands, and a job can run only Java. Open it without the &.", file.getFileName()));
+        }
+        session.awaitReady();
+        return Reply.done(JobStarted.page(
+                session,
+                session.interpreters()
+                        .tools()
+                        .startJob(
+                                command, MainMethod.withCall(inputs, arguments).orElse(inputs))));
     }
 
     /** The file that the words name. The program and its copies need no folder. */

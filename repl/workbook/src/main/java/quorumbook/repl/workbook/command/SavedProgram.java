@@ -2,6 +2,7 @@ package quorumbook.repl.workbook.command;
 
 import java.util.Iterator;
 import java.util.List;
+import quorumbook.labs.Verdict;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.CompileErrors;
 import quorumbook.repl.attempt.command.Command;
@@ -40,7 +41,11 @@ final class SavedProgram {
     }
 
     Page warnings() {
-        return edits.notices().warnings(source);
+        boolean hasFailed = lesson.session()
+                .latestReport()
+                .filter(report -> report.outcome() != Verdict.Outcome.PASS)
+                .isPresent();
+        return edits.notices().warnings(source).then(hasFailed ? edits.notices().trialVariables(source) : Page.empty());
     }
 
     /** Returns false if there is a program, and its errors were shown. */
@@ -98,7 +103,7 @@ final class SavedProgram {
      */
     List<ParsedInput> actions(boolean allStatements) {
         List<ParsedInput> due = edits.dueActions(source);
-        return source.actions().stream()
+        return program.layout(source).actions().stream()
                 .filter(each -> Language.of(each.text()) != Language.COMMAND
                         || Command.in(each.text()).filter(Command::isSaved).isPresent())
                 .filter(each -> due.contains(each) || (allStatements && Language.of(each.text()) == Language.JAVA))

@@ -18,6 +18,7 @@ import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.Predefined;
 import quorumbook.repl.engine.advice.ProgramWarnings;
+import quorumbook.repl.engine.program.TrialLine;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.engine.shell.ProgramCompiler;
@@ -47,6 +48,7 @@ public final class LearnerProgram {
 
     private Optional<String> lastOnDisk = Optional.empty();
     private @Nullable ProgramSource latest;
+    private @Nullable ProgramLayout latestLayout;
     private @Nullable Set<String> requiredNames;
 
     private final OtherFiles otherFiles = new OtherFiles(this);
@@ -114,6 +116,20 @@ public final class LearnerProgram {
             latest = new ProgramSource(text, reader);
         }
         return latest;
+    }
+
+    public ProgramLayout layout(ProgramSource program) {
+        if (latestLayout == null || !latestLayout.source().text().equals(program.text())) {
+            // Without these, there is nothing to ask the compiler.
+            boolean hasInitializers =
+                    program.inputs().stream().anyMatch(each -> each.isVariable() || each.isInitializerBlock());
+            latestLayout = new ProgramLayout(
+                    program,
+                    hasInitializers
+                            ? compiler().trialLines(program.text(), ParsedInput.texts(helpersOf(program.inputs())))
+                            : List.of());
+        }
+        return latestLayout;
     }
 
     /** A file that cannot be read counts, because Quorumbook has not written it. */
@@ -222,8 +238,20 @@ public final class LearnerProgram {
     }
 
     /** See {@link ProgramCompiler#snippetWarnings}. The text must have no errors. Any thread may call it. */
-    public List<CompileProblem> snippetWarnings(String text) {
+    List<CompileProblem> snippetWarnings(String text) {
         return compiler().snippetWarnings(file.name(), text, helpersFor(text));
+    }
+
+    /** What an editor shows for a text without errors: its warnings, and each other line that no worker runs. Any thread may call it. */
+    public List<CompileProblem> marks(String text) {
+        List<CompileProblem> marks = new ArrayList<>(warnings(text));
+        marks.addAll(snippetWarnings(text));
+        for (TrialLine each : compiler().trialLines(text, helpersFor(text))) {
+            if (marks.stream().noneMatch(mark -> mark.line() == each.line())) {
+                marks.add(each.markIn(text));
+            }
+        }
+        return marks;
     }
 
     List<ParsedInput> withWarnings(ProgramSource program) {
@@ -307,7 +335,7 @@ public final class LearnerProgram {
     }
 
     private ProgramLoader.Version version(AttemptSession session, ProgramSource program) {
-        return new ProgramLoader.Version(session, file.name(), program, helpersOf(program.inputs()));
+        return new ProgramLoader.Version(session, file.name(), layout(program), helpersOf(program.inputs()));
     }
 
     private void announceReset(ProgramLoader.Version next) {

@@ -63,7 +63,8 @@ public final class OtherFiles {
         List<ParsedInput> warned = program.withWarnings(opened);
         // After a syntax error, what looks like a statement may be part of a method.
         boolean keepsAllJava = isBroken(opened);
-        Predicate<ParsedInput> stays = each -> opened.declarations().contains(each)
+        List<ParsedInput> declarations = program.layout(opened).declarations();
+        Predicate<ParsedInput> stays = each -> declarations.contains(each)
                 || each.isInitializerBlock()
                 || warned.contains(each)
                 || (keepsAllJava && Language.of(each.text()) == Language.JAVA);

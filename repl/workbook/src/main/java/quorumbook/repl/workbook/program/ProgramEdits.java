@@ -14,6 +14,7 @@ import quorumbook.labs.text.Texts;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.Typed;
+import quorumbook.repl.engine.program.TrialLines;
 import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.engine.shell.Shell;
@@ -65,8 +66,9 @@ public final class ProgramEdits {
 
     /** The actions that have not run. One that has left the file and come back runs again. */
     public List<ParsedInput> dueActions(ProgramSource saved) {
-        run.retainAll(saved.actions());
-        return saved.actions().stream().filter(each -> !run.contains(each)).toList();
+        List<ParsedInput> actions = program.layout(saved).actions();
+        run.retainAll(actions);
+        return actions.stream().filter(each -> !run.contains(each)).toList();
     }
 
     public void noteRun(ParsedInput action) {
@@ -84,11 +86,12 @@ public final class ProgramEdits {
     /** Most typed variables are experiments. See {@link #addUsedVariables}. */
     private boolean belongsTo(ProgramSource saved, ParsedInput input) {
         if (input.isInitializerBlock()) {
-            return input.text().startsWith("static") || saved.inputs().contains(input);
+            return TrialLines.isAlwaysAMember(input) || saved.inputs().contains(input);
         }
         return input.isDeclaration()
                 && !examples.contain(input.text())
-                && (!input.isVariable() || saved.declarations().stream().anyMatch(input::redefines));
+                && (!input.isVariable()
+                        || program.layout(saved).declarations().stream().anyMatch(input::redefines));
     }
 
     private boolean isTypedMember(ParsedInput input) {
@@ -110,7 +113,7 @@ public final class ProgramEdits {
         List<ParsedInput> users = Stream.concat(Stream.of(input), program.helpersOf(List.of(input)).stream())
                 .toList();
         List<ParsedInput> used = Stream.concat(
-                        saved.declarations().stream(), program.loader().fromFile(lesson).stream())
+                        program.layout(saved).declarations().stream(), program.loader().fromFile(lesson).stream())
                 .filter(each -> !input.redefines(each) && users.stream().anyMatch(user -> user.needs(each)))
                 .filter(each -> !examples.contain(source) || !(each.isImport() || examples.declare(each)))
                 .toList();
@@ -209,7 +212,7 @@ public final class ProgramEdits {
 
     /** A typed variable joins the file when the program uses it. */
     public void addUsedVariables() {
-        program.helpersOf(program.saved().declarations()).stream()
+        program.helpersOf(program.layout(program.saved()).declarations()).stream()
                 .filter(each -> each.isVariable() && wasTyped(each))
                 .forEach(this::declare);
     }
@@ -275,7 +278,7 @@ public final class ProgramEdits {
         ProgramSource copy = opened.copy().get();
         session.awaitReady();
         writer.replaceAll(copy);
-        run.addAll(copy.actions());
+        run.addAll(program.layout(copy).actions());
         program.beginOpening(session, copy);
         session.interpreters().files().add(program.file().name(), copy.text());
     }

@@ -1,5 +1,7 @@
 package quorumbook.repl.workbook.program;
 
+import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -9,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.lang.model.element.Modifier;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.Interpreters;
@@ -20,7 +22,7 @@ import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.ParsedInput;
-import quorumbook.repl.input.ProgramSource;
+import quorumbook.repl.input.ParsedMembers;
 import quorumbook.repl.input.SealedOrder;
 import quorumbook.repl.input.SubmittedProgram;
 
@@ -29,8 +31,9 @@ import quorumbook.repl.input.SubmittedProgram;
  * and the code of other lessons. Only the prompt's thread uses it.
  */
 final class ProgramLoader {
-    private static final Pattern CONSTANT =
-            Pattern.compile("[^=]*\\bfinal\\s[^=]*?\\b(?:String|Duration|boolean|char|int|long|double)\\s+\\w+\\s*=");
+    private static final Set<String> IMMUTABLE_TYPES = Set.of("String", "Duration");
+
+    private static final int MAX_PARSED = 1000;
 
     private final Book book;
     private final Interpreters java;
@@ -45,9 +48,6 @@ final class ProgramLoader {
     /** The declarations of the loaded file that the prompt has yet to run, because it runs an opened file input by input. */
     private final List<ParsedInput> pending = new ArrayList<>();
 
-    /** The trial lines among the file's variables that have run in the attempt of the last load. */
-    private final Set<ParsedInput> trialLines = new HashSet<>();
-
     private Optional<AttemptSession> lastAttempt = Optional.empty();
 
     /** Whether an input has used the program since the last load, so that its fields may have other values. */
@@ -59,11 +59,11 @@ final class ProgramLoader {
      * @param attempt a new one has a new JVM, in which variables must be initialized again
      * @param helpers the definitions from outside the file that the program uses
      */
-    record Version(AttemptSession attempt, String fileName, ProgramSource source, List<ParsedInput> helpers) {
+    record Version(AttemptSession attempt, String fileName, ProgramLayout layout, List<ParsedInput> helpers) {
         /** The order of the helpers changes when they move into the program's class. */
         boolean isSameAs(Version other) {
             return attempt.equals(other.attempt)
-                    && source.text().equals(other.source.text())
+                    && layout.source().text().equals(other.layout.source().text())
                     && Set.copyOf(helpers).equals(Set.copyOf(other.helpers));
         }
     }
@@ -75,6 +75,9 @@ final class ProgramLoader {
     }
 
     ParsedInput parse(String input) {
+        if (parsed.size() > MAX_PARSED) {
+            parsed.clear();
+        }
         return parsed.computeIfAbsent(input, ParsedInput::of);
     }
 
@@ -117,11 +120,20 @@ final class ProgramLoader {
     boolean wouldResetFields(LessonId lesson, Version version) {
         return wasUsed
                 && lastAttempt.equals(Optional.of(version.attempt()))
-                && fromFile(lesson).stream()
+                && version.layout().declarations().stream()
                         .anyMatch(each -> each.isVariable()
-                                && !trialLines.contains(each)
-                                && !CONSTANT.matcher(each.text()).lookingAt()
-                                && version.source().declarations().stream().anyMatch(each::redefines));
+                                && version.layout().hasMember(each)
+                                && !isConstant(each)
+                                && fromFile(lesson).stream().anyMatch(each::redefines));
+    }
+
+    private static boolean isConstant(ParsedInput variable) {
+        return ParsedMembers.ofSnippets(variable.text())
+                .first(VariableTree.class)
+                .filter(each -> each.getModifiers().getFlags().contains(Modifier.FINAL))
+                .filter(each -> each.getType().getKind() == Tree.Kind.PRIMITIVE_TYPE
+                        || IMMUTABLE_TYPES.contains(each.getType().toString()))
+                .isPresent();
     }
 
     /**
@@ -131,20 +143,15 @@ final class ProgramLoader {
      * @return the evaluations that failed
      */
     List<Evaluation> load(LessonId lesson, Version version, Predicate<ParsedInput> obsolete) {
-        List<ParsedInput> declarations = version.source().declarations();
+        List<ParsedInput> declarations = version.layout().declarations();
         List<String> members = declare(lesson, version, obsolete);
         List<ParsedInput> present = inSession();
         List<Evaluation> failed = new ArrayList<>();
         for (String each : SealedOrder.parentsFirst(ParsedInput.texts(declarations))) {
-            ParsedInput input = parse(each);
-            boolean isMember = members.contains(each);
-            if (isMember || !(present.contains(input) || trialLines.contains(input))) {
+            if (members.contains(each) || !isAmong(present, parse(each))) {
                 Optional.of(java.define(each))
                         .filter(evaluation -> !evaluation.succeeded())
                         .ifPresent(failed::add);
-            }
-            if (input.isVariable() && !isMember && !members.isEmpty()) {
-                trialLines.add(input);
             }
         }
         noteDefined(lesson, declarations);
@@ -156,24 +163,33 @@ final class ProgramLoader {
         return failed;
     }
 
+    /** JShell splits a line into its snippets, and may add a semicolon. */
+    private static boolean isAmong(List<ParsedInput> snippets, ParsedInput input) {
+        return input.declarations().stream()
+                .allMatch(declared -> snippets.stream()
+                        .anyMatch(each ->
+                                each.replaces(declared) && input.terminated().contains(each.terminated())));
+    }
+
     static boolean hasOnlyThrown(Evaluation evaluation) {
         return evaluation.results().stream().allMatch(each -> each.succeeded() || each instanceof Result.Thrown);
     }
 
     /** Replaces the program's class in the session, defines the helpers, and returns the members of the class. */
     private List<String> declare(LessonId lesson, Version version, Predicate<ParsedInput> obsolete) {
-        if (!lastAttempt.equals(Optional.of(version.attempt()))) {
-            trialLines.clear();
-        }
-        trialLines.retainAll(version.source().declarations());
+        List<ParsedInput> withValues = declarationsAmong(java.initializedVariables());
+        List<ParsedInput> trialLinesThatRan = version.layout().declarations().stream()
+                .filter(each -> !version.layout().hasMember(each) && isAmong(withValues, each))
+                .toList();
         lastAttempt = Optional.of(version.attempt());
         wasUsed = false;
-        unload(lesson, version.source().declarations(), obsolete);
+        unload(lesson, version.layout().declarations(), trialLinesThatRan, obsolete);
         String helpers = InputReader.write(ParsedInput.texts(version.helpers()));
         List<String> members = java.declareProgram(
-                version.attempt().lab(),
-                version.fileName(),
-                new SubmittedProgram(version.source().text(), helpers, "").code());
+                        version.attempt().lab(),
+                        version.fileName(),
+                        new SubmittedProgram(version.layout().source().text(), helpers, "").code())
+                .members();
         // Dropping a name drops all of its overloads.
         List<ParsedInput> present = inSession();
         version.helpers().stream()
@@ -186,7 +202,8 @@ final class ProgramLoader {
      * Removes what came from the file, and what the next declarations replace. Imports that stay are kept, because each one recompiles all
      * snippets. So are the trial lines that have run.
      */
-    private void unload(LessonId lesson, List<ParsedInput> next, Predicate<ParsedInput> obsolete) {
+    private void unload(
+            LessonId lesson, List<ParsedInput> next, List<ParsedInput> trialLines, Predicate<ParsedInput> obsolete) {
         loaded = Optional.empty();
         pending.clear();
         List<String> predefined = Predefined.allImports();
@@ -248,7 +265,7 @@ final class ProgramLoader {
     /** Replaces the program's class, for a prompt that is about to run the declarations one by one. */
     void beginOpening(LessonId lesson, Version version, Predicate<ParsedInput> obsolete) {
         declare(lesson, version, obsolete);
-        pending.addAll(version.source().declarations());
+        pending.addAll(version.layout().declarations());
         loaded = Optional.of(version);
     }
 

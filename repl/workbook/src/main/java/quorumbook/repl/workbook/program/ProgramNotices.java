@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.CompileErrors;
+import quorumbook.repl.engine.program.TrialLine;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ProgramSource;
@@ -60,9 +61,17 @@ public final class ProgramNotices {
                 Texts.of("{0} does not compile now. Line {1}: {2}", first.file(), first.line(), first.summary())));
     }
 
-    /** All warnings, also those that were shown before. */
+    /** A failure may be due to a variable that the learner takes for a field. */
+    public Page trialVariables(ProgramSource saved) {
+        return TrialLine.notes(program.layout(saved).trialLines()).stream()
+                .map(note -> Page.of(Span.warning(note)))
+                .reduce(Page.empty(), Page::then);
+    }
+
+    /** All warnings about the file, also those that were shown before. A typed statement has had its warning. */
     public Page warnings(ProgramSource saved) {
         warnedLines.clear();
+        statements.clear();
         return newWarnings(saved);
     }
 

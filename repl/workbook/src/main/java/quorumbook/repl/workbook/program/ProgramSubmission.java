@@ -7,6 +7,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.engine.Predefined;
+import quorumbook.repl.engine.program.TrialLines;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.input.ParsedInput;
@@ -21,9 +23,8 @@ import quorumbook.repl.workbook.handin.HandInLines;
  */
 public record ProgramSubmission(
         LearnerProgram program, AttemptSession session, Examples examples, List<String> inputs) {
-    /** Java reaches the cluster only through these. */
-    private static final Set<String> CLUSTER_ACCESS =
-            Set.of("zk", "admin", "producer(", "consumer(", "connectString(", "bootstrapServers(");
+    /** Java reaches the cluster only through these, or through a client. */
+    private static final Set<String> ADDRESSES = Set.of("connectString(", "bootstrapServers(");
 
     private static final Pattern ONLY_READS =
             Pattern.compile("zk\\s+(?:ls|get|stat|getAcl)\\b|kafka-.*--(?:describe|list)\\b");
@@ -43,7 +44,9 @@ public record ProgramSubmission(
                 program.starter().lesson().toString(),
                 code.map(each -> written(
                                 each,
-                                code.actions().contains(each) && !warned.contains(each) && !isInitializer(each, code)))
+                                program.layout(code).actions().contains(each)
+                                        && !warned.contains(each)
+                                        && !isInitializer(each, code)))
                         .text());
         String all = new SubmittedProgram(body, InputReader.write(general(helpers)), InputReader.write(general(typed)))
                 .text();
@@ -51,16 +54,10 @@ public record ProgramSubmission(
         return all.startsWith(free) ? header + all.substring(free.length()) : all + "\n" + header;
     }
 
-    /** Such a block stays in its place, where the grader's compiler decides whether it is a member or a statement, as ours has. */
+    /** Such a block stays in its place. An earlier version of it is not handed in. */
     private boolean isInitializer(ParsedInput input, ProgramSource code) {
-        if (!input.isInitializerBlock()) {
-            return false;
-        }
-        boolean triesProgram =
-                code.declarations().stream().anyMatch(each -> program.hasRequiredName(each) && input.needs(each));
-        return input.text().startsWith("static")
-                || input.usesThis()
-                || (code.inputs().contains(input) && !triesProgram);
+        return input.isInitializerBlock()
+                && (program.layout(code).hasMember(input) || TrialLines.isAlwaysAMember(input));
     }
 
     /** An action that has run becomes a comment. It is among the typed inputs, in the order in which it ran. */
@@ -99,7 +96,7 @@ public record ProgramSubmission(
                 .map(ParsedInput::of)
                 .filter(each -> each.isDeclaration() ? each.isVariable() : !isInitializer(each, code))
                 .filter(each -> implementations.stream().noneMatch(each::needs))
-                .filter(each -> Stream.concat(code.declarations().stream(), helpers.stream())
+                .filter(each -> Stream.concat(program.layout(code).declarations().stream(), helpers.stream())
                         .noneMatch(each::redefines))
                 .toList();
         boolean commandsUseVariables = own.stream()
@@ -116,7 +113,8 @@ public record ProgramSubmission(
         List<ParsedInput> definitions = Stream.concat(code.declarations().stream(), program.availableHelpers().stream())
                 .toList();
         return Stream.concat(java.stream(), ParsedInput.neededBy(java, definitions).stream())
-                .anyMatch(each -> !Collections.disjoint(each.uses(), CLUSTER_ACCESS));
+                .anyMatch(each -> !Collections.disjoint(each.uses(), ADDRESSES)
+                        || Predefined.namesAClient(String.join(" ", each.uses())));
     }
 
     /** Whether the file has all of the learner's work, so that a check needs none of the inputs. */

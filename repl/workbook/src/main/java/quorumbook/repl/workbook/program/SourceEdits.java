@@ -76,7 +76,9 @@ public final class SourceEdits {
                     .max()
                     .orElse(program.startOfComments(program.placed().get(0)));
         }
-        Predicate<ParsedInput> isMember = each -> program.declarations().contains(each) || each.isInitializerBlock();
+        List<ParsedInput> above = program.aboveStatements();
+        Predicate<ParsedInput> isMember =
+                each -> each.isVariable() ? above.contains(each) : each.isDeclaration() || each.isInitializerBlock();
         int end = matching(program, isMember).mapToInt(Placed::end).max().orElse((int)
                 program.text().lines().count());
         if (!isInitializer(typed)) {

@@ -5,13 +5,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import quorumbook.repl.engine.program.TrialLines;
 import quorumbook.repl.engine.program.TypedMember;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.result.Evaluation;
-import quorumbook.repl.input.JavaWords;
+import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ParsedMembers;
 import quorumbook.repl.input.ProgramSource;
@@ -21,16 +20,12 @@ import quorumbook.repl.input.ProgramSource;
  * Java. They are compiled where they will stand: in the program.
  */
 final class TypedMembers {
-    /** Nobody types these for an experiment. */
-    private static final Pattern FIELD_MODIFIER =
-            Pattern.compile("[^=]*\\b(?:private|protected|public|volatile|transient)\\b");
-
-    private static final Pattern ANY_MODIFIER = Pattern.compile("[^=]*\\b(?:static|final)\\b");
 
     private final LearnerProgram program;
     private final Examples examples;
     private final String text;
     private @Nullable List<ParsedInput> inputs;
+    private @Nullable ProgramLayout layout;
 
     /** The program with all members of the text. One compilation then judges them all. */
     private @Nullable Compiled together;
@@ -75,30 +70,23 @@ final class TypedMembers {
                 || ParsedMembers.ofSnippets(input.text()).hasErrors()) {
             return false;
         }
-        if (isMethodOrType(input) || input.usesThis()) {
-            return true;
+        return isMethodOrType(input)
+                || TrialLines.isAlwaysAMember(input)
+                || (inputs().stream().anyMatch(TypedMembers::isMethodOrType) && layout().hasMember(input));
+    }
+
+    /** That of the program with the whole text below its declarations. */
+    private ProgramLayout layout() {
+        if (layout == null) {
+            String saved = InputReader.write(
+                    ParsedInput.texts(program.layout(program.saved()).declarations()));
+            layout = program.layout(program.parse(saved + "\n" + text));
         }
-        String code = new JavaWords(input.text()).code();
-        List<ParsedInput> methodsAndTypes =
-                inputs().stream().filter(TypedMembers::isMethodOrType).toList();
-        if (input.isInitializerBlock()) {
-            return code.startsWith("static") || (!methodsAndTypes.isEmpty() && !callsTask(input));
-        }
-        List<ParsedInput> users = Stream.concat(
-                        methodsAndTypes.stream(), inputs().stream().filter(ParsedInput::isInitializerBlock))
-                .toList();
-        return FIELD_MODIFIER.matcher(code).lookingAt()
-                || (!methodsAndTypes.isEmpty()
-                        && (ANY_MODIFIER.matcher(code).lookingAt()
-                                || ParsedInput.neededBy(users, inputs()).contains(input)));
+        return layout;
     }
 
     private static boolean isMethodOrType(ParsedInput input) {
         return input.isDeclaration() && !input.isVariable() && !input.isImport();
-    }
-
-    private boolean callsTask(ParsedInput block) {
-        return program.requiredNames().stream().anyMatch(name -> block.uses().contains(name + "("));
     }
 
     /** Whether no other member follows it in the text. */
@@ -111,7 +99,7 @@ final class TypedMembers {
     Evaluation compile(ParsedInput member) {
         if (together == null) {
             together = compileWith(inputs().stream()
-                    .filter(each -> each.isImport() || contains(each))
+                    .filter(each -> each.isImport() || each.isVariable() || contains(each))
                     .toList());
         }
         List<CompileProblem> errors = together.errorsOf(member)

@@ -125,9 +125,7 @@ record ProgramRoutes(Workbook workbook, PageFiles files, PagePrompt prompt) {
     private static Object errors(LearnerProgram program, String text) {
         Translator translator = Translator.current();
         List<CompileProblem> errors = program.errors(text);
-        Stream<CompileProblem> problems = errors.isEmpty()
-                ? Stream.concat(program.warnings(text).stream(), program.snippetWarnings(text).stream())
-                : errors.stream();
+        Stream<CompileProblem> problems = errors.isEmpty() ? program.marks(text).stream() : errors.stream();
         return problems.map(problem -> new Problem(
                         problem.from(),
                         problem.to(),

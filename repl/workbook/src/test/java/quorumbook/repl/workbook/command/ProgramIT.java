@@ -235,6 +235,12 @@ class ProgramIT extends AtThePrompt {
         Files.writeString(file, trial + READ + PUT);
 
         assertThat(type("/check")).contains("Solved").doesNotContain("NodeExists");
+        assertThat(workbook.openProgram().orElseThrow().marks(trial + READ + PUT))
+                .extracting(each -> each.line())
+                .containsExactly(1);
+
+        Files.writeString(file, trial + READ + PUT.replace("-1", "0"));
+        assertThat(type("/check")).contains("Line 1: made is not a field", "write private");
     }
 
     @Test
@@ -327,7 +333,9 @@ class ProgramIT extends AtThePrompt {
 
         assertThat(type("/open java-client.jsh")).contains("java-client.jsh:2: " + warning);
         assertThat(type("any=7")).contains(warning, "any=7");
-        assertThat(type("/check")).containsSubsequence("BadVersion", "java-client.jsh:2: " + warning, "was not saved");
+        assertThat(type("/check"))
+                .containsSubsequence("BadVersion", "java-client.jsh:2: " + warning, "was not saved")
+                .doesNotContain("any=7");
         assertThat(ProgramWarnings.notes(
                         workbook.lesson().submission(), workbook.session().lab()))
                 .singleElement()

@@ -1,4 +1,4 @@
-package quorumbook.repl.engine.tools.kafka;
+package quorumbook.repl.engine.tools;
 
 import java.time.Duration;
 import java.util.Map;
@@ -8,9 +8,8 @@ import java.util.function.Function;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.engine.Output;
-import quorumbook.repl.input.Pipeline;
 
-/** The consumers that were started with {@code &}, by their numbers. */
+/** The consumers and programs that were started with {@code &}, by their numbers. */
 public final class BackgroundJobs implements AutoCloseable {
     /** Each one is a JVM. */
     private static final int MOST = 4;
@@ -18,13 +17,12 @@ public final class BackgroundJobs implements AutoCloseable {
     private static final Duration WAIT_AFTER_SCRIPT = Duration.ofSeconds(10);
 
     private final Output screen;
-    private final Function<Output, KafkaTools> opening;
+
     private final Map<Integer, BackgroundJob> jobs = new TreeMap<>();
     private int lastNumber;
 
-    public BackgroundJobs(Output screen, Function<Output, KafkaTools> opening) {
+    public BackgroundJobs(Output screen) {
         this.screen = screen;
-        this.opening = opening;
     }
 
     /**
@@ -32,20 +30,14 @@ public final class BackgroundJobs implements AutoCloseable {
      *
      * @throws IllegalArgumentException if it cannot be started; the message is for the learner
      */
-    public synchronized int start(Pipeline line, String brokers) {
-        if (KafkaTool.named(line.command().split("\\s", 2)[0])
-                .filter(KafkaTool::isConsumer)
-                .isEmpty()) {
-            throw new IllegalArgumentException(
-                    "Only a consumer can run in the background. Type this line without the &.");
-        }
+    public synchronized int start(String command, Function<Output, JobProcess> opening) {
         if (running().size() == MOST) {
             throw new IllegalArgumentException(
                     Message.of("At most {0} jobs can run at once. /jobs lists them, and /jobs stop ends them.", MOST));
         }
-        BackgroundJob job = new BackgroundJob(++lastNumber, line, screen, opening);
-        jobs.put(lastNumber, job);
-        job.start(brokers);
+        BackgroundJob job = new BackgroundJob(lastNumber + 1, command, screen, opening);
+        jobs.put(++lastNumber, job);
+        job.start();
         return lastNumber;
     }
 

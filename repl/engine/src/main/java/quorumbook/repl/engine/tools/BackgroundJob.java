@@ -1,57 +1,52 @@
-package quorumbook.repl.engine.tools.kafka;
+package quorumbook.repl.engine.tools;
 
 import java.io.UncheckedIOException;
-import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Output;
-import quorumbook.repl.engine.tools.Pipes;
-import quorumbook.repl.engine.tools.ToolFiles;
-import quorumbook.repl.input.Pipeline;
-import quorumbook.repl.input.ShellCommand;
 
-/** One consumer in a JVM of its own. Its output is shown in whole lines, after the job's number. */
+/** One consumer or program in a JVM of its own. Its output is shown in whole lines, after the job's number. */
 final class BackgroundJob {
     private static final long BETWEEN_INTERRUPTS_MILLIS = 100;
 
     private final int number;
-    private final Pipeline line;
+    private final String command;
     private final Output screen;
-    private final Pipes pipes = new Pipes(new NumberedOutput(), new ToolFiles.OfThisMachine());
-    private final KafkaTools tools;
+    private final Output output = new NumberedOutput();
+    private final JobProcess process;
     private final Thread thread = DaemonThreads.factory("background-job").newThread(this::run);
 
-    BackgroundJob(int number, Pipeline line, Output screen, Function<Output, KafkaTools> opening) {
+    BackgroundJob(int number, String command, Output screen, Function<Output, JobProcess> opening) {
         this.number = number;
-        this.line = line;
+        this.command = command;
         this.screen = screen;
-        this.tools = opening.apply(pipes);
+        this.process = opening.apply(output);
     }
 
-    void start(String brokers) {
-        tools.connect(brokers);
+    void start() {
         thread.start();
     }
 
     String command() {
-        return line.command();
+        return command;
     }
 
     boolean isRunning() {
         return thread.isAlive();
     }
 
-    /** Returns when the consumer has ended, also on an interrupted thread. One that does not react is killed. */
+    /** Returns when the job has ended, also on an interrupted thread. One that does not react is killed. */
     void stop() {
         boolean interrupted = false;
         // Repeatedly, because a tool that is still starting cannot be interrupted.
         while (thread.isAlive()) {
             synchronized (this) {
-                tools.interrupt();
+                process.interrupt();
             }
             try {
                 thread.join(BETWEEN_INTERRUPTS_MILLIS);
@@ -66,13 +61,12 @@ final class BackgroundJob {
 
     private void run() {
         try {
-            pipes.run(
-                    line, () -> tools.run(new ShellCommand(command(), Optional.of(List.of()))), tools::outputIsEnough);
+            process.run();
         } catch (IllegalArgumentException | UncheckedIOException | InterruptedException e) {
-            pipes.err(Texts.of("{0}\n", e.getMessage()));
+            output.err(Texts.of("{0}\n", e.getMessage()));
         } finally {
             synchronized (this) {
-                tools.close();
+                process.close();
             }
             screen.event(Message.of("Job {0} has ended.", number));
         }
@@ -103,8 +97,14 @@ final class BackgroundJob {
             return lines.lines().map(each -> "[" + number + "] " + each + "\n").collect(Collectors.joining());
         }
 
+        /** Many programs read a line only to keep running, so it waits until the job is stopped. */
         @Override
         public Optional<String> line(String prompt) {
+            try {
+                new CountDownLatch(1).await();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
             return Optional.empty();
         }
 
@@ -116,7 +116,7 @@ final class BackgroundJob {
 
         @Override
         public void event(String sentence) {
-            screen.event(sentence);
+            screen.event(Texts.of("[{0}] {1}", number, sentence));
         }
     }
 }

@@ -1,0 +1,41 @@
+package quorumbook.agent.instrument;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import quorumbook.agent.protocol.GeneratedNames;
+
+/** Knows which of the learner's code has run at the prompt, and keeps replaced code from running. See {@link GeneratedNames#ownerOf} for the names. */
+public final class CodeVersions {
+    /** An ended owner is removed, so that its next version gets a new flag. */
+    private static final Map<String, AtomicBoolean> HAS_ENDED_BY_OWNER = new ConcurrentHashMap<>();
+
+    private static final ClassValue<AtomicBoolean> HAS_ENDED = new ClassValue<>() {
+        @Override
+        protected AtomicBoolean computeValue(Class<?> type) {
+            return HAS_ENDED_BY_OWNER.computeIfAbsent(
+                    GeneratedNames.ownerOf(type.getName()), any -> new AtomicBoolean());
+        }
+    };
+
+    private CodeVersions() {}
+
+    /** The learner's classes are instrumented to call this in each method, loop and catch block. */
+    public static void checkStop(Class<?> caller) {
+        if (HAS_ENDED.get(caller).get()) {
+            throw new LinkageError("This code belongs to an earlier version of your program.");
+        }
+    }
+
+    /** The owners whose code has run, and has not been ended. */
+    public static Set<String> started() {
+        return Collections.unmodifiableSet(HAS_ENDED_BY_OWNER.keySet());
+    }
+
+    public static void end(String owner) {
+        Optional.ofNullable(HAS_ENDED_BY_OWNER.remove(owner)).ifPresent(hasEnded -> hasEnded.set(true));
+    }
+}

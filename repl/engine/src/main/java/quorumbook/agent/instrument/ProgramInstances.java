@@ -1,0 +1,118 @@
+package quorumbook.agent.instrument;
+
+import java.io.Serializable;
+import java.lang.reflect.Executable;
+import java.lang.reflect.InvocationTargetException;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import quorumbook.agent.protocol.GeneratedNames;
+
+/**
+ * Initializes each program's class, and keeps its one instance. Each worker has its own class loader, and so its own instance.
+ *
+ * <p>Code from outside the program waits until the initializers have ended. The program's own threads do not, because an initializer may
+ * wait for them. That is also why the JVM does not run the static initializers: it would block those threads.
+ */
+public final class ProgramInstances {
+    private static final ClassValue<State> STATES = new ClassValue<>() {
+        @Override
+        protected State computeValue(Class<?> type) {
+            return new State();
+        }
+    };
+
+    private static final class State {
+        private volatile boolean hasBegunStatics;
+        private volatile @Nullable Object instance;
+    }
+
+    /** Stands for a program's instance in a serialized object, and among the resources of the code that has created it. */
+    public record Reference(Class<?> type) implements Serializable {
+        private Object readResolve() {
+            return withoutWaiting(type);
+        }
+
+        /** The next use of the program initializes it again. */
+        public void clear() {
+            STATES.get(type).instance = null;
+            STATES.get(type).hasBegunStatics = false;
+        }
+    }
+
+    private ProgramInstances() {}
+
+    /** Creates it at the first call, and throws whatever its constructor throws. The next call then tries again. */
+    public static <T> T of(Class<T> type) {
+        State state = STATES.get(type);
+        synchronized (state) {
+            initialize(type);
+            Object instance = state.instance;
+            if (instance == null) {
+                try {
+                    instance = reflectively(
+                            () -> accessible(type.getDeclaredConstructor()).newInstance());
+                    ProgramResources.track(new Reference(type));
+                } finally {
+                    state.instance = instance;
+                }
+            }
+            return type.cast(instance);
+        }
+    }
+
+    /** For an inner class that a library creates, which an initializer may be waiting for. */
+    public static Object withoutWaiting(Class<?> type) {
+        Object instance = STATES.get(type).instance;
+        return instance == null ? of(type) : instance;
+    }
+
+    /** A program's class calls this before its initializers. */
+    public static void begin(Object program) {
+        STATES.get(program.getClass()).instance = program;
+    }
+
+    /** Runs the static initializers, unless they have succeeded before. */
+    public static void initialize(Class<?> type) {
+        State state = STATES.get(type);
+        synchronized (state) {
+            if (!state.hasBegunStatics && GeneratedNames.isProgram(type.getName())) {
+                state.hasBegunStatics = true;
+                boolean hasSucceeded = false;
+                try {
+                    reflectively(() -> accessible(type.getDeclaredMethod(GeneratedNames.STATIC_INITIALIZER))
+                            .invoke(null));
+                    hasSucceeded = true;
+                    ProgramResources.track(new Reference(type));
+                } finally {
+                    state.hasBegunStatics = hasSucceeded;
+                }
+            }
+        }
+    }
+
+    /** For a static class of the program that a library creates by its name. */
+    public static void initializeWithoutWaiting(Class<?> type) {
+        if (!STATES.get(type).hasBegunStatics) {
+            initialize(type);
+        }
+    }
+
+    private static <T extends Executable> T accessible(T member) {
+        member.setAccessible(true);
+        return member;
+    }
+
+    private static Object reflectively(Callable<Object> call) {
+        try {
+            return call.call();
+        } catch (Exception e) {
+            throw ProgramInstances.<RuntimeException>rethrow(
+                    e instanceof InvocationTargetException wrapper ? wrapper.getTargetException() : e);
+        }
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <E extends Throwable> RuntimeException rethrow(Throwable thrown) throws E {
+        throw (E) thrown;
+    }
+}

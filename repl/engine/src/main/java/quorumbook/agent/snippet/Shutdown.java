@@ -1,0 +1,172 @@
+package quorumbook.agent.snippet;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Timer;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import quorumbook.agent.instrument.ProgramInstances;
+import quorumbook.agent.instrument.ProgramResources;
+import quorumbook.agent.instrument.ProgramResources.Resource;
+import quorumbook.agent.protocol.Notice;
+import quorumbook.agent.thread.Daemons;
+
+/** Ends some of the learner's code as Ctrl-C ends a program: its shutdown hooks run, then its threads end and its clients are closed. */
+final class Shutdown {
+    private static final Duration FOR_HOOKS = Duration.ofSeconds(2);
+    private static final Duration AFTER_WAKEUP = Duration.ofSeconds(1);
+    private static final Duration FOR_THREADS = Duration.ofMillis(200);
+    private static final Duration FOR_CLIENTS = Duration.ofMillis(1500);
+    private static final int MAX_ROUNDS = 10;
+
+    private final Predicate<Resource> ownsResource;
+    private final Predicate<Thread> ownsThread;
+    private boolean hasAsked;
+
+    /** @param ownsThread selects the threads to end besides those among the resources */
+    Shutdown(Predicate<Resource> ownsResource, Predicate<Thread> ownsThread) {
+        this.ownsResource = ownsResource;
+        this.ownsThread = ownsThread;
+    }
+
+    /** Not every thread of the group ends: an earlier consumer starts its heartbeat thread in the snippet that first polls it. */
+    static Shutdown ofSnippet(ThreadGroup group) {
+        return new Shutdown(
+                each -> group.equals(each.snippet()),
+                each -> group.parentOf(each.getThreadGroup())
+                        && !ProgramResources.ownersOn(each).isEmpty());
+    }
+
+    boolean isAnythingRunning() {
+        return !ProgramResources.select(ownsResource.and(Resource::isActive)).isEmpty()
+                || !threads().isEmpty();
+    }
+
+    /** Comes before any interrupt, since a consumer that is closed on an interrupted thread may not leave its group. */
+    synchronized void askToEnd() throws InterruptedException {
+        if (hasAsked) {
+            return;
+        }
+        hasAsked = true;
+        List<Thread> threads = new ArrayList<>(threads());
+        threads.forEach(thread -> thread.setUncaughtExceptionHandler((ended, causedByTheStop) -> {}));
+        List<Thread> hooks = all(Thread.class).stream()
+                .filter(Runtime.getRuntime()::removeShutdownHook)
+                .filter(hook -> hook.getState() == Thread.State.NEW)
+                .toList();
+        if (!hooks.isEmpty()) {
+            hooks.forEach(Thread::start);
+            threads.addAll(hooks);
+            join(threads, FOR_HOOKS);
+        } else if (!all(AutoCloseable.class).stream()
+                .filter(Shutdown::wakeUp)
+                .toList()
+                .isEmpty()) {
+            join(threads, AFTER_WAKEUP);
+        }
+    }
+
+    /** By reflection, because Kafka's two kinds of consumer share no interface. */
+    private static boolean wakeUp(AutoCloseable client) {
+        try {
+            client.getClass().getMethod("wakeup").invoke(client);
+            return true;
+        } catch (ReflectiveOperationException e) {
+            return false;
+        }
+    }
+
+    /** Returns what the learner may need to be told. */
+    List<Notice> finish() throws InterruptedException {
+        askToEnd();
+        List<Notice> notices = new ArrayList<>();
+        List<ProgramInstances.Reference> programs = all(ProgramInstances.Reference.class);
+        // The fields of a program that this code has initialized may hold the clients and executors that end now.
+        boolean mayBreakProgram = !programs.isEmpty() && isAnythingRunning();
+        all(ExecutorService.class).forEach(ExecutorService::shutdownNow);
+        all(Timer.class).forEach(Timer::cancel);
+        stopThreads();
+        List<Thread> closing = all(AutoCloseable.class).stream()
+                .filter(each -> !(each instanceof ExecutorService))
+                .map(each -> Daemons.start("quorumbook-closing", () -> close(each)))
+                .toList();
+        join(closing, FOR_CLIENTS);
+        if (!closing.isEmpty()) {
+            notices.add(Notice.CLIENTS_CLOSED);
+        }
+        if (mayBreakProgram) {
+            programs.forEach(ProgramInstances.Reference::clear);
+            notices.add(Notice.FIELDS_RESET);
+        }
+        ProgramResources.forget(ownsResource.and(each -> !(each.value() instanceof ProgramInstances.Reference)));
+        return notices;
+    }
+
+    /** For code that will never run again. */
+    void releaseInstances() {
+        all(ProgramInstances.Reference.class).forEach(ProgramInstances.Reference::clear);
+        ProgramResources.forget(ownsResource);
+    }
+
+    /** Interrupts each, and then stops it by force. A virtual thread may begin only when another has freed its carrier. */
+    private void stopThreads() throws InterruptedException {
+        Map<Thread, Integer> requests = new HashMap<>();
+        for (int round = 0; round < MAX_ROUNDS; round++) {
+            List<Thread> threads = threads().stream()
+                    .filter(each -> requests.getOrDefault(each, 0) < 2)
+                    .toList();
+            if (threads.isEmpty()) {
+                return;
+            }
+            for (Thread thread : threads) {
+                thread.setUncaughtExceptionHandler((ended, causedByTheStop) -> {});
+                // An interrupt that comes just after a callback has returned would end a client's event thread for
+                // good.
+                boolean isClientThread = thread.getClass().getName().startsWith("org.apache.");
+                if (!isClientThread || round > 0) {
+                    SnippetTask.stop(thread, requests.merge(thread, 1, Integer::sum) - 1);
+                }
+                join(List.of(thread), FOR_THREADS.dividedBy(threads.size()));
+            }
+        }
+    }
+
+    private List<Thread> threads() {
+        Stream<Thread> virtual = ProgramResources.select(each -> each.value() instanceof Thread).stream()
+                .map(each -> (Thread) each.value());
+        Stream<Thread> others = Stream.concat(Thread.getAllStackTraces().keySet().stream(), virtual)
+                .filter(ownsThread);
+        return Stream.concat(all(Thread.class).stream(), others)
+                .filter(Thread::isAlive)
+                .distinct()
+                .toList();
+    }
+
+    private <T> List<T> all(Class<T> type) {
+        return ProgramResources.select(ownsResource).stream()
+                .map(Resource::value)
+                .filter(type::isInstance)
+                .map(type::cast)
+                .toList();
+    }
+
+    private static void close(AutoCloseable client) {
+        try {
+            client.close();
+        } catch (Exception e) {
+            Notice.CLIENT_NOT_CLOSED.send();
+        }
+    }
+
+    private static void join(List<Thread> threads, Duration limit) throws InterruptedException {
+        long end = System.nanoTime() + limit.toNanos();
+        for (Thread thread : threads) {
+            TimeUnit.NANOSECONDS.timedJoin(thread, end - System.nanoTime());
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package quorumbook.repl.attempt;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.engine.Connections;
+import quorumbook.repl.engine.Output;
+import quorumbook.repl.engine.program.ProgramDraft;
+import quorumbook.repl.engine.result.Evaluation;
+import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.engine.snippet.LearnerJava;
+import quorumbook.repl.engine.tools.JobProcess;
+import quorumbook.repl.runtime.LearnerArchive;
+
+/** A file of Java that was opened with {@code &}. Like a program that {@code java} runs, it ends with its last thread. */
+final class JavaJob implements JobProcess {
+    private static final long POLL_MILLIS = 250;
+
+    private final LearnerJava java;
+    private final List<String> inputs;
+    private final Output output;
+    private final Optional<ProgramDraft> program;
+    private final CountDownLatch stop = new CountDownLatch(1);
+
+    /** @param program present in a programming exercise, whose files are the body of a class */
+    JavaJob(List<String> inputs, Optional<ProgramDraft> program, Connections cluster, Output output) {
+        this.inputs = inputs;
+        this.output = output;
+        this.program = program;
+        this.java = LearnerJava.open(LearnerArchive.settings(), output);
+        java.connect(cluster);
+        java.stopEndsProgram(true);
+    }
+
+    @Override
+    public void run() throws InterruptedException {
+        program.ifPresent(java::declareProgram);
+        for (String input : inputs) {
+            if (stop.getCount() == 0 || !evaluate(input)) {
+                break;
+            }
+        }
+        while (java.hasThreads()) {
+            if (stop.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+                java.stopThreads();
+                return;
+            }
+        }
+    }
+
+    /** A stop and {@code System.exit} are ordinary ends of a job. */
+    private boolean evaluate(String input) {
+        Evaluation evaluation = java.evaluate(input);
+        evaluation.results().stream()
+                .filter(each -> !each.succeeded() || each instanceof Result.Note)
+                .filter(each -> !(each instanceof Result.Ended ended
+                        && List.of(Result.Cause.INTERRUPTED, Result.Cause.EXIT).contains(ended.cause())))
+                .flatMap(each -> each.shown().stream())
+                .forEach(line -> output.err(Texts.of("{0}\n", line)));
+        return evaluation.succeeded();
+    }
+
+    @Override
+    public void interrupt() {
+        stop.countDown();
+        java.interrupt();
+    }
+
+    @Override
+    public void close() {
+        java.close();
+    }
+}

@@ -1,0 +1,19 @@
+package quorumbook.repl.attempt.command;
+
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+
+/** Tells the learner that a job has begun. */
+public final class JobStarted {
+    private JobStarted() {}
+
+    public static Page page(AttemptSession session, int number) {
+        Page started =
+                Page.of(Span.faint(Message.of("Job {0} runs in the background. /jobs stop {0} ends it.", number)));
+        return session.hasExercise()
+                ? started.then(Page.of(Span.warning("Use it only to watch: it is not handed in, and /check ends it.")))
+                : started;
+    }
+}

@@ -1,0 +1,265 @@
+package quorumbook.repl.engine.program;
+
+import com.sun.source.tree.AssignmentTree;
+import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.LambdaExpressionTree;
+import com.sun.source.tree.MemberReferenceTree;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.NewClassTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.util.JavacTask;
+import com.sun.source.util.TreePath;
+import com.sun.source.util.TreeScanner;
+import com.sun.source.util.Trees;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.TypeKind;
+import javax.lang.model.type.TypeMirror;
+import javax.lang.model.util.Elements;
+import javax.lang.model.util.Types;
+import javax.tools.Diagnostic;
+import javax.tools.DiagnosticCollector;
+import javax.tools.JavaFileObject;
+import org.jspecify.annotations.Nullable;
+import quorumbook.agent.protocol.GeneratedNames;
+import quorumbook.repl.engine.source.SourceCompiler;
+import quorumbook.repl.input.Declaration;
+import quorumbook.repl.input.JavaFile;
+import quorumbook.repl.input.JavaParsing;
+
+/** What each part of a program uses and does, from the names and types that javac has resolved. The program may have errors. */
+final class ResolvedCode {
+    private static final Set<String> CLIENTS = Set.of(
+            "org.apache.zookeeper.ZooKeeper",
+            "org.apache.curator.framework.CuratorFramework",
+            "org.apache.kafka.clients.admin.Admin",
+            "org.apache.kafka.clients.producer.Producer",
+            "org.apache.kafka.clients.consumer.Consumer",
+            "org.apache.kafka.clients.consumer.ShareConsumer");
+    private static final Set<String> EXECUTORS = Set.of("java.util.concurrent.Executor", "java.util.Timer");
+
+    /** What code does, with the members of the JDK and the predefined methods that do it. */
+    enum Effect {
+        /** Has a value of a client's type. Standard input counts too, because a worker has none. */
+        USES_CLIENT("in"),
+        REPORTS("report"),
+        STARTS_THREAD(
+                "start",
+                "startVirtualThread",
+                "execute",
+                "submit",
+                "schedule",
+                "scheduleAtFixedRate",
+                "scheduleWithFixedDelay",
+                "runAsync",
+                "supplyAsync"),
+        REPEATS("scheduleAtFixedRate", "scheduleWithFixedDelay"),
+        WAITS("get", "join", "await", "awaitTermination", "sleep"),
+        /** Calls a functional interface, or passes one to a library that may call it. */
+        RUNS_CALLBACK,
+        CALLS,
+        /** Declares a variable for an object that can change, other than a client or an executor. */
+        HOLDS_OBJECT;
+
+        private static final Set<String> OWNERS = Set.of(
+                JavaFile.WORKBOOK,
+                "java.lang.System",
+                "java.lang.Thread",
+                "java.lang.Thread.Builder",
+                "java.util.Timer",
+                "java.util.concurrent.Executor",
+                "java.util.concurrent.Future",
+                "java.util.concurrent.CountDownLatch");
+
+        @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable.
+        private final Set<String> members;
+
+        Effect(String... members) {
+            this.members = Set.of(members);
+        }
+    }
+
+    /** The names are those of the program's members. A method's name ends with an opening parenthesis, and stands for all its overloads. */
+    record Facts(Set<String> used, Set<String> assigned, Set<Effect> effects) {
+        private Facts() {
+            this(new HashSet<>(), new HashSet<>(), EnumSet.noneOf(Effect.class));
+        }
+
+        boolean uses(Part other) {
+            return other.input().declarations().stream()
+                    .anyMatch(each -> used.contains(each.name() + (each.kind() == Declaration.Kind.METHOD ? "(" : "")));
+        }
+    }
+
+    private final Map<Part, Facts> whole = new HashMap<>();
+    private final Map<Part, Facts> immediate = new HashMap<>();
+    private final List<PartError> errors;
+
+    ResolvedCode(ClassSource source, SourceCompiler compiler, Part first) {
+        DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
+        JavacTask task = compiler.task(List.of(source), diagnostics);
+        CompilationUnitTree unit = JavaParsing.parse(task);
+        try {
+            var unused = task.analyze();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        TreePath program = new TreePath(
+                new TreePath(unit), unit.getTypeDecls().get(unit.getTypeDecls().size() - 1));
+        for (Tree member : ((ClassTree) program.getLeaf()).getMembers()) {
+            long start = Trees.instance(task).getSourcePositions().getStartPosition(unit, member);
+            source.lineAt(unit.getLineMap().getLineNumber(start))
+                    .ifPresent(line -> new Scanner(task, line.part()).scan(member, program));
+        }
+        this.errors = diagnostics.getDiagnostics().stream()
+                .filter(each -> each.getKind() == Diagnostic.Kind.ERROR)
+                .map(each -> PartError.of(each, source, first))
+                .toList();
+        // javac leaves names unresolved around an error, so there the parser's names count too.
+        errors.stream()
+                .filter(each -> !each.isUncaughtException())
+                .map(PartError::part)
+                .forEach(part -> {
+                    whole(part).used().addAll(part.input().uses());
+                    immediate(part).used().addAll(part.input().uses());
+                });
+    }
+
+    Facts whole(Part part) {
+        return whole.computeIfAbsent(part, any -> new Facts());
+    }
+
+    /** Without its lambdas, method references and the methods of anonymous classes, which run only if something calls them. */
+    Facts immediate(Part part) {
+        return immediate.computeIfAbsent(part, any -> new Facts());
+    }
+
+    List<PartError> errors() {
+        return errors;
+    }
+
+    private final class Scanner extends TreeScanner<@Nullable Void, TreePath> {
+        private final Trees trees;
+        private final Types types;
+        private final Elements elements;
+        private final Part part;
+        private List<Facts> targets;
+
+        Scanner(JavacTask task, Part part) {
+            this.trees = Trees.instance(task);
+            this.types = task.getTypes();
+            this.elements = task.getElements();
+            this.part = part;
+            this.targets = List.of(whole(part), immediate(part));
+        }
+
+        @Override
+        public @Nullable Void scan(@Nullable Tree tree, TreePath parent) {
+            if (tree == null) {
+                return null;
+            }
+            List<Facts> around = targets;
+            boolean isAnonymousMethod =
+                    tree instanceof MethodTree && parent.getParentPath().getLeaf() instanceof NewClassTree;
+            if (isAnonymousMethod || tree instanceof LambdaExpressionTree || tree instanceof MemberReferenceTree) {
+                targets = List.of(whole(part));
+            }
+            TreePath path = new TreePath(parent, tree);
+            Element element = trees.getElement(path);
+            switch (tree.getKind()) {
+                case METHOD_INVOCATION, NEW_CLASS, MEMBER_REFERENCE -> {
+                    add(Effect.CALLS);
+                    noteUse(path, element);
+                }
+                case IDENTIFIER, MEMBER_SELECT -> noteUse(path, element);
+                case VARIABLE -> noteVariable(element);
+                default -> {}
+            }
+            super.scan(tree, path);
+            targets = around;
+            return null;
+        }
+
+        private void noteVariable(@Nullable Element variable) {
+            if (variable != null && variable.getKind().isField()) {
+                TypeMirror type = variable.asType();
+                boolean isValue =
+                        type.getKind().isPrimitive() || isAmong(type, Set.of("java.lang.String", "java.time.Duration"));
+                if (!isValue && !isAmong(type, CLIENTS) && !isAmong(type, EXECUTORS)) {
+                    add(Effect.HOLDS_OBJECT);
+                }
+            }
+        }
+
+        private void noteUse(TreePath path, @Nullable Element element) {
+            if (element == null) {
+                return;
+            }
+            Optional<String> member = memberAround(element);
+            boolean isAssigned = path.getParentPath().getLeaf() instanceof AssignmentTree assignment
+                    && assignment.getVariable().equals(path.getLeaf());
+            for (Facts each : targets) {
+                member.ifPresent(each.used()::add);
+                member.filter(any -> isAssigned).ifPresent(each.assigned()::add);
+            }
+            if (!(element instanceof TypeElement) && isAmong(trees.getTypeMirror(path), CLIENTS)) {
+                add(Effect.USES_CLIENT);
+            }
+            if (element.getEnclosingElement() instanceof TypeElement owner && isAmong(owner.asType(), Effect.OWNERS)) {
+                Stream.of(Effect.values())
+                        .filter(each ->
+                                each.members.contains(element.getSimpleName().toString()))
+                        .forEach(this::add);
+            }
+            if (element instanceof ExecutableElement method) {
+                boolean callsCallback = isCallback(method.getEnclosingElement().asType());
+                boolean passesCallback =
+                        member.isEmpty() && method.getParameters().stream().anyMatch(each -> isCallback(each.asType()));
+                if (callsCallback || passesCallback) {
+                    add(Effect.RUNS_CALLBACK);
+                }
+            }
+        }
+
+        /** The member of the program that is this element, or the type that declares it. Empty for local variables and libraries. */
+        private Optional<String> memberAround(Element element) {
+            if (!(element.getEnclosingElement() instanceof TypeElement owner)) {
+                return Optional.empty();
+            }
+            return GeneratedNames.isProgram(owner.getQualifiedName().toString())
+                    ? Optional.of(element.getSimpleName() + (element.getKind() == ElementKind.METHOD ? "(" : ""))
+                    : memberAround(owner);
+        }
+
+        private boolean isCallback(TypeMirror type) {
+            return type.getKind() == TypeKind.DECLARED
+                    && elements.isFunctionalInterface((TypeElement) types.asElement(type));
+        }
+
+        /** Whether it is one of these types, or a subtype. */
+        private boolean isAmong(@Nullable TypeMirror type, Set<String> names) {
+            return type != null
+                    && type.getKind() == TypeKind.DECLARED
+                    && (names.contains(types.asElement(type).toString())
+                            || types.directSupertypes(types.erasure(type)).stream()
+                                    .anyMatch(each -> isAmong(each, names)));
+        }
+
+        private void add(Effect effect) {
+            targets.forEach(each -> each.effects().add(effect));
+        }
+    }
+}

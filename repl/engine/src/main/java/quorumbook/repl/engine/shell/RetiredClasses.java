@@ -1,0 +1,94 @@
+package quorumbook.repl.engine.shell;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import jdk.jshell.spi.ExecutionControl.ClassBytecodes;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import quorumbook.agent.protocol.GeneratedNames;
+
+/**
+ * Lets JShell use the class name of a dropped snippet again, by giving the class another name in the learner's JVM.
+ *
+ * <p>When a dropped name is declared again, JShell compiles it once for each earlier version, until it finds a free class name. If the
+ * bytes equal those of an earlier version, it loads nothing, and relies on a class whose code we have ended.
+ */
+final class RetiredClasses {
+    /** JShell's latest bytes, by the outermost class. */
+    private final Map<String, Map<String, byte[]>> classes = new HashMap<>();
+
+    private final Map<String, Integer> generations = new HashMap<>();
+    private final Set<String> retired = new HashSet<>();
+
+    private static String outermost(String className) {
+        return String.join("", GeneratedNames.mentionedIn(className));
+    }
+
+    void remember(ClassBytecodes each) {
+        classes.computeIfAbsent(outermost(each.name()), any -> new HashMap<>()).put(each.name(), each.bytecodes());
+    }
+
+    boolean contains(ClassBytecodes each) {
+        return retired.contains(outermost(each.name()));
+    }
+
+    void retireAllBut(Set<String> current) {
+        for (String name : classes.keySet()) {
+            if (!current.contains(name) && retired.add(name)) {
+                generations.merge(name, 1, Integer::sum);
+            }
+        }
+    }
+
+    /** The retired classes that snippets have again. They must be loaded now. */
+    List<ClassBytecodes> takeReused(Supplier<Set<String>> current) {
+        List<ClassBytecodes> reused = new ArrayList<>();
+        for (String name : retired.isEmpty() ? Set.<String>of() : current.get()) {
+            if (retired.remove(name)) {
+                classes.getOrDefault(name, Map.of())
+                        .forEach((each, bytes) -> reused.add(new ClassBytecodes(each, bytes)));
+            }
+        }
+        return reused;
+    }
+
+    /** The text with the names that the classes have in the learner's JVM. */
+    String inJvm(String text) {
+        return GeneratedNames.withSuffixes(
+                text, name -> generations.containsKey(name) ? "v" + generations.get(name) : "");
+    }
+
+    ClassBytecodes inJvm(ClassBytecodes each) {
+        if (Collections.disjoint(generations.keySet(), GeneratedNames.mentionedIn(each.bytecodes()))) {
+            return each;
+        }
+        ClassWriter writer = new ClassWriter(0);
+        new ClassReader(each.bytecodes()) {
+            @Override
+            public @Nullable String readUTF8(int offset, char[] buffer) {
+                String constant = super.readUTF8(offset, buffer);
+                return constant == null ? null : inJvm(constant);
+            }
+        }.accept(writer, 0);
+        return new ClassBytecodes(inJvm(each.name()), writer.toByteArray());
+    }
+
+    static String inJShell(String className) {
+        return className.replaceFirst("^(REPL\\.\\$JShell\\$\\w+)v\\d+", "$1");
+    }
+
+    static StackTraceElement[] inJShell(StackTraceElement[] stack) {
+        return Stream.of(stack)
+                .map(each -> new StackTraceElement(
+                        inJShell(each.getClassName()), each.getMethodName(), each.getFileName(), each.getLineNumber()))
+                .toArray(StackTraceElement[]::new);
+    }
+}

@@ -1,0 +1,187 @@
+package quorumbook.repl.engine.shell;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import jdk.jshell.ImportSnippet;
+import jdk.jshell.JShell;
+import jdk.jshell.PersistentSnippet;
+import jdk.jshell.Snippet;
+import jdk.jshell.VarSnippet;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.engine.declaration.Definition;
+import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.input.ParsedInput;
+
+/** Takes out of a shell what a new version of the program or a new attempt has made useless. JShell would keep it, with null values. */
+public final class SessionState {
+    /** Of the results of calls, such as {@code $12}. JShell imports each into every later snippet. */
+    private static final int KEPT_RESULTS = 10;
+
+    private final JShell shell;
+    private final LearnerCode code;
+    private final AgentExecutionControl control;
+    private final Consumer<String> evaluate;
+    private final Deque<Snippet> resultsOfCalls = new ArrayDeque<>();
+
+    /** Their definitions stay, because a program may use them as helpers. */
+    private final Set<VarSnippet> ofEarlierAttempts = new HashSet<>();
+
+    private ShellProgram.Version earlier = ShellProgram.Version.NONE;
+
+    /** @param evaluate evaluates a snippet of the learner's */
+    SessionState(LearnerCode code, AgentExecutionControl control, Consumer<String> evaluate) {
+        this.shell = code.shell();
+        this.code = code;
+        this.control = control;
+        this.evaluate = evaluate;
+    }
+
+    /** Drops what depends on the version before the latest one, and returns the names of the variables among that. */
+    public List<String> dropEarlierVersion() {
+        ShellProgram.Version latest = code.program().version();
+        List<String> lost = new ArrayList<>();
+        for (Snippet each : code.snippets()
+                .filter(Predicate.not(ofEarlierAttempts::contains))
+                .toList()) {
+            if (each instanceof VarSnippet variable && holdsReplacedCode(variable, latest)) {
+                lost.add(variable.name());
+            } else if (!isDefinition(each) && !resultsOfCalls.contains(each)) {
+                dropIfItRanProgram(each);
+            }
+        }
+        while (resultsOfCalls.size() > KEPT_RESULTS) {
+            LearnerCode.drop(shell, resultsOfCalls.remove());
+        }
+        List<String> named = new ArrayList<>(dropVariables(lost));
+        for (ParsedInput helper : code.program().removeReplacedClasses()) {
+            if (!helper.isVariable() || Initializers.isHarmless(helper.text(), code.actingMethods())) {
+                evaluate.accept(helper.terminated());
+            } else {
+                named.addAll(helper.names());
+            }
+        }
+        code.log().forgetReplaced(code.texts());
+        earlier = latest;
+        return named;
+    }
+
+    /** The latest version counts too, because it takes the types of its helpers into its class. */
+    private boolean holdsReplacedCode(VarSnippet variable, ShellProgram.Version latest) {
+        boolean isCallback = isDefinition(variable)
+                && earlier.isUsedBy(variable.source())
+                && CallbackVariable.of(variable.source()).isPresent();
+        return isCallback || earlier.declaresTypeIn(variable.typeName()) || latest.declaresTypeIn(variable.typeName());
+    }
+
+    private void dropIfItRanProgram(Snippet statement) {
+        boolean isInFile = earlier.hasStatement(statement.source());
+        if (isInFile || earlier.isUsedBy(statement.source())) {
+            if (statement instanceof VarSnippet && !isInFile) {
+                resultsOfCalls.add(statement);
+            } else {
+                LearnerCode.drop(shell, statement);
+            }
+        }
+    }
+
+    private static boolean isDefinition(Snippet snippet) {
+        return snippet instanceof PersistentSnippet && snippet.subKind() != Snippet.SubKind.TEMP_VAR_EXPRESSION_SUBKIND;
+    }
+
+    /** Returns the names of those that the learner will miss. Loading the program declares its own variables again. */
+    public List<String> dropVariables(List<String> names) {
+        List<VarSnippet> dropped = shell.variables()
+                .filter(each -> !LocalShell.isPreloaded(each) && names.contains(each.name()))
+                .toList();
+        dropped.forEach(each -> LearnerCode.drop(shell, each));
+        return dropped.stream()
+                .filter(SessionState::isDefinition)
+                .map(VarSnippet::name)
+                .filter(name -> code.program().isField(name).isEmpty())
+                .toList();
+    }
+
+    /** Returns the classes of the snippets and programs that still hold. No later snippet will use any other. */
+    public Set<String> retireClasses() {
+        Set<String> classes = new HashSet<>(control.retireAllBut(() -> classesOf(any -> true)));
+        classes.addAll(code.program().members().classNames());
+        return classes;
+    }
+
+    public boolean hasProgram() {
+        return !earlier.equals(ShellProgram.Version.NONE);
+    }
+
+    public Set<String> classesOutsideProgram() {
+        return control.inJvm(
+                classesOf(each -> !(each instanceof PersistentSnippet named && earlier.isMentionedIn(named.name()))));
+    }
+
+    private Set<String> classesOf(Predicate<Snippet> selected) {
+        return shell.snippets()
+                .filter(each -> shell.status(each).isDefined() && !(each instanceof ImportSnippet))
+                .filter(each -> isDefinition(each) || !LocalShell.isPreloaded(each))
+                .filter(selected)
+                .map(each -> shell.sourceCodeAnalysis().wrapper(each).fullClassName())
+                .collect(Collectors.toSet());
+    }
+
+    /** The next attempt has a new JVM, in which no variable has a value. */
+    public void endAttempt() {
+        code.snippets().filter(each -> !isDefinition(each)).toList().forEach(each -> LearnerCode.drop(shell, each));
+        resultsOfCalls.clear();
+        ofEarlierAttempts.clear();
+        shell.variables().filter(each -> !LocalShell.isPreloaded(each)).forEach(ofEarlierAttempts::add);
+        code.program().unload();
+        earlier = ShellProgram.Version.NONE;
+    }
+
+    /** The learner's variables of this attempt. One of an unknown type has no value. */
+    Stream<VarSnippet> variables() {
+        return shell.variables()
+                .filter(each -> !LocalShell.isPreloaded(each)
+                        && shell.status(each) == Snippet.Status.VALID
+                        && !ofEarlierAttempts.contains(each));
+    }
+
+    public List<String> sourcesOfVariables() {
+        return variables().map(each -> LearnerCode.written(each.source())).toList();
+    }
+
+    /** Names the variables of earlier attempts that the source uses, also through methods. Each is named once. */
+    public Optional<Result> noteOnLostValues(String source) {
+        ofEarlierAttempts.removeIf(each -> !shell.status(each).isActive());
+        if (ofEarlierAttempts.isEmpty() || code.program().has(source)) {
+            return Optional.empty();
+        }
+        List<Definition> methods = shell.methods()
+                .filter(each -> !LocalShell.isPreloaded(each))
+                .map(LearnerCode::definition)
+                .toList();
+        ParsedInput input = ParsedInput.of(source);
+        Set<String> used = new HashSet<>(input.uses());
+        Definition.usedBy(source, methods)
+                .forEach(each -> used.addAll(ParsedInput.of(each.source()).uses()));
+        used.removeAll(input.names());
+        List<String> lost = ofEarlierAttempts.stream()
+                .map(VarSnippet::name)
+                .filter(used::contains)
+                .sorted()
+                .toList();
+        ofEarlierAttempts.removeIf(each -> lost.contains(each.name()));
+        return lost.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Result.Note(Texts.of(
+                        "These variables have lost their values, because they are from an earlier attempt: {0}. Declare them again.",
+                        String.join(", ", lost))));
+    }
+}

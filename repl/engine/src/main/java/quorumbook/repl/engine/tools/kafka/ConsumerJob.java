@@ -1,0 +1,43 @@
+package quorumbook.repl.engine.tools.kafka;
+
+import java.util.List;
+import java.util.Optional;
+import quorumbook.repl.engine.Output;
+import quorumbook.repl.engine.tools.JobProcess;
+import quorumbook.repl.engine.tools.Pipes;
+import quorumbook.repl.engine.tools.ToolFiles;
+import quorumbook.repl.input.Pipeline;
+import quorumbook.repl.input.ShellCommand;
+
+/** A console consumer that was started with {@code &}. */
+public record ConsumerJob(Pipeline line, Pipes pipes, KafkaTools tools) implements JobProcess {
+    /** @throws IllegalArgumentException if the line runs another tool; the message is for the learner */
+    public static ConsumerJob of(Pipeline line, String brokers, KafkaTools foreground, Output output) {
+        if (KafkaTool.named(line.command().split("\\s", 2)[0])
+                .filter(KafkaTool::isConsumer)
+                .isEmpty()) {
+            throw new IllegalArgumentException(
+                    "Only a consumer can run in the background. Type this line without the &.");
+        }
+        Pipes pipes = new Pipes(output, new ToolFiles.OfThisMachine());
+        KafkaTools tools = foreground.inAnotherJvm(pipes);
+        tools.connect(brokers);
+        return new ConsumerJob(line, pipes, tools);
+    }
+
+    @Override
+    public void run() throws InterruptedException {
+        pipes.run(
+                line, () -> tools.run(new ShellCommand(line.command(), Optional.of(List.of()))), tools::outputIsEnough);
+    }
+
+    @Override
+    public void interrupt() {
+        tools.interrupt();
+    }
+
+    @Override
+    public void close() {
+        tools.close();
+    }
+}
