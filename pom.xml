@@ -29,6 +29,9 @@
 
     <properties>
         <maven.compiler.release>17</maven.compiler.release>
+        <!-- The launchers turn these two off, so that a stricter javac cannot stop a learner's build. -->
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+        <javac.doclint>all,-missing</javac.doclint>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 
@@ -601,8 +604,7 @@
                         <showWarnings>true</showWarnings>
                         <compilerArgs>
                             <arg>-Xlint:all,-processing,-classfile,-options,-try</arg>
-                            <arg>-Werror</arg>
-                            <arg>-Xdoclint:all,-missing</arg>
+                            <arg>-Xdoclint:${javac.doclint}</arg>
                             <!-- Indy concatenation spins lambda forms at start-up. -->
                             <arg>-XDstringConcat=inline</arg>
                         </compilerArgs>

@@ -18,11 +18,31 @@ set "CANDIDATE="
 for /f "tokens=1,2,*" %%A in ('java -XshowSettings:properties -version 2^>^&1') do if "%%A"=="java.home" set "CANDIDATE=%%C"
 call :try
 if defined JDK goto link
->&2 echo quorumbook: no JDK 17 or newer was found in JAVA_HOME or on the PATH. A JRE is not enough.
+rem An older Java may hide a JDK that is later on the PATH, or in an installer's usual folder.
+set "FOLDERS=%PATH:"=%"
+for %%D in ("%FOLDERS:;=" "%") do call :try_folder "%%~D\.."
+for %%V in (Java "Eclipse Adoptium" Microsoft Zulu "Amazon Corretto" BellSoft) do call :try_below "%ProgramFiles%\%%~V"
+call :try_below "%LOCALAPPDATA%\Programs\Eclipse Adoptium"
+call :try_below "%USERPROFILE%\.jdks"
+if defined JDK goto link
+>&2 echo quorumbook: no JDK 17 or newer was found in JAVA_HOME, on the PATH or in Program Files. A JRE is not enough.
 if defined OLD_JDK echo quorumbook: "%OLD_JDK%" is Java %VERSION%; 17 or newer is needed. 1>&2
->&2 echo Install one with "winget install EclipseAdoptium.Temurin.21.JDK" or from https://adoptium.net.
+>&2 echo If you have one elsewhere, set JAVA_HOME to its folder.
+>&2 echo Otherwise install one with "winget install EclipseAdoptium.Temurin.21.JDK" or from https://adoptium.net.
 >&2 echo Then open a new terminal and start Quorumbook again.
 exit /b 4
+
+:try_below
+if not exist "%~1" exit /b 0
+pushd "%~1"
+for /d %%J in (*) do call :try_folder "%%~fJ"
+popd
+exit /b 0
+
+:try_folder
+set "CANDIDATE=%~f1"
+if not defined JDK call :try
+exit /b 0
 
 rem ---- sets JDK and MAJOR if CANDIDATE is a JDK 17 or newer, and OLD_JDK if it is an older one
 :try
@@ -75,13 +95,23 @@ if not exist "%APP%\lib\quorumbook-cli-*.jar" goto build
 if errorlevel 1 goto cannot_start
 
 :build
+set "JAVA_HOME=%JDK%"
+set "SETTINGS="
 set "MAVEN="
 for %%M in (mvn.cmd) do set "MAVEN=%%~$PATH:M"
 if not defined MAVEN if defined MAVEN_HOME set "MAVEN=%MAVEN_HOME%\bin\mvn.cmd"
-if defined MAVEN if exist "%MAVEN%" goto maven
+if not exist "%MAVEN%" goto wrapper
+for %%M in ("%MAVEN%\..\..") do set "INSTALLED=%%~fM"
+set "TOO_OLD="
+for %%V in (3.3 3.5 3.6.0 3.6.1 3.6.2) do if exist "%INSTALLED%\lib\maven-core-%%V*.jar" set "TOO_OLD=yes"
+if not defined TOO_OLD goto maven
+rem its mirror or proxy may be needed
+if exist "%INSTALLED%\conf\settings.xml" set SETTINGS=-gs "%INSTALLED%\conf\settings.xml"
+
+:wrapper
 set "MAVEN=%HOME_DIR%\mvnw.cmd"
 if exist "%MAVEN%" goto maven
->&2 echo quorumbook: Maven is needed to build the workbook: https://maven.apache.org/download.cgi
+>&2 echo quorumbook: Maven 3.6.3 or newer is needed to build the workbook: https://maven.apache.org/download.cgi
 exit /b 4
 
 :maven
@@ -89,16 +119,25 @@ exit /b 4
 if not exist "%HOME_DIR%\repl\target" mkdir "%HOME_DIR%\repl\target"
 if exist "%APP%\built" del "%APP%\built"
 if exist "%APP%\lib" rmdir /s /q "%APP%\lib"
+if exist "%HOME_DIR%\repl\target\began" call :discard_unfinished_build
 type nul > "%HOME_DIR%\repl\target\began"
 pushd "%HOME_DIR%"
-set "JAVA_HOME=%JDK%"
-call "%MAVEN%" -B -Dmaven.test.skip=true -pl repl/cli,labs/servers/zookeeper,labs/servers/kafka-4,labs/servers/kafka-3 -am package 1>&2
+call "%MAVEN%" %SETTINGS% -B -Dmaven.test.skip=true -Dmaven.compiler.failOnWarning=false -Djavac.doclint=none -pl repl/cli,labs/servers/zookeeper,labs/servers/kafka-4,labs/servers/kafka-3 -am package 1>&2
 set "RESULT=%ERRORLEVEL%"
 popd
 if "%RESULT%"=="0" goto built
->&2 echo quorumbook: the build failed; Maven's words are above. The first build needs the network.
+>&2 echo quorumbook: the build failed; the first ERROR line above gives the cause. The first build needs the network.
+>&2 echo Maven ignores http_proxy and https_proxy. Name a proxy or a mirror in "%USERPROFILE%\.m2\settings.xml".
 call :advise_on_path
 exit /b 4
+
+rem ---- any file that it wrote may be incomplete, and Maven would take that for current
+:discard_unfinished_build
+pushd "%HOME_DIR%"
+for /d %%M in (lessons labs\* labs\servers\* repl\*) do if exist "%%M\target" rmdir /s /q "%%M\target"
+popd
+if exist "%APP%" rmdir /s /q "%APP%"
+exit /b 0
 
 :built
 move /y "%HOME_DIR%\repl\target\began" "%APP%\built" >nul

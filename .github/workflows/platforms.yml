@@ -26,6 +26,9 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
+      - name: Resolve the runner's own name, which otherwise takes each JVM 35 s
+        if: runner.os == 'macOS'
+        run: printf '\n127.0.0.1 %s\n::1 %s\n' "$(hostname)" "$(hostname)" | sudo tee -a /etc/hosts
       - name: From the clone
         run: .ci/smoke .
       - name: Build the package with a runtime

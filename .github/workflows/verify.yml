@@ -31,6 +31,9 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
+      - name: Resolve the runner's own name, which otherwise takes each JVM 35 s
+        if: runner.os == 'macOS'
+        run: printf '\n127.0.0.1 %s\n::1 %s\n' "$(hostname)" "$(hostname)" | sudo tee -a /etc/hosts
       - run: ./mvnw -B -ntp verify
       - name: Warn of translations to update
         if: matrix.os == 'ubuntu-latest' && matrix.java == '17'

@@ -27,6 +27,7 @@ record LaunchedProject(Path temp, Path folder) {
             """;
     static final String MAVEN = """
             #!/bin/sh
+            [ "$1" != -v ] || exec echo Apache Maven 3.6.3
             echo "$@" >>maven-calls
             mkdir -p repl/target/app/lib
             : >repl/target/app/lib/quorumbook-cli-1.jar
@@ -41,6 +42,12 @@ record LaunchedProject(Path temp, Path folder) {
 
     private void lay() throws IOException {
         Files.copy(Path.of(System.getProperty("quorumbook.home"), "quorumbook"), folder.resolve("quorumbook"));
+        // The JDKs of this machine must not be found.
+        write(
+                "quorumbook",
+                Files.readString(folder.resolve("quorumbook"))
+                        .replaceAll(
+                                " ~?(/usr/lib\\*|/usr/java|/Library/Java|/\\.jdks|/\\.sdkman)", " '" + temp + "'$1"));
         for (String module : List.of("lessons", "labs", "repl", "labs/servers/zookeeper")) {
             write(module + "/pom.xml", "");
         }

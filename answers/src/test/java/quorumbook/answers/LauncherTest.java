@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -139,7 +142,8 @@ class LauncherTest {
     @Test
     void showsWhyABuildFailedAndWhereToReadMore() throws Exception {
         LaunchedProject.program(
-                temp.resolve("maven/bin/mvn"), "#!/bin/sh\necho '[ERROR] Main.java:[3,1] no such thing'\nexit 1\n");
+                temp.resolve("maven/bin/mvn"),
+                LaunchedProject.MAVEN + "echo '[ERROR] Main.java:[3,1] no such thing'\nexit 1\n");
         project.write("pom.xml", "changed");
         LaunchedProject.Ended ended = project.run(Map.of());
 
@@ -239,6 +243,68 @@ class LauncherTest {
         Path old = project.jdk("old", "11.0.2", "");
 
         assertThat(project.run(Map.of("JAVA_HOME", old.toString())).out()).contains("quorumbook.repl.Main");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"later", "usr/lib/jvm/21", "Library/Java/JavaVirtualMachines/21/Contents/Home", ".jdks/21"})
+    void findsAJdkThatJava8Hides(String folder) throws Exception {
+        Path old = project.jdk("old", "1.8.0_402", "");
+        project.jdk(folder, "21.0.4", "jdk.jshell");
+        String path = old + "/bin:" + temp + "/later/bin:" + project.tools();
+
+        assertThat(project.run(Map.of("JAVA_HOME", old.toString(), "PATH", path))
+                        .out())
+                .contains("21.0.4.jsa");
+    }
+
+    @Test
+    void replacesAnOldMavenWithTheWrapperAndKeepsItsSettings() throws Exception {
+        LaunchedProject.program(
+                temp.resolve("maven/bin/mvn"),
+                "#!/bin/sh\necho Apache Maven 3.6.1\necho Maven home: " + project.folder() + "\n");
+        LaunchedProject.program(project.folder().resolve("mvnw"), LaunchedProject.MAVEN);
+        project.write("conf/settings.xml", "");
+        project.write("pom.xml", "changed");
+
+        assertThat(project.run(Map.of("MAVEN_HOME", temp + "/maven")).status()).isZero();
+        assertThat(project.folder().resolve("maven-calls"))
+                .content()
+                .contains("-gs " + project.folder() + "/conf/settings.xml", "failOnWarning=false");
+    }
+
+    @Test
+    void discardsOnlyWhatAnUnfinishedBuildWrote() throws Exception {
+        Path target = project.folder().resolve("repl/target");
+        Files.copy(target.resolve("app/built"), target.resolve("began"), StandardCopyOption.COPY_ATTRIBUTES);
+        project.write("lessons/target/empty.jar", "");
+
+        assertThat(project.run(Map.of()).err()).contains("did not finish", "built in");
+        assertThat(project.folder().resolve("lessons/target/empty.jar")).doesNotExist();
+        assertThat(target.resolve("app/lib/quorumbook-core-1.jar")).exists();
+        assertThat(project.run(Map.of()).err()).isEmpty();
+    }
+
+    @Test
+    void buildsOnceForADateInTheFuture() throws Exception {
+        Files.setLastModifiedTime(
+                project.folder().resolve("pom.xml"), FileTime.from(Instant.now().plusSeconds(7 * 3600)));
+
+        assertThat(project.run(Map.of()).err()).contains("built in");
+        assertThat(project.run(Map.of()).err()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Connection refused, <proxies>", "No space left on device, The disk is full"})
+    void showsTheCauseWithoutMavensGeneralAdvice(String cause, String remedy) throws Exception {
+        LaunchedProject.program(temp.resolve("maven/bin/mvn"), LaunchedProject.MAVEN + """
+                echo '[ERROR] Could not transfer a.jar: %s -> [Help 1]'
+                echo '[ERROR] To see the full stack trace of the errors, re-run Maven with the -e switch.'
+                echo '[ERROR]   mvn <args> -rf :core'
+                exit 1
+                """.formatted(cause));
+        project.write("pom.xml", "changed");
+
+        assertThat(project.run(Map.of()).err()).contains(cause, remedy).doesNotContain("Help 1", "re-run", "-rf");
     }
 
     @Test

@@ -4,8 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Whether the workbook is as its sources are now: what {@code quorumbook.cmd} asks, as cmd cannot compare times. */
@@ -15,6 +18,7 @@ final class Built {
 
     private static final int CURRENT = 0;
     private static final int STALE = 1;
+    private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
 
     /** The folders whose subfolders may be modules. */
     private static final List<String> PARENTS = List.of("labs", "labs/servers", "repl");
@@ -43,8 +47,11 @@ final class Built {
         if (!Files.exists(part)) {
             return false;
         }
-        try (Stream<Path> files = Files.find(
-                part, Integer.MAX_VALUE, (file, read) -> read.lastModifiedTime().compareTo(built) > 0)) {
+        // A ZIP from another time zone leaves dates in the future, which would be newer than every build.
+        FileTime future = FileTime.from(Instant.now().plus(CLOCK_SKEW));
+        Predicate<FileTime> isSinceBuild = time -> time.compareTo(built) > 0 && time.compareTo(future) < 0;
+        try (Stream<Path> files =
+                Files.find(part, Integer.MAX_VALUE, (file, read) -> isSinceBuild.test(read.lastModifiedTime()))) {
             return files.findAny().isPresent();
         }
     }

@@ -118,12 +118,12 @@ final class PromptLauncher {
     private static int interactive(Program begun, Book book, InteractiveScreen terminal, Prompt.Start start) {
         Optional<ClusterSpec> playground = start.playground();
         Places places = begun.places();
-        begun.reportTo(terminal);
         LogSetup.reportUncaughtTo(message -> terminal.happened(Page.of(Span.bad(message))));
         try (InteractiveScreen screen = terminal;
                 Program program = begun;
                 Workbook workbook = withJournal(program, book, screen);
                 PromptConversation conversation = new PromptConversation(workbook)) {
+            program.reportTo(workbook.screen());
             prepare(workbook, start);
             if (playground.isPresent()) {
                 return InteractivePrompt.run(conversation, screen, places.typed(), firstInput(start));

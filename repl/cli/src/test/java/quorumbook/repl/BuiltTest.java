@@ -72,6 +72,14 @@ class BuiltTest {
         assertThat(Built.run(home)).isOne();
     }
 
+    @Test
+    void aDateInTheFutureDoesNotMakeEveryStartBuild() throws IOException {
+        Files.setLastModifiedTime(
+                home.resolve("pom.xml"), FileTime.from(Instant.now().plusSeconds(7 * 3600)));
+
+        assertThat(Built.run(home)).isZero();
+    }
+
     private void change(String file) throws IOException {
         Files.setLastModifiedTime(home.resolve(file), AFTER);
     }

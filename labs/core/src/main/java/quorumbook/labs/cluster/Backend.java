@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.text.Texts;
 
 /** One way to run servers. Found by {@code ServiceLoader}. */
@@ -28,6 +29,18 @@ public interface Backend {
      * @throws ClusterException if a pull fails
      */
     default void pull(Set<Software> software, Progress progress) {}
+
+    /** As {@link #pull}, unless a lab with these demands can start without its images. */
+    default void pullRequired(ClusterSpec spec, Set<Capability> demands, Progress progress) {
+        if (!(spec instanceof HandInstalled)) {
+            pull(spec.software(), progress);
+        }
+    }
+
+    /** Whether it can start such servers on this system now, without a download. */
+    default boolean canRun(Software software) {
+        return true;
+    }
 
     /** As {@link #pull}, for every image that this runtime ever uses. */
     default void pullAll(Progress progress) {
@@ -102,7 +115,11 @@ public interface Backend {
     List<String> sweep(Run run);
 
     /** Prepares in the background what makes later starts faster (class-data archives). Never needed, never fails a start. */
-    default void warmUp(Run run) {}
+    default void warmUp(Run run) {
+        if (!"off".equals(System.getenv("QUORUMBOOK_TRAINING"))) {
+            DaemonThreads.start("quorumbook-warm-up", () -> warm(run)).setPriority(Thread.MIN_PRIORITY);
+        }
+    }
 
     /** As {@link #warmUp}, here and now; returns when it is done, or when another workbook is doing it. */
     default void warm(Run run) {

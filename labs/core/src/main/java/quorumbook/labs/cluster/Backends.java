@@ -38,9 +38,9 @@ public final class Backends {
     }
 
     /**
-     * As {@link #choose}, but under {@code auto} the next backend takes over when a pull or a start fails.
+     * As {@link #choose}, but under {@code auto} the next backend takes over while an image is missing, and when a pull or a start fails.
      *
-     * @param onFallback gets a message for the user when that happens, at most once
+     * @param onFallback gets a message for the user when that happens
      */
     public static Chosen chooseWithFallback(RuntimeChoice choice, List<Backend> backends, Consumer<String> onFallback) {
         Chosen chosen = choose(choice, backends);

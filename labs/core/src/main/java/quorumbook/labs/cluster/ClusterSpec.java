@@ -1,12 +1,20 @@
 package quorumbook.labs.cluster;
 
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import quorumbook.labs.text.Texts;
 
 /** The shape of a cluster: which servers, in which duty, running or stopped at first. Equal shapes can share a cluster. */
 public sealed interface ClusterSpec permits Ensemble, HandInstalled, KRaft, KafkaOnZooKeeper, SideBySide {
     /** Every node, in the order in which it is shown. */
     List<NodeSpec> nodes();
+
+    /** The kinds of server that it has. */
+    default Set<Software> software() {
+        return nodes().stream().map(NodeSpec::software).collect(Collectors.toCollection(TreeSet::new));
+    }
 
     /** Whether the servers run when the lab begins. */
     Initially initially();

@@ -3,34 +3,47 @@ package quorumbook.labs.cluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.slf4j.LoggerFactory;
+import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.text.Texts;
 
-/** Uses the preferred runtime until it fails to pull an image or to start a cluster, and the other one from then on. */
+/**
+ * Chooses the runtime for each kind of server. The fallback serves while the image is pulled in the background, and for good once the
+ * preferred runtime has failed to pull it or to start a cluster.
+ */
 final class FallbackBackend implements Backend {
     private final Backend preferred;
     private final Backend fallback;
     private final Consumer<String> onFallback;
-    /** Shared with {@link #onStandardPorts}, so that the playground and the lessons switch together. */
-    private final CompletableFuture<Backend> switched;
+    private final State state;
 
-    FallbackBackend(Backend preferred, Backend fallback, Consumer<String> onFallback) {
-        this(preferred, fallback, onFallback, new CompletableFuture<>());
+    /** Shared with {@link #onStandardPorts}, so that the playground and the lessons switch together. */
+    private static final class State {
+        final Set<Software> pulling = ConcurrentHashMap.newKeySet();
+        final Set<Software> failed = ConcurrentHashMap.newKeySet();
+        final CompletableFuture<Backend> firstFailure = new CompletableFuture<>();
+        volatile boolean usedFallback;
     }
 
-    private FallbackBackend(
-            Backend preferred, Backend fallback, Consumer<String> onFallback, CompletableFuture<Backend> switched) {
+    FallbackBackend(Backend preferred, Backend fallback, Consumer<String> onFallback) {
+        this(preferred, fallback, onFallback, new State());
+    }
+
+    private FallbackBackend(Backend preferred, Backend fallback, Consumer<String> onFallback, State state) {
         this.preferred = preferred;
         this.fallback = fallback;
         this.onFallback = onFallback;
-        this.switched = switched;
+        this.state = state;
     }
 
     @Override
     public Backend onStandardPorts() {
-        return new FallbackBackend(preferred.onStandardPorts(), fallback.onStandardPorts(), onFallback, switched);
+        return new FallbackBackend(preferred.onStandardPorts(), fallback.onStandardPorts(), onFallback, state);
     }
 
     @Override
@@ -46,19 +59,71 @@ final class FallbackBackend implements Backend {
 
     @Override
     public void pull(Set<Software> software, Progress progress) {
-        withFallback(backend -> {
-            backend.pull(software, progress);
-            return backend;
-        });
+        for (Software each : new TreeSet<>(software)) {
+            withFallback(Set.of(each), backend -> {
+                backend.pull(Set.of(each), progress);
+                return backend;
+            });
+        }
+    }
+
+    @Override
+    public void pullRequired(ClusterSpec spec, Set<Capability> demands, Progress progress) {
+        if (!fallbackCanRun(spec.software())
+                || !Capability.missing(demands, fallback.capabilities(spec)).isEmpty()) {
+            preferred.pullRequired(spec, demands, progress);
+        }
     }
 
     private Cluster start(ClusterSpec spec, Function<Backend, Cluster> start) {
-        // Such servers are processes in either runtime.
-        return spec instanceof HandInstalled ? start.apply(current()) : withFallback(start);
+        if (spec instanceof HandInstalled) {
+            // Such servers are processes in either runtime.
+            return start.apply(current());
+        }
+        Set<Software> software = spec.software();
+        if (!hasSwitched(software)) {
+            List<Software> missing =
+                    software.stream().filter(each -> !preferred.canRun(each)).toList();
+            if (!missing.isEmpty() && fallbackCanRun(software)) {
+                state.usedFallback = true;
+                missing.forEach(this::pullInBackground);
+                return start.apply(fallback);
+            }
+        }
+        return withFallback(software, start);
     }
 
-    private <T> T withFallback(Function<Backend, T> work) {
-        if (switched.isDone()) {
+    private void pullInBackground(Software software) {
+        if (!state.pulling.add(software)) {
+            return;
+        }
+        onFallback.accept(
+                Texts.of("{0} runs as processes while Docker downloads its image for later labs.", product(software)));
+        DaemonThreads.start("quorumbook-pull", () -> {
+            try {
+                preferred.pull(Set.of(software), Progress.silent());
+            } catch (RuntimeException e) {
+                if (!isCancelled(e)) {
+                    switchOver(Set.of(software), e);
+                }
+            } finally {
+                state.pulling.remove(software);
+            }
+        });
+    }
+
+    /** On Windows, for example, Kafka cannot run as processes. */
+    private boolean fallbackCanRun(Set<Software> software) {
+        return software.stream().allMatch(fallback::canRun)
+                && fallback.availability() instanceof Availability.Available;
+    }
+
+    private boolean hasSwitched(Set<Software> software) {
+        return software.stream().anyMatch(state.failed::contains) && fallbackCanRun(software);
+    }
+
+    private <T> T withFallback(Set<Software> software, Function<Backend, T> work) {
+        if (hasSwitched(software)) {
             return work.apply(fallback);
         }
         try {
@@ -67,12 +132,12 @@ final class FallbackBackend implements Backend {
             if (isCancelled(e) || fallback.availability() instanceof Availability.Unavailable) {
                 throw e;
             }
-            return fallBack(work, e);
+            return fallBack(software, work, e);
         }
     }
 
-    /** Switches only if that helps. On Windows, for example, Kafka cannot run as processes. */
-    private <T> T fallBack(Function<Backend, T> work, RuntimeException failure) {
+    /** Switches only if that helps. */
+    private <T> T fallBack(Set<Software> software, Function<Backend, T> work, RuntimeException failure) {
         T result;
         try {
             result = work.apply(fallback);
@@ -84,12 +149,25 @@ final class FallbackBackend implements Backend {
                             failure.getMessage(), fallback.name(), e.getMessage()),
                     e);
         }
-        if (switched.complete(fallback)) {
-            onFallback.accept(Texts.of(
-                    "Servers now run as {0} instead of {1}. {2}",
-                    fallback.name(), preferred.name(), failure.getMessage()));
-        }
+        switchOver(software, failure);
         return result;
+    }
+
+    private void switchOver(Set<Software> software, RuntimeException failure) {
+        LoggerFactory.getLogger(FallbackBackend.class).info("{} cannot run as {}", software, preferred.name(), failure);
+        for (Software each : software) {
+            if (fallback.canRun(each) && state.failed.add(each)) {
+                state.usedFallback = true;
+                state.firstFailure.complete(fallback);
+                onFallback.accept(Texts.of(
+                        "{0} servers now run as processes until you restart Quorumbook. {1}",
+                        product(each), failure.getMessage()));
+            }
+        }
+    }
+
+    private static String product(Software software) {
+        return software == Software.ZOOKEEPER ? "ZooKeeper" : "Kafka";
     }
 
     private static boolean isCancelled(Throwable failure) {
@@ -98,16 +176,17 @@ final class FallbackBackend implements Backend {
                 || JvmShutdown.hasBegun();
     }
 
+    /** For questions that name no kind of server. */
     private Backend current() {
-        return switched.isDone() ? fallback : preferred;
+        return state.usedFallback ? fallback : preferred;
     }
 
     @Override
     public void warmUp(Run run) {
-        if (!switched.isDone()) {
+        if (state.failed.isEmpty()) {
             preferred.warmUp(run);
         }
-        CompletableFuture<Void> unused = switched.thenAccept(backend -> backend.warmUp(run));
+        CompletableFuture<Void> unused = state.firstFailure.thenAccept(backend -> backend.warmUp(run));
     }
 
     @Override
@@ -127,7 +206,7 @@ final class FallbackBackend implements Backend {
 
     @Override
     public Set<Capability> capabilities(ClusterSpec spec) {
-        return current().capabilities(spec);
+        return (hasSwitched(spec.software()) ? fallback : preferred).capabilities(spec);
     }
 
     @Override

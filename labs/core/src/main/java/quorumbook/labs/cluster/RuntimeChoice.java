@@ -7,7 +7,7 @@ import quorumbook.labs.text.Texts;
 
 /** What {@code --runtime} or {@code QUORUMBOOK_RUNTIME} asks for. */
 public enum RuntimeChoice {
-    /** Containers when an engine answers; processes if none does, or once a pull or a start has failed. */
+    /** Containers when an engine answers; processes if none does, while an image is missing, or once a pull or a start has failed. */
     AUTO,
     CONTAINERS,
     PROCESSES;

@@ -3,7 +3,6 @@ package quorumbook.labs.fault;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.machine.Suspension;
 import quorumbook.labs.text.Texts;
@@ -27,9 +26,7 @@ public final class Demands {
      * @param runtime the backend's name, for the sentence
      */
     public static Optional<String> refusal(Set<Capability> needed, String runtime, Set<Capability> able) {
-        Set<Capability> missing = new TreeSet<>(needed);
-        missing.removeAll(able);
-        missing.remove(Capability.PAUSE_PROGRAM);
+        Set<Capability> missing = Capability.missing(needed, able);
         if (missing.isEmpty()) {
             return Optional.empty();
         }

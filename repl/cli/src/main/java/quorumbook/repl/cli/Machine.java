@@ -21,6 +21,7 @@ import quorumbook.labs.cluster.Finding;
 import quorumbook.labs.cluster.Finding.Level;
 import quorumbook.labs.io.LockFile;
 import quorumbook.labs.machine.NativeCodecs;
+import quorumbook.labs.machine.OwnNameLookup;
 import quorumbook.labs.machine.Platform;
 import quorumbook.labs.machine.Resource;
 import quorumbook.labs.machine.Resources;
@@ -43,6 +44,13 @@ final class Machine {
                 folder("state folder", folders.state(), Level.BAD, "servers need it", "QUORUMBOOK_STATE")));
         findings.addAll(limits(folders.state()));
         findings.addAll(List.of(ports(), terminal()));
+        if (OwnNameLookup.isSlow()) {
+            findings.add(new Finding(
+                    Level.NOTE,
+                    Texts.of("host name"),
+                    "its look-up is slow, so the first ZooKeeper lab starts late, and your Java code finds only the names in /etc/hosts",
+                    "Add the line '127.0.0.1 NAME' to /etc/hosts, with the name that the command hostname prints."));
+        }
         return findings;
     }
 

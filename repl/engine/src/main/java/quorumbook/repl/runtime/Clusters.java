@@ -9,6 +9,7 @@ import quorumbook.labs.Attempt;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Lab;
 import quorumbook.labs.cluster.Backend;
+import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.ClusterSpec;
@@ -72,7 +73,9 @@ public final class Clusters implements AutoCloseable {
         if (!spare.has(shape)) {
             spare.close();
         }
-        boolean fits = last.isPresent() && last.get().cluster().spec().equals(shape);
+        boolean fits = last.isPresent()
+                && last.get().cluster().spec().equals(shape)
+                && meetsDemands(last.get().cluster(), lab);
         if (fits && (looksAhead || !spare.isReady())) {
             progress.phase("cleaning the cluster");
             ResetResult result = Reset.clean(last.get().bench());
@@ -95,11 +98,21 @@ public final class Clusters implements AutoCloseable {
     /** Begins an attempt on another cluster than the one that is there. */
     public synchronized Attempt beginFresh(Lab lab, long seed, Progress progress) throws Exception {
         refuseWhatCannotBeDone(lab);
-        fresh(lab.cluster(lab.given(seed)), progress);
+        ClusterSpec shape = lab.cluster(lab.given(seed));
+        backend.pullRequired(shape, lab.demands(), progress);
+        if (!meetsDemands(fresh(shape, progress).cluster(), lab)) {
+            // It was a spare that started as processes, before the image had arrived.
+            fresh(shape, progress);
+        }
+        ZooKeeperPreload.awaitFor(shape, progress);
         progress.phase("preparing the exercise");
         Attempt attempt = remembered(Attempt.begin(lab, live.orElseThrow().cluster(), seed));
         Reset.rehearse(attempt.bench());
         return attempt;
+    }
+
+    private static boolean meetsDemands(Cluster cluster, Lab lab) {
+        return Capability.missing(lab.demands(), cluster.capabilities()).isEmpty();
     }
 
     /** Why no attempt at that lab can begin here, however its servers are. */

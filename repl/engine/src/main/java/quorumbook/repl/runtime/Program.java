@@ -18,13 +18,13 @@ import quorumbook.labs.cluster.Backends;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.cluster.HandInstalled;
-import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.StandaloneBroker;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.machine.NativeCodecs;
+import quorumbook.labs.machine.OwnNameLookup;
 import quorumbook.labs.sandbox.SandboxProvider;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.compiler.CompilerPool;
@@ -66,6 +66,8 @@ public final class Program implements AutoCloseable {
     public static Program begin(Places places, RuntimeChoice choice) {
         Program program = new Program(places, choice, Run.begin(places.state()));
         NativeCodecs.unpackInto(program.run.folder());
+        OwnNameLookup.prepareIn(program.run.folder());
+        ZooKeeperPreload.begin();
         Runtime.getRuntime().addShutdownHook(new Thread(program::close, "quorumbook-closing"));
         return program;
     }
@@ -108,7 +110,8 @@ public final class Program implements AutoCloseable {
      */
     public synchronized Backends.Chosen chosen() {
         if (chosen.isEmpty()) {
-            chosen = Optional.of(Backends.chooseWithFallback(choice, Backends.all(), this::fellBack));
+            chosen = Optional.of(
+                    Backends.chooseWithFallback(choice, Backends.all(), message -> notices.accept(message)));
         }
         return chosen.get();
     }
@@ -118,19 +121,11 @@ public final class Program implements AutoCloseable {
         notices = message -> screen.happened(Page.of(Span.warning(message)));
     }
 
-    private void fellBack(String message) {
-        synchronized (this) {
-            chosen = chosen.map(first -> new Backends.Chosen(first.backend(), "containers could not be started"));
-        }
-        notices.accept(message);
-    }
-
     /** Pulls the missing images of these labs now, so that the download counts against no time limit. */
     public void pullImages(Stream<Lab> labs, Screen screen) {
         Set<Software> software = labs.map(Lab::cluster)
                 .filter(spec -> !(spec instanceof HandInstalled))
-                .flatMap(spec -> spec.nodes().stream())
-                .map(NodeSpec::software)
+                .flatMap(spec -> spec.software().stream())
                 .collect(Collectors.toSet());
         try {
             chosen().backend().pull(software, screen::busy);

@@ -36,7 +36,6 @@ import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.config.ConfigWriter;
 import quorumbook.labs.cluster.config.KRaftIdentity;
 import quorumbook.labs.cluster.driver.DriverCluster;
-import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.text.Texts;
 
 /** Runs clusters as containers on the Docker engine of this machine. */
@@ -140,8 +139,7 @@ public final class ContainerBackend implements Backend {
     @Override
     public Cluster bringUp(
             ClusterSpec spec, Run run, Duration deadline, Progress progress, Consumer<Cluster> launched) {
-        List<Software> software =
-                spec.nodes().stream().map(NodeSpec::software).distinct().toList();
+        Set<Software> software = spec.software();
         if (spec.initially() == Initially.RUNNING) {
             Cluster cluster = Backend.super.bringUp(spec, run, deadline, progress, launched);
             proven.addAll(software);
@@ -194,11 +192,12 @@ public final class ContainerBackend implements Backend {
 
     @Override
     public void pull(Set<Software> software, Progress progress) {
-        EngineProbe probe = new EngineProbe(address());
-        software.stream()
-                .sorted()
-                .filter(each -> !probe.hasImage(images().of(each)))
-                .forEach(each -> need(each, progress));
+        software.stream().sorted().filter(each -> !canRun(each)).forEach(each -> need(each, progress));
+    }
+
+    @Override
+    public boolean canRun(Software software) {
+        return new EngineProbe(address()).hasImage(images().of(software));
     }
 
     @Override
@@ -223,11 +222,6 @@ public final class ContainerBackend implements Backend {
             throw new ClusterException(
                     Texts.of("The Docker engine keeps containers of a workbook that died ({0}).", e.getMessage()), e);
         }
-    }
-
-    @Override
-    public void warmUp(Run run) {
-        DaemonThreads.start("class-data", () -> warm(run));
     }
 
     @Override

@@ -32,7 +32,6 @@ import quorumbook.labs.cluster.StandaloneBroker;
 import quorumbook.labs.cluster.Trouble;
 import quorumbook.labs.cluster.config.Versions;
 import quorumbook.labs.cluster.driver.DriverCluster;
-import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.machine.Platform;
 import quorumbook.labs.machine.Resource;
 import quorumbook.labs.machine.Resources;
@@ -162,7 +161,8 @@ public final class ProcessBackend implements Backend {
                 });
     }
 
-    private boolean canRun(Software software) {
+    @Override
+    public boolean canRun(Software software) {
         return software == Software.ZOOKEEPER || !system.startsWith("Windows");
     }
 
@@ -177,13 +177,6 @@ public final class ProcessBackend implements Backend {
             }
         }
         return removed;
-    }
-
-    @Override
-    public void warmUp(Run run) {
-        Thread thread = DaemonThreads.unstarted("quorumbook-warm-up", () -> warm(run));
-        thread.setPriority(Thread.MIN_PRIORITY);
-        thread.start();
     }
 
     @Override

@@ -11,6 +11,7 @@ import quorumbook.labs.cluster.config.JvmFlags;
 import quorumbook.labs.cluster.config.NodeFiles;
 import quorumbook.labs.cluster.process.guard.Guard;
 import quorumbook.labs.machine.NativeCodecs;
+import quorumbook.labs.machine.OwnNameLookup;
 
 /** The command line of each server: the same for all of a kind, but for the one that may be in training. */
 final class TunedCommands implements Commands {
@@ -46,6 +47,7 @@ final class TunedCommands implements Commands {
         java.add("-Dquorumbook.node=" + node.id());
         java.addAll(JvmFlags.tuned(software));
         java.addAll(NativeCodecs.options());
+        java.addAll(OwnNameLookup.options());
         java.addAll(archive(node));
         java.addAll(JvmFlags.properties(software, "./" + files.logName()));
         java.addAll(files.jvmOptions());

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -22,11 +23,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Backend;
 import quorumbook.labs.cluster.Backends;
+import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Ensemble;
+import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.RuntimeChoice;
@@ -47,7 +51,7 @@ class ImagePullIT {
     @TempDir
     Path state;
 
-    private final List<String> notices = new ArrayList<>();
+    private final List<String> notices = new CopyOnWriteArrayList<>();
     private RegistryProxy proxy;
     private String image;
 
@@ -124,9 +128,26 @@ class ImagePullIT {
     }
 
     @Test
-    void afterAPullServersRunInContainers() {
-        assertThat(runtimeOfACluster(backend(RuntimeChoice.AUTO), Progress.silent()))
-                .isEqualTo("containers");
+    void serversRunAsProcessesUntilTheImageHasArrived() throws Exception {
+        Backend backend = backend(RuntimeChoice.AUTO);
+        backend.pullRequired(
+                Ensemble.standalone(), Set.of(Capability.KILL, Capability.PAUSE_PROGRAM), Progress.silent());
+
+        assertThat(runtimeOfACluster(backend, Progress.silent())).isEqualTo("processes");
+        assertThat(Eventually.holds(
+                        Duration.ofMinutes(1),
+                        () -> new ImageStore(engine).look(image).isPresent()))
+                .isTrue();
+        assertThat(runtimeOfACluster(backend, Progress.silent())).isEqualTo("containers");
+        assertThat(notices).singleElement().asString().contains("while Docker downloads");
+    }
+
+    @Test
+    void aLabThatProcessesCannotServeWaitsForItsImage() {
+        backend(RuntimeChoice.AUTO)
+                .pullRequired(Ensemble.standalone(), Set.of(Capability.ISOLATE_ZOOKEEPER), Progress.silent());
+
+        assertThat(new ImageStore(engine).look(image)).isPresent();
         assertThat(notices).isEmpty();
     }
 
@@ -144,17 +165,21 @@ class ImagePullIT {
     }
 
     @Test
-    void afterASkippedPullServersRunAsProcesses() {
+    void aSkippedPullAffectsOnlyThatKindOfServer() {
         proxy.set(Fault.STALLED);
+        Backend backend = backend(RuntimeChoice.AUTO);
 
-        assertThat(runtimeOfACluster(backend(RuntimeChoice.AUTO), duringThePull(Runnable::run)))
-                .isEqualTo("processes");
+        backend.pull(Set.of(Software.ZOOKEEPER), duringThePull(Runnable::run));
+
+        assertThat(backend.capabilities(Ensemble.of(3))).contains(Capability.DELAY_ZOOKEEPER_LINK);
+        assertThat(backend.capabilities(KRaft.combined(3))).contains(Capability.ISOLATE_KAFKA);
         assertThat(notices).singleElement().asString().contains("was skipped");
     }
 
     @Test
     void ifAContainerCannotStartServersRunAsProcesses() throws Exception {
         image = proxy.address() + "/zk:broken";
+        new ImageStore(engine).need(image, SETTING, Progress.silent());
 
         assertThat(runtimeOfACluster(backend(RuntimeChoice.AUTO), Progress.silent()))
                 .isEqualTo("processes");
@@ -166,6 +191,7 @@ class ImagePullIT {
     @Test
     void aClusterThatBeginsStoppedFallsBackToo() {
         image = proxy.address() + "/zk:broken";
+        new ImageStore(engine).need(image, SETTING, Progress.silent());
 
         try (Run run = Run.begin(state);
                 Cluster cluster = backend(RuntimeChoice.AUTO)

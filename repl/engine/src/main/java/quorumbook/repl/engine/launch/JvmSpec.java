@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import quorumbook.agent.jvm.Agent;
 import quorumbook.labs.machine.FixedLocale;
 import quorumbook.labs.machine.NativeCodecs;
+import quorumbook.labs.machine.OwnNameLookup;
 import quorumbook.labs.sandbox.SandboxSpec;
 
 /**
@@ -33,6 +34,8 @@ public record JvmSpec(
     private static final int CACHES_SINCE = 25;
     /** The first release that prints a warning about native access. */
     private static final int NATIVE_ACCESS_WARNING_SINCE = 24;
+    /** The first release that warns when the agent replaces a final field of ZooKeeper's client (JEP 500). */
+    private static final int FINAL_FIELD_WARNING_SINCE = 26;
 
     /**
      * A learner's code must behave the same at home as on the grader's machine. With two processors, half of them is not zero, and
@@ -123,6 +126,10 @@ public record JvmSpec(
         // Maps the archive at its own address. Relocating it would read and patch all of it first.
         command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
         command.addAll(NativeCodecs.options());
+        command.addAll(OwnNameLookup.options());
+        if (Runtime.version().feature() >= FINAL_FIELD_WARNING_SINCE) {
+            command.add("--enable-final-field-mutation=ALL-UNNAMED");
+        }
         command.addAll(options);
         command.addAll(List.of("-cp", joinedClassPath(), mainClass()));
         return command;

@@ -1,0 +1,63 @@
+package quorumbook.labs.machine;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.LoggerFactory;
+import quorumbook.labs.io.DaemonThreads;
+
+/**
+ * ZooKeeper, Curator and Log4j look up the machine's own name when they load, which takes 5 to 35 s on many Macs. There, child JVMs
+ * get a hosts file, and so ask no name server. This JVM keeps its name server, because it may have to find a classroom.
+ */
+public final class OwnNameLookup {
+    private static final long SLOW_MILLIS = 1_000;
+    private static final CompletableFuture<Boolean> SLOW = measure();
+
+    private static volatile Optional<Path> hostsFile = Optional.empty();
+
+    private OwnNameLookup() {}
+
+    /** Answers within a second of the first use of this class. */
+    public static boolean isSlow() {
+        return SLOW.join();
+    }
+
+    /** Writes the hosts file into the folder of a run. It does not wait for the look-up. */
+    public static void prepareIn(Path folder) {
+        String hosts = "127.0.0.1 localhost\n" + SystemFiles.OF_THIS_MACHINE.text("etc/hosts");
+        try {
+            hostsFile = Optional.of(Files.writeString(folder.toAbsolutePath().resolve("hosts"), hosts));
+        } catch (IOException e) {
+            LoggerFactory.getLogger(OwnNameLookup.class).warn("no hosts file was written", e);
+        }
+    }
+
+    /** For a JVM that runs as a process. */
+    public static List<String> options() {
+        return hostsFile.stream()
+                .filter(file -> isSlow() && Files.exists(file))
+                .map(file -> "-Djdk.net.hosts.file=" + file)
+                .toList();
+    }
+
+    private static CompletableFuture<Boolean> measure() {
+        CompletableFuture<Boolean> slow = new CompletableFuture<>();
+        DaemonThreads.start("quorumbook-own-name", () -> {
+            CompletableFuture<Boolean> unused = slow.completeOnTimeout(true, SLOW_MILLIS, TimeUnit.MILLISECONDS);
+            try {
+                String unusedName = InetAddress.getLocalHost().getCanonicalHostName();
+            } catch (UnknownHostException e) {
+                // Only the time matters.
+            }
+            slow.complete(false);
+        });
+        return slow;
+    }
+}
