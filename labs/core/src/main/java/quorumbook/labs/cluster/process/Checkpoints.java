@@ -16,6 +16,7 @@ import quorumbook.labs.cluster.config.JvmFlags;
 import quorumbook.labs.cluster.config.KRaftIdentity;
 import quorumbook.labs.cluster.config.Versions;
 import quorumbook.labs.io.AtomicFiles;
+import quorumbook.labs.machine.OwnNameLookup;
 import quorumbook.labs.text.Texts;
 
 /**
@@ -50,6 +51,7 @@ final class Checkpoints {
         Files.writeString(config, KRaftIdentity.formatConfiguration("./data"));
         List<String> command = new ArrayList<>(List.of(ServerProcess.java()));
         command.addAll(JvmFlags.tuned(Software.KAFKA));
+        command.addAll(OwnNameLookup.options());
         command.addAll(List.of("-cp", classPath.text(Software.KAFKA), "kafka.tools.StorageTool", "format"));
         command.addAll(List.of(
                 "-t", Uuid.randomUuid().toString(), "-c", config.getFileName().toString()));
