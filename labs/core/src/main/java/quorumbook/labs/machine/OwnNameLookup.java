@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
-import quorumbook.labs.io.DaemonThreads;
 
 /**
  * ZooKeeper, Curator and Log4j look up the machine's own name when they load, which takes 5 to 35 s on many Macs. There, child JVMs
@@ -49,7 +48,7 @@ public final class OwnNameLookup {
 
     private static CompletableFuture<Boolean> measure() {
         CompletableFuture<Boolean> slow = new CompletableFuture<>();
-        DaemonThreads.start("quorumbook-own-name", () -> {
+        Runnable lookUp = () -> {
             CompletableFuture<Boolean> unused = slow.completeOnTimeout(true, SLOW_MILLIS, TimeUnit.MILLISECONDS);
             try {
                 String unusedName = InetAddress.getLocalHost().getCanonicalHostName();
@@ -57,7 +56,11 @@ public final class OwnNameLookup {
                 // Only the time matters.
             }
             slow.complete(false);
-        });
+        };
+        // DaemonThreads is in a package that depends on this one.
+        Thread thread = new Thread(lookUp, "quorumbook-own-name");
+        thread.setDaemon(true);
+        thread.start();
         return slow;
     }
 }
