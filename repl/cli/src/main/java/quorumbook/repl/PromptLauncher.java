@@ -219,7 +219,7 @@ final class PromptLauncher {
             if (start.opensPage()) {
                 conversation.submit(openPage(start));
             }
-            return ScriptedRun.run(conversation, input.reader());
+            return ScriptedRun.run(conversation, input.reader(), screen);
         }
     }
 

@@ -51,6 +51,14 @@ public final class Submission {
         return written.map(OptionalLong::of).orElseGet(() -> drawOfCause(lab, submission));
     }
 
+    /** The one of these exercises that the submission's first line names. */
+    public static Optional<String> exercise(String submission, List<String> exercises) {
+        String first = submission.strip().lines().findFirst().orElse("");
+        return exercises.stream()
+                .filter(id -> headerOf(id).match(first).isPresent())
+                .findFirst();
+    }
+
     private static MarkerLine headerOf(String exercise) {
         return new MarkerLine(Pattern.quote(exercise) + "(?: ?, ?answered for draw ?(-?\\d{1,18})\\.?)?");
     }

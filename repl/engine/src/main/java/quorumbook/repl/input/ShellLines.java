@@ -35,7 +35,7 @@ public final class ShellLines {
     private static final String FILE_PROGRAMS =
             "cd|pwd|ls|ll|mkdir|rm|cp|mv|touch|cat|echo|printf|vi|vim|nano|less|chmod|tar";
     private static final String OTHER_PROGRAMS =
-            "sudo|export|source|grep|head|tail|ps|jps|kill|netstat|curl|wget|docker(?:-compose)?|mvn|java|apt(?:-get)?|brew|clear";
+            "sudo|export|source|grep|head|tail|ps|kill|netstat|curl|wget|docker(?:-compose)?|mvn|java|apt(?:-get)?|brew|clear";
 
     private static final String ZK_COMMANDS_WITHOUT_PATH =
             "addauth\\s+\\w+\\s+[^\\s=(].*|printwatches\\s+o(?:n|ff)|redo\\s+\\d+"
@@ -161,6 +161,13 @@ public final class ShellLines {
             rule(
                     "javac?\\s(?:[^(=]*\\s)?([^\\s(=]+\\.java)(?:\\s[^;]*)?",
                     line -> explain(Message.of("Type /open {0} to compile and run that file.", line.group(1)))),
+            rule(
+                    "java(?:\\s+(?:(?:-cp|-classpath|--class-path)\\s+|(?=-[DXe]))\\S++){0,12}+\\s+(?:[a-z]\\w*\\.){0,12}([A-Z]\\w*)(\\s[^;=]*|)",
+                    line -> explain(Message.of(
+                            "Type /open {0} to compile and run that file.", line.group(1) + ".java" + line.group(2)))),
+            rule(
+                    "(?:sudo\\s+)?jps" + NOT_JAVA + ".*",
+                    line -> explain("Type /cluster to see which servers run, or /jobs for your own jobs.")),
             rule(
                     "[a-z][\\w-]*+(?:\\s[^=(\"<]*+)?<<-?\\s*+['\"]?EO[A-Z]\\b[^;]*",
                     line -> explain("Only Kafka's tools and cat > FILE read a here-document at this prompt.")),

@@ -1874,3 +1874,10 @@
   text: >-
     A lambda can use only local variables that are assigned once. Copy a loop's counter into a new variable before the
     lambda, and use the copy. To change a value from a callback, keep it in an `AtomicInteger` or `AtomicReference`.
+
+- terms: [QUORUMBOOK_DATA, QUORUMBOOK_STATE]
+  lessons: [welcome/first-steps]
+  text: >-
+    These environment variables move Quorumbook's data folder, which has your progress and all your code, and its state
+    folder, which has caches and logs. `./quorumbook doctor` shows where both are. To start the whole course again, exit
+    and rename the data folder. To uninstall, delete both folders and Quorumbook's own; see `docs/installing.md`.

@@ -187,3 +187,5 @@
   lessons: [zookeeper/first-watch, zookeeper/introduction]
 - names: myid, server id
   lessons: [zookeeper/install, zookeeper/first-start]
+- names: uninstall, start over, start the course again, reset all, reset progress, delete progress, restart course
+  entry: QUORUMBOOK_DATA

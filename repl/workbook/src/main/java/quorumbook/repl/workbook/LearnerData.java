@@ -26,11 +26,14 @@ record LearnerData(
     static LearnerData open(Book book, Optional<Journal> journal, Path temporary, SessionHost host) {
         Screen screen = host.screen();
         LearnerProgress progress = LearnerProgress.of(journal, screen);
+        Solutions solutions = Solutions.in(journal.map(each -> each.beside("solutions")));
+        // Copying another computer's data folder over this one replaces the journal, but keeps the solutions of both.
+        book.syllabus().lessons().stream().filter(solutions::isStored).forEach(progress.standing()::markSolved);
         Optional<Path> folder = journal.map(each -> each.beside(".").normalize());
         LessonDefinitions definitions = new LessonDefinitions(folder, book, host.interpreters(), screen);
         LearnerData data = new LearnerData(
                 progress,
-                Solutions.in(journal.map(each -> each.beside("solutions"))),
+                solutions,
                 definitions,
                 new ProgramStore(folder.orElse(temporary), book, host, definitions, TaskText.FOR_STARTERS),
                 new UnfinishedAttempts(journal.map(each -> each.beside("unfinished")), screen),

@@ -1,6 +1,7 @@
 package quorumbook.repl.workbook;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -41,6 +42,10 @@ public final class Solutions {
                 unwritten.remove(each.getKey());
             }
         }
+    }
+
+    boolean isStored(LessonId exercise) {
+        return files.isPresent() && Files.isRegularFile(files.get().file(exercise));
     }
 
     /** Empty if the exercise has not passed. */

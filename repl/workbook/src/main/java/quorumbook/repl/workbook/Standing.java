@@ -74,6 +74,12 @@ public final class Standing {
                 .isPresent();
     }
 
+    /** For a pass that the journal lacks. */
+    void markSolved(LessonId id) {
+        Lesson was = lessons.getOrDefault(id.toString(), Lesson.untouched());
+        lessons.put(id.toString(), new Lesson(was.step, was.seed, Mark.PASSED, Math.max(1, was.tries), was.hints));
+    }
+
     /** The seeds of the attempts that have passed. */
     Set<Long> passedSeeds(LessonId id) {
         return Set.copyOf(passedSeeds.getOrDefault(id.toString(), Set.of()));

@@ -17,7 +17,8 @@ public final class PretendMain {
         Optional<InteractiveScreen> terminal = InteractiveScreen.open(System.getenv());
         if (terminal.isEmpty()) {
             BufferedReader script = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-            System.exit(ScriptedRun.run(new PretendDesk(PlainScreen.ofStandardStreams()), script));
+            PlainScreen plain = PlainScreen.ofStandardStreams();
+            System.exit(ScriptedRun.run(new PretendDesk(plain), script, plain));
         }
         int status;
         try (InteractiveScreen screen = terminal.get()) {

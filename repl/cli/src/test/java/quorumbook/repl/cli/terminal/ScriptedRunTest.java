@@ -8,7 +8,6 @@ import java.io.PrintStream;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
-import quorumbook.repl.cli.terminal.ScriptedRun.OnFailure;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen.Stream;
@@ -21,38 +20,38 @@ class ScriptedRunTest {
 
     @Test
     void runsEachLine() {
-        assertThat(run("echo one\n\necho two\n", OnFailure.STOP)).isZero();
+        assertThat(run("echo one\n\necho two\n")).isZero();
         assertThat(desk.submitted()).containsExactly("echo one", "echo two");
         assertThat(screen.text()).isEqualTo("one\ntwo\n");
     }
 
     @Test
     void joinsTheLinesOfOneSnippet() {
-        assertThat(run("if (x) {\n  y();\n\n}\necho after", OnFailure.STOP)).isZero();
+        assertThat(run("if (x) {\n  y();\n\n}\necho after")).isZero();
         assertThat(desk.submitted()).containsExactly("if (x) {\n  y();\n\n}", "echo after");
     }
 
     @Test
     void stopsAtTheFirstFailure() {
-        assertThat(run("echo one\n/fail\necho two\n", OnFailure.STOP)).isEqualTo(1);
+        assertThat(run("echo one\n/fail\necho two\n")).isEqualTo(1);
         assertThat(desk.submitted()).containsExactly("echo one", "/fail");
     }
 
     @Test
-    void goesOnAfterAFailureWhenAsked() {
-        assertThat(run("/fail\necho two\n", OnFailure.KEEP_GOING)).isEqualTo(1);
-        assertThat(desk.submitted()).containsExactly("/fail", "echo two");
+    void namesTheLineAtWhichItStops() {
+        run("echo one\n\nif (x) {\n/fail\n}\n/fail\necho two\n");
+        assertThat(screen.text()).contains("The script stopped at line 6, because this input failed: /fail");
     }
 
     @Test
     void leavesWhenTold() {
-        assertThat(run("/exit\necho never\n", OnFailure.STOP)).isZero();
+        assertThat(run("/exit\necho never\n")).isZero();
         assertThat(desk.submitted()).containsExactly("/exit");
     }
 
     @Test
     void anInputThatBreaksOffIsJudgedAndNotForgotten() {
-        assertThat(run("/fail {\n", OnFailure.STOP)).isEqualTo(1);
+        assertThat(run("/fail {\n")).isEqualTo(1);
         assertThat(desk.submitted()).containsExactly("/fail {");
     }
 
@@ -72,8 +71,8 @@ class ScriptedRunTest {
         assertThat(plain.ask("stdin> ")).isEmpty();
     }
 
-    private int run(String script, OnFailure onFailure) {
-        return ScriptedRun.run(desk, new BufferedReader(new StringReader(script)), onFailure);
+    private int run(String script) {
+        return ScriptedRun.run(desk, new BufferedReader(new StringReader(script)), screen);
     }
 
     private static PrintStream utf8(ByteArrayOutputStream bytes) {

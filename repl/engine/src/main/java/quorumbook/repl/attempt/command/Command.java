@@ -76,10 +76,10 @@ public enum Command {
     VARS("/vars", "show the given values and your Java variables", Group.CODE, Scope.PROMPT),
     LIST("/list", "show the Java that you have defined", Group.CODE, Scope.PROMPT),
     DROP("/drop NAME…", "remove Java variables, methods or classes", Group.CODE, Scope.PROMPT),
-    JOBS("/jobs [stop [NUMBER]]", "list or stop the consumers started with &", Group.CODE, Scope.PROMPT),
+    JOBS("/jobs [stop [NUMBER]]", "list or stop what you started with &", Group.CODE, Scope.PROMPT),
     SYSTEM("/system [ACTION…]", "start, kill and use instances of your project", Group.CODE, Scope.LESSON),
     EDIT("/edit [FILE|--starter]", "write your program in an editor", Group.CODE, Scope.PROMPT),
-    OPEN("/open FILE", "run a file as if you typed it", Group.CODE, Scope.PROMPT),
+    OPEN("/open FILE [ARGS] [&]", "run a file as if you typed it", Group.CODE, Scope.PROMPT),
     WATCH("/watch [extended] [FILE]", "check your program each time you save it", Group.CODE, Scope.LESSON),
     SAVE("/save FILE", "save this attempt as a file to hand in", Group.HANDING_IN, Scope.LESSON),
     SUBMIT(

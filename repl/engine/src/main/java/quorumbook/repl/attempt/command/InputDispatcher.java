@@ -64,7 +64,8 @@ public final class InputDispatcher implements InputRunner {
         return submitEach(text, this::submit);
     }
 
-    private Turn submitEach(String text, Function<String, Turn> submit) {
+    /** As {@link #submitAll}, for a caller that looks at each input before it {@linkplain #submit submits} it. */
+    public Turn submitEach(String text, Function<String, Turn> submit) {
         List<String> inputs = inputs(text);
         int before = interrupts.get();
         Turn turn = Turn.DONE;

@@ -2,9 +2,6 @@ package quorumbook.repl.attempt.command;
 
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
@@ -17,8 +14,6 @@ import quorumbook.repl.page.Span;
 
 /** Locks in an answer before the experiment. */
 public final class PredictCommand implements CommandHandler<AttemptSession> {
-    private static final Pattern LINE = Pattern.compile("(?m)^\\h*(/\\w+)\\h+([\\w-]+)\\h+(.+)$");
-
     @Override
     public List<String> choices(AttemptSession session, Words before) {
         return before.isEmpty() ? List.copyOf(session.lab().questions().keySet()) : List.of();
@@ -65,15 +60,19 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
                 .then(Page.of(Span.faint("To go on without an answer, type /next.")));
     }
 
-    /** Rewrites each prediction in the typed text with English words, so that a saved attempt also runs where the language is not installed. */
-    public static String inEnglish(AttemptSession session, String typed) {
-        return LINE.matcher(typed).replaceAll(line -> {
-            if (!session.hasExercise() || !Command.in(line.group(1)).equals(Optional.of(Command.PREDICT))) {
-                return "$0";
-            }
-            String question = question(session.lab(), line.group(2));
-            return "$1 $2 " + Matcher.quoteReplacement(session.answerInEnglish(question, line.group(3)));
-        });
+    /** The answer in whole English words, so that a saved attempt also runs where the language is not installed. */
+    public static String writtenOut(AttemptSession session, String nameOrNumber, String answer) {
+        String question = question(session.lab(), nameOrNumber);
+        String whole = answer.replaceAll("(?i)\\by\\b", "yes").replaceAll("(?i)\\bn\\b", "no");
+        return !isReadable(session, question, answer) && isReadable(session, question, whole)
+                ? whole
+                : session.answerInEnglish(question, answer);
+    }
+
+    public static boolean isReadable(AttemptSession session, String question, String answer) {
+        return session.lab().questions().containsKey(question)
+                && session.lab()
+                        .isReadable(session.given(), question, session.given().fill(answer));
     }
 
     /** A number stands for the question at that place in the list. */
@@ -86,10 +85,10 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
     /** Repeats the question, and shows the form of an answer. */
     public static Page unreadable(AttemptSession session, String question, String answer) {
         Page.Writing page = Page.writing()
-                .line(
-                        Span.warning(Message.of("'{0}' cannot be read as an answer, so it is not locked in. ", answer)),
-                        Span.plain(
-                                Objects.requireNonNull(session.lab().questions().get(question))));
+                .line(Span.warning(Message.of("'{0}' cannot be read as an answer, so it is not locked in.", answer)))
+                .line(Span.plain(Message.of(
+                        "Question: {0}",
+                        Objects.requireNonNull(session.lab().questions().get(question)))));
         return withExample(page, session, question);
     }
 

@@ -35,10 +35,13 @@ final class MissingLibraries {
 
     /** For a source file, whose other errors mostly follow from the missing library. */
     static List<CompileProblem> explain(List<CompileProblem> errors) {
-        CompileProblem first = errors.get(0);
-        return first.isInAnImport() && NO_PACKAGE.matcher(first.message()).matches()
-                ? List.of(first.withAdvice(advice(first.message())))
-                : errors;
+        // javac reports an import with * only after the fields and signatures that need it.
+        return errors.stream()
+                .filter(error -> error.isInAnImport()
+                        && NO_PACKAGE.matcher(error.message()).matches())
+                .findFirst()
+                .map(error -> List.of(error.withAdvice(advice(error.message()))))
+                .orElse(errors);
     }
 
     private static String advice(String error) {

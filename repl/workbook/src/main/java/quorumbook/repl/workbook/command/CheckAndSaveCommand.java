@@ -39,8 +39,7 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
 
     @Override
     public Reply run(Workbook workbook, Words words) throws Exception {
-        // Other words are ignored, as in "/check lock". A misspelt request must not end in a pass that looks like the
-        // extended one.
+        // A script's other words are ignored. But a misspelt request must not end in a pass that looks extended.
         if (!asksForExtended(words) && words.all().stream().anyMatch(word -> word.matches("(?i)-*ex.*"))) {
             return Reply.refused(Message.of(
                     "/check does not take \"{0}\". Type /check, /check details or /check extended.", words.text()));

@@ -2,17 +2,23 @@ package quorumbook.repl.workbook.command;
 
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
+import quorumbook.lessons.Syllabus;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Words;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.workbook.Step;
 import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.search.LessonSearch;
+import quorumbook.repl.workbook.search.SearchIndex;
 
 /** Opens a lesson by its name. */
 final class GotoCommand implements CommandHandler<Workbook> {
+    private static final int OFFERED = 4;
 
     @Override
     public List<String> choices(Workbook workbook, Words before) {
@@ -41,14 +47,26 @@ final class GotoCommand implements CommandHandler<Workbook> {
 
     /** @throws IllegalArgumentException with a message for the learner, if no lesson has that name or abbreviation */
     static LessonId lesson(Workbook workbook, String name) {
-        return workbook.book().syllabus().find(name).orElseThrow(() -> {
-            List<LessonId> near = workbook.book().syllabus().nearest(name);
-            return new IllegalArgumentException(
-                    near.isEmpty()
-                            ? Message.of("There is no lesson '{0}'. /lessons lists them.", name)
-                            : Message.of(
-                                    "There is no lesson '{0}'. Did you mean {1}? /lessons lists them.",
-                                    name, near.get(0)));
-        });
+        return workbook.book()
+                .syllabus()
+                .find(name)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        Message.of("There is no lesson '{0}'. {1}", name, suggestion(workbook, name))));
+    }
+
+    /** Offers the lesson with the nearest name, and those that the search finds. */
+    static String suggestion(Workbook workbook, String text) {
+        Syllabus syllabus = workbook.book().syllabus();
+        LessonSearch search = new LessonSearch(SearchIndex.of(workbook.book(), Translator.current()));
+        List<String> commands = Stream.concat(
+                        syllabus.nearest(text).stream().limit(1),
+                        search.find(text).hits().stream().map(LessonSearch.Hit::lesson))
+                .distinct()
+                .limit(OFFERED)
+                .map(id -> "/goto " + syllabus.shortName(id))
+                .toList();
+        return commands.isEmpty()
+                ? Message.of("/lessons lists all lessons.")
+                : Message.of("Try {0}. /lessons lists all lessons.", String.join(", ", commands));
     }
 }

@@ -11,7 +11,6 @@ import quorumbook.repl.attempt.command.HelpCommand;
 import quorumbook.repl.attempt.command.InputDispatcher;
 import quorumbook.repl.attempt.command.PredictCommand;
 import quorumbook.repl.attempt.command.Words;
-import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.page.Conversation;
 import quorumbook.repl.page.Conversation.Turn;
@@ -99,11 +98,8 @@ public final class PromptConversation implements Conversation, AutoCloseable {
         return offeredQuestion()
                 .filter(question ->
                         answer.matches("[\\p{L}\\d$][\\p{L}\\d$= .,，、-]*") && Language.of(answer) == Language.JAVA)
-                .filter(question -> session.lab()
-                        .isReadable(
-                                session.given(),
-                                question,
-                                session.given().fill(session.answerInEnglish(question, answer))))
+                .filter(question -> PredictCommand.isReadable(
+                        session, question, PredictCommand.writtenOut(session, question, answer)))
                 .filter(question -> !isDeclared(answer))
                 .map(question -> "/predict " + question + " " + answer);
     }
@@ -142,19 +138,42 @@ public final class PromptConversation implements Conversation, AutoCloseable {
                     .show(Page.of(
                             Span.warning("The lines before this command were not complete, so they were not run.")));
         }
-        return runAndAdvanceOffer(answer.or(() -> command).orElse(text), dispatcher::submitAll);
+        return runAndAdvanceOffer(
+                answer.or(() -> command).orElse(text), all -> dispatcher.submitEach(all, this::runInput));
     }
 
     @Override
     public Turn submit(String input) {
-        return commands.web().around(input, () -> runAndAdvanceOffer(input, dispatcher::submit));
+        return commands.web().around(input, () -> runAndAdvanceOffer(input, this::runInput));
+    }
+
+    /** The lines of a file that a command runs do not come here. */
+    private Turn runInput(String input) {
+        Optional<Command> named = Command.in(input);
+        if (named.isEmpty()) {
+            return dispatcher.submit(input);
+        }
+        Command command = named.get();
+        Words line = new Words(input.replaceFirst("/\\s*", "/"));
+        Words words = new Words(line.rest());
+        if (CommandWords.asksForHelp(command, words)) {
+            return dispatcher.submit("/help " + command.word());
+        }
+        Optional<String> refusal = workbook.screen().isAttended()
+                ? commands.refusal(command).or(() -> CommandWords.refusal(command, words, workbook))
+                : Optional.empty();
+        if (refusal.isPresent()) {
+            workbook.screen().show(Page.of(Span.bad(refusal.get())));
+            return Turn.FAILED;
+        }
+        return dispatcher.submit(Shorthand.writtenOut(command, line, workbook.session()));
     }
 
     private Turn runAndAdvanceOffer(String text, Function<String, Turn> run) {
         OpenLesson lesson = workbook.lesson();
         lesson.edits().ifPresent(edits -> edits.beginText(text));
         AttemptSession session = workbook.session();
-        Turn turn = run.apply(Translator.current().isEnglish() ? text : PredictCommand.inEnglish(session, text));
+        Turn turn = run.apply(text);
         workbook.mirror().forgetNotices();
         workbook.lesson().edits().ifPresent(ProgramEdits::endText);
         // An example that never reached its servers is offered again.

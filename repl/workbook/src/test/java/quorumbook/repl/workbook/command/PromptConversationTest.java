@@ -2,6 +2,7 @@ package quorumbook.repl.workbook.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -212,5 +213,22 @@ class PromptConversationTest extends AtThePrompt {
     @Test
     void exitLeaves() {
         assertThat(dialogue.submit("/exit")).isEqualTo(Turn.LEAVE);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            java -cp "libs/*":. lab.Candidate a | /open Candidate.java a
+            jps -l                              | /cluster
+            """)
+    void theJdksCommandsNameOurs(String line, String advice) {
+        dialogue.submit(line);
+        assertThat(screen.text()).contains(advice);
+    }
+
+    @Test
+    void aMissingLibraryIsNamedAlthoughItsUseIsReportedFirst() throws IOException {
+        String source = "import org.apache.log4j.*;\npublic class Old { static Logger log; }\n";
+        dialogue.submit("/open " + Files.writeString(folder.resolve("Old.java"), source));
+        assertThat(screen.text()).contains("The libraries here are").doesNotContain("cannot find symbol");
     }
 }

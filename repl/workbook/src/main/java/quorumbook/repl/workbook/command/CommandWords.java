@@ -1,0 +1,100 @@
+package quorumbook.repl.workbook.command;
+
+import java.util.List;
+import java.util.Optional;
+import quorumbook.labs.kit.Message;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.command.Command;
+import quorumbook.repl.attempt.command.Words;
+import quorumbook.repl.workbook.Workbook;
+
+/** The words that each command takes from a person. In scripts and hand-ins, surplus words are ignored, so that old ones run. */
+final class CommandWords {
+    private static final String FILE = "[^-].*";
+    private static final List<String> HELP = List.of("--help", "-h");
+
+    /** These pass their words on, so a later {@code -h} is not for us. */
+    private static final List<Command> PASSING_ON = List.of(Command.OPEN, Command.SYSTEM, Command.SEARCH, Command.ASK);
+
+    private static final List<Command> ON_THE_OPEN_LESSON =
+            List.of(Command.CHECK, Command.HINT, Command.ANSWER, Command.RESET, Command.RETRY, Command.SKIP);
+
+    private CommandWords() {}
+
+    /** A regular expression for the words, with single spaces. Every command may also be typed without any. */
+    private static String accepted(Command command, Workbook workbook) {
+        return switch (command) {
+            case NEXT, BACK, SKIP, HINT, RESET, RETRY, REVIEW, PROGRESS, VARS, LIST, FEEDBACK, LEAVE, EXIT -> "";
+            case LESSONS, QUIZ, HISTORY -> "\\S+";
+            case ANSWER -> workbook.book().stageBefore(workbook.lesson().id()).isPresent() ? "previous|mine" : "";
+            case AWAIT -> "deleted( .+)?";
+            case CHECK -> "details|(--)?extended";
+            case CLUSTER -> "--watch";
+            case COMPARE -> "\\S+|--all \\S+|\\S+ --all";
+            case CORE -> "on|off";
+            case EDIT -> "--starter|" + FILE;
+            case GOTO -> "\\S+( \\d{1,9})?";
+            case JAVA -> "restart";
+            case JOBS -> "stop( \\S+)?";
+            case OPEN, SAVE -> FILE;
+            case RESTORE -> "--verbose";
+            case SUBMIT -> "(?!-\\w|(.* )?--(?!(class|replace)( |$))).*";
+            case TASK -> "details";
+            case TIMELINE -> "\\S+|--html .+";
+            case WATCH -> "--extended( .+)?|" + FILE;
+            case ASK, HELP, JOIN, PREDICT, SEARCH -> ".*";
+            // Their handlers know the servers, names or options that exist, and refuse others before they act.
+            case START, STOP, KILL, RESTART, PAUSE, RESUME, ISOLATE, REJOIN, WIPE -> ".*";
+            case CONFIG, DROP, LANGUAGE, LOGS, PLAY, SYSTEM, WEB -> ".*";
+        };
+    }
+
+    static boolean asksForHelp(Command command, Words words) {
+        return PASSING_ON.contains(command)
+                ? HELP.contains(words.text())
+                : words.all().stream().anyMatch(HELP::contains);
+    }
+
+    /** Empty if the command takes these words. */
+    static Optional<String> refusal(Command command, Words words, Workbook workbook) {
+        String text = String.join(" ", words.all()).replaceFirst("(^| )(//|# ).*", "");
+        if (text.isEmpty() || text.matches(accepted(command, workbook))) {
+            return Optional.empty();
+        }
+        Optional<LessonId> lesson = workbook.book()
+                .syllabus()
+                .find(text)
+                .filter(id -> id.name().equals(text) || id.toString().equals(text));
+        boolean namesOpenLesson = workbook.playground().isEmpty()
+                && lesson.equals(Optional.of(workbook.lesson().id()));
+        if (namesOpenLesson && ON_THE_OPEN_LESSON.contains(command)) {
+            return Optional.empty();
+        }
+        return Optional.of(Message.of(
+                "/{0} does not take '{1}', so nothing was done. {2}",
+                command.word(),
+                text,
+                lesson.isPresent() && !namesOpenLesson
+                        ? Message.of("To open that lesson, type /goto {0}", text)
+                        : likelyIntention(command, text, workbook)));
+    }
+
+    private static String likelyIntention(Command command, String text, Workbook workbook) {
+        AttemptSession session = workbook.session();
+        if (command == Command.ANSWER
+                && session.hasExercise()
+                && !session.lab().questions().isEmpty()) {
+            return Message.of("To answer a question, use /predict. /answer alone shows the solution.");
+        }
+        if (command == Command.RESET && text.matches("-*(all|course|everything|progress)")) {
+            return Message.of("/reset alone restarts one exercise. For the whole course, see /search start over");
+        }
+        if (command == Command.RESET && Shorthand.server(session, text).isPresent()) {
+            return Message.of("To restart that server, type /restart {0}", text);
+        }
+        return command == Command.GOTO
+                ? GotoCommand.suggestion(workbook, text)
+                : Message.of("Type {0} to {1}.", command.usage(), Message.of(command.about()));
+    }
+}

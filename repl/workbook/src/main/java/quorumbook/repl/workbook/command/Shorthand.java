@@ -1,0 +1,52 @@
+package quorumbook.repl.workbook.command;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.NodeSpec;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.command.Command;
+import quorumbook.repl.attempt.command.PredictCommand;
+import quorumbook.repl.attempt.command.Words;
+
+/**
+ * Writes out a line such as {@code /start 4, 5} before it is run and saved. The handlers do not take these forms: a stored hand-in
+ * may have such a line that failed at the prompt, and it must fail for the grader too.
+ */
+final class Shorthand {
+    private Shorthand() {}
+
+    static String writtenOut(Command command, Words line, AttemptSession session) {
+        Words words = new Words(line.rest());
+        if (words.isEmpty() || !session.hasLab()) {
+            return line.text();
+        }
+        if (command.controlsServers()) {
+            return new Words(words.text().replaceAll("[,，、]", " "))
+                    .all().stream()
+                            .map(word -> server(session, word).orElse(word))
+                            .collect(Collectors.joining(" ", line.first() + " ", ""));
+        }
+        // With a program, /logs 1 may mean its first instance.
+        if (command == Command.CONFIG
+                || (command == Command.LOGS && session.lab().programs() == 0)) {
+            return String.join(" ", line.first(), server(session, words.first()).orElse(words.first()), words.rest());
+        }
+        if (command == Command.PREDICT && !words.rest().isEmpty()) {
+            return String.join(
+                    " ", line.first(), words.first(), PredictCommand.writtenOut(session, words.first(), words.rest()));
+        }
+        return line.text();
+    }
+
+    /** The name of the only server with that name or number. */
+    static Optional<String> server(AttemptSession session, String word) {
+        List<NodeSpec> nodes = session.hasLab() ? session.lab().cluster().nodes() : List.of();
+        List<NodeId> meant = nodes.stream()
+                .map(NodeSpec::id)
+                .filter(id -> word.equals(id.toString()) || word.equals(Integer.toString(id.number())))
+                .toList();
+        return meant.size() == 1 ? Optional.of(meant.get(0).toString()) : Optional.empty();
+    }
+}
