@@ -33,6 +33,7 @@
                 <include>lessons/**</include>
             </includes>
             <excludes>
+                <exclude>docs/sample/**</exclude>
                 <exclude>lessons/pom.xml</exclude>
                 <exclude>lessons/README.md</exclude>
                 <exclude>lessons/src/**</exclude>

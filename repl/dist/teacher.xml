@@ -24,5 +24,11 @@
             </excludes>
             <fileMode>0644</fileMode>
         </fileSet>
+        <fileSet>
+            <!-- The sample class has solutions, so the student edition lacks it. -->
+            <directory>${root}/docs/sample</directory>
+            <outputDirectory>docs/sample</outputDirectory>
+            <fileMode>0644</fileMode>
+        </fileSet>
     </fileSets>
 </assembly>

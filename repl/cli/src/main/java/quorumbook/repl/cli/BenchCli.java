@@ -19,8 +19,7 @@ import quorumbook.repl.runtime.Program;
 /** Measures how fast the workbook is, against how the same is done without it. */
 @Command(
         name = "bench",
-        description =
-                "Measure start-up, snippets, servers, checks, faults and resets against how it is done without us.",
+        description = "Measure Quorumbook's speed, and compare it with the usual tools.",
         mixinStandardHelpOptions = true,
         footer = {
             "",
@@ -37,7 +36,11 @@ final class BenchCli implements Callable<Integer> {
                             + "watch, grade, mixed, reset, next, spare, wait, web, classroom, queue.")
     private List<String> only = new ArrayList<>();
 
-    @Option(names = "--runs", paramLabel = "N", defaultValue = "5", description = "Runs of each side (default: 5).")
+    @Option(
+            names = "--runs",
+            paramLabel = "N",
+            defaultValue = "5",
+            description = "How often to repeat each measurement (default: 5).")
     private int runs = 5;
 
     @Spec

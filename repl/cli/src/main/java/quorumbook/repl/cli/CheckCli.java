@@ -1,5 +1,6 @@
 package quorumbook.repl.cli;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import quorumbook.repl.attempt.command.Measurements;
 import quorumbook.repl.attempt.command.SearchFeedback;
 import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.cli.terminal.PlainScreen;
+import quorumbook.repl.cli.terminal.StandardInput;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.engine.advice.ProgramWarnings;
 import quorumbook.repl.file.Places;
@@ -51,15 +53,16 @@ import quorumbook.repl.workbook.Journal;
 /** Runs a submission on a fresh cluster and judges what it leaves. */
 @Command(
         name = "check",
+        customSynopsis = "quorumbook check [OPTIONS] [EXERCISE] [FILE]",
         description = "Run a submission on a fresh cluster and judge it.",
         mixinStandardHelpOptions = true,
-        footer = {"", "Exit codes: 0 pass, 1 fail, 2 unknown, 3 wrong usage, 4 trouble of the tool itself."})
+        footer = {"", "Exit codes: 0 pass, 1 fail, 2 unknown, 3 wrong usage, 4 Quorumbook failed."})
 final class CheckCli implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "EXERCISE",
             completionCandidates = Exercises.Names.class,
-            description = "Such as zookeeper/tree; tree alone will do.")
+            description = "Such as zookeeper/tree, or tree. Leave it out if the first line or the name of FILE has it.")
     private String exercise = "";
 
     @Parameters(
@@ -75,7 +78,8 @@ final class CheckCli implements Callable<Integer> {
 
     @Option(
             names = "--extended",
-            description = "After a pass, also try the faults that the task spares. The exit code covers both checks.")
+            description =
+                    "After a pass, also try faults that the task does not require. The exit code covers both checks.")
     private boolean extended;
 
     @Option(
@@ -109,10 +113,24 @@ final class CheckCli implements Callable<Integer> {
 
     private int check(Book book) throws Exception {
         Places folders = Places.ofThisUser();
-        LessonId id = Exercises.named(exercise, book, spec);
-        classPath.apply(spec);
-        SubmissionText submission = submission();
         Screen screen = PlainScreen.ofStandardStreams();
+        Optional<LessonId> named = Optional.empty();
+        if (file.isEmpty() && namesFile(book)) {
+            file = Optional.of(Usage.checked(spec, () -> SavedText.path(exercise)));
+        } else {
+            named = Optional.of(Exercises.named(exercise, book, spec));
+        }
+        classPath.apply(spec);
+        if (file.isEmpty() && StandardInput.isTerminal()) {
+            screen.stream(
+                    Screen.Stream.ERR,
+                    Message.of(
+                            "{0}\n",
+                            Message.of(
+                                    "No file was named. Type the solution here, then Ctrl-D (on Windows, Ctrl-Z).")));
+        }
+        SubmissionText submission = submission();
+        LessonId id = named.orElseGet(() -> Exercises.answeredBy(file.orElseThrow(), submission.text(), book, spec));
         submission.remarks().forEach(remark -> screen.stream(Screen.Stream.ERR, Message.of("{0}\n", remark)));
         try (Program program = Program.begin(folders, runtime.choice())) {
             program.sweep(screen);
@@ -120,6 +138,10 @@ final class CheckCli implements Callable<Integer> {
             return judged(
                     program, book, id, SolutionFiles.submission(file.orElse(Path.of("-")), submission.text()), screen);
         }
+    }
+
+    private boolean namesFile(Book book) {
+        return book.syllabus().find(exercise).isEmpty() && (exercise.contains(".") || new File(exercise).isFile());
     }
 
     private int judged(Program program, Book book, LessonId id, String submission, Screen screen)

@@ -28,7 +28,7 @@ import quorumbook.repl.page.Span;
 /** Runs the teacher's side of a class until the process is ended. */
 @Command(
         name = "classroom",
-        description = "Run a class: see the learners' progress live, and collect their work.",
+        description = "Run a class: follow the learners live, and collect their work.",
         mixinStandardHelpOptions = true,
         footer = {
             "",

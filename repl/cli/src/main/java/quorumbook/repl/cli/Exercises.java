@@ -1,12 +1,17 @@
 package quorumbook.repl.cli;
 
+import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.machine.Platform;
 import quorumbook.lessons.LessonId;
+import quorumbook.lessons.Nearest;
+import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.grading.intake.Intakes;
 
 /** Exercises by the names that were given on the command line. */
 final class Exercises {
@@ -21,7 +26,7 @@ final class Exercises {
                 .toList();
     }
 
-    /** The one of that name, or wrong usage with a sentence that lists those there are. */
+    /** The one of that name, or wrong usage with the nearest name. */
     static LessonId named(String name, Book book, CommandSpec spec) {
         book.course().stream()
                 .flatMap(course -> course.labs().stream())
@@ -33,14 +38,35 @@ final class Exercises {
                     throw Usage.wrong(
                             spec, own + " is not in the course's syllabus.yaml. Add it to the lessons of a track.");
                 });
-        LessonId id = book.syllabus()
-                .find(name)
-                .orElseThrow(() -> Usage.wrong(
-                        spec, Message.of("There is no exercise '{0}'. There are {1}.", name, book.exercises())));
+        LessonId id = book.syllabus().find(name).orElseThrow(() -> Usage.wrong(spec, unknown(name, book)));
         if (book.lab(id).isEmpty()) {
             throw Usage.wrong(spec, Message.of("{0} is a lesson to read; there is nothing to check.", id));
         }
         return id;
+    }
+
+    private static String unknown(String name, Book book) {
+        List<String> near = Nearest.of(name, ids(book));
+        return near.isEmpty() || name.isEmpty()
+                ? Message.of("There is no exercise '{0}'. {1} lab lists them.", name, Platform.LAUNCHER)
+                : Message.of("There is no exercise '{0}'. Did you mean {1}?", name, near.get(0));
+    }
+
+    /** The one that the file's header names, or else its name, read as {@code grade} reads it. */
+    static LessonId answeredBy(Path file, String text, Book book, CommandSpec spec) {
+        List<String> ids = ids(book);
+        return Submission.exercise(text, ids)
+                .or(() -> Intakes.exerciseNamedBy(file, ids))
+                .map(LessonId::of)
+                .orElseThrow(() -> Usage.wrong(
+                        spec,
+                        Message.of(
+                                "{0} does not say which exercise it answers. Name it: {1} check EXERCISE {0}",
+                                file, Platform.LAUNCHER)));
+    }
+
+    private static List<String> ids(Book book) {
+        return book.exercises().stream().map(LessonId::toString).toList();
     }
 
     /** For completion: each start makes one, so labs are loaded only when somebody asks. */

@@ -25,9 +25,9 @@ import quorumbook.repl.page.Span;
 /** Writes what a course's own system needs to call the grader. */
 @Command(
         name = "export",
-        description = "Write a folder with which Gradescope, Classroom 50 or a CI grades submissions.",
+        description = "Write an autograder for Gradescope, Classroom 50 or a CI system.",
         mixinStandardHelpOptions = true,
-        footer = {"", "Exit codes: 0 written, 3 wrong usage or a file is in the way, 4 trouble of the tool itself."})
+        footer = {"", "Exit codes: 0 written, 3 wrong usage or a file is in the way, 4 Quorumbook failed."})
 final class ExportCli implements Callable<Integer> {
     @Parameters(
             index = "0",
@@ -36,10 +36,10 @@ final class ExportCli implements Callable<Integer> {
             completionCandidates = KitNames.class)
     private String system = "";
 
-    @Parameters(index = "1", paramLabel = "DIR", description = "Where; made if it is not there.")
+    @Parameters(index = "1", paramLabel = "DIR", description = "The folder to write. It is created if necessary.")
     private Path folder = Path.of("");
 
-    @Option(names = "--force", description = "Write over files that are there.")
+    @Option(names = "--force", description = "Overwrite existing files.")
     private boolean force;
 
     @Spec

@@ -40,20 +40,19 @@ import quorumbook.repl.runtime.Program;
 /** Judges what a class has handed in, unattended, and keeps every verdict with what it rests on. */
 @Command(
         name = "grade",
-        description = "Judge the submissions of a class, unattended.",
+        description = "Grade the submissions of a class, and write reports.",
         mixinStandardHelpOptions = true,
         footer = {
             "",
             "A submission is a folder, a zip or a git checkout of one learner, with a",
-            "file such as zookeeper/tree.jsh for each exercise. What is in --out already is",
-            "not judged again: after Ctrl-C, a crash or a power cut, type the same command",
-            "to go on. What could not be judged for trouble of ours is tried again by it.",
-            "With another --time, --sandbox or --seed, all is judged anew. Pages and tables",
-            "show all that was graded into --out, also exercise by exercise.",
+            "file such as zookeeper/tree.jsh for each exercise. See docs/grading.md.",
             "",
-            "Exit codes: 0 everything was judged, 2 points are open or a person must look,",
-            "3 wrong usage, 4 trouble of the tool itself, such as servers that cannot be",
-            "started, 130 stopped by Ctrl-C."
+            "After an interruption, repeat the command to continue. It keeps the results in",
+            "--out, and retries those that an error of Quorumbook left open. Changing --time,",
+            "--sandbox or --seed judges everything again. The reports cover all of --out.",
+            "",
+            "Exit codes: 0 everything was judged, 2 some results need your review, 3 wrong",
+            "usage, 4 Quorumbook or its servers failed, 130 stopped by Ctrl-C."
         })
 final class GradeCli implements Callable<Integer> {
     static final int STOPPED = 130;
@@ -66,7 +65,7 @@ final class GradeCli implements Callable<Integer> {
             description = "Submissions, folders of them, or the download of a course site.")
     private List<Path> submissions = new ArrayList<>();
 
-    @Option(names = "--one", description = "Each of SUBMISSIONS is one learner's, also where it looks like a class.")
+    @Option(names = "--one", description = "Treat each path as one learner, even if it looks like a class.")
     private boolean oneEach;
 
     @Option(names = "--dry-run", description = "Show who and what was found. Starts no server and writes nothing.")
@@ -77,14 +76,14 @@ final class GradeCli implements Callable<Integer> {
             split = ",",
             paramLabel = "EXERCISE",
             completionCandidates = Exercises.Names.class,
-            description = "Only these exercises, such as zookeeper/tree; tree alone will do. Default: all.")
+            description = "Only these exercises, such as zookeeper/tree, or tree. Default: all.")
     private List<String> exercises = new ArrayList<>();
 
     @Option(
             names = "--jobs",
             paramLabel = "N",
-            description = "Judge so many side by side. Each has spare servers if there is memory for twice as many."
-                    + " Default: one for each processor, as far as memory allows.")
+            description =
+                    "How many submissions to judge at once. Default: one for each processor, as far as memory allows.")
     private Optional<Integer> jobs = Optional.empty();
 
     @Option(
@@ -97,7 +96,7 @@ final class GradeCli implements Callable<Integer> {
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description = "Draw names and values from this seed. Default: that of --out, else a new one.")
+            description = "Draw names and values from this seed. Default: the seed stored in --out, or a new one.")
     private Optional<Long> seed = Optional.empty();
 
     @Option(

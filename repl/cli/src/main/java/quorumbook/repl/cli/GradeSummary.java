@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.machine.Platform;
+import quorumbook.lessons.LessonId;
 import quorumbook.repl.batch.GradeRun;
 import quorumbook.repl.grading.format.VerdictTable;
 import quorumbook.repl.grading.gradebook.ClassGrades;
@@ -30,6 +31,10 @@ import quorumbook.repl.page.Span;
 final class GradeSummary {
     private static final List<String> HEADER = List.of("exercise", "pass", "fail", "unknown", "skipped");
     private static final int MOST = 10;
+    private static final int SMALL_CLASS = 30;
+
+    /** The points of more exercises would not fit in 80 columns. */
+    private static final int MOST_COLUMNS = 3;
 
     private GradeSummary() {}
 
@@ -45,11 +50,13 @@ final class GradeSummary {
         page.table(List.of("total", "of", "mean", "open", "late", "overridden"), totals)
                 .gap();
         Spent spent = run.judged().spent();
-        if (!spent.times().isEmpty()) {
+        if (grades.entries().size() <= SMALL_CLASS) {
+            page.page(points(grades, exercises)).gap();
+        } else if (!spent.times().isEmpty()) {
             page.line(Span.faint(Message.of("Time used, summed over all jobs: {0}.", spent)))
                     .gap();
         }
-        run.written().files().forEach(file -> page.line(Span.code(file.toString())));
+        run.written().files().stream().skip(1).forEach(file -> page.line(Span.code(file.toString())));
         if (!run.remarks().lines().isEmpty()) {
             page.line(Span.code(run.remarks().file().toString()));
         }
@@ -62,7 +69,34 @@ final class GradeSummary {
         run.written().notes().forEach(note -> page.line(Span.warning(note)));
         run.stale().left().ifPresent(remark -> page.line(Span.plain(remark)));
         run.stale().overtaken().ifPresent(remark -> page.line(Span.warning(remark)));
-        return page.done();
+        return page.gap()
+                .line(
+                        Span.plain("Open the report in a browser: "),
+                        Span.code(run.written().files().get(0).toString()))
+                .done();
+    }
+
+    private static Page points(ClassGrades grades, GradebookFormat.Exercises exercises) {
+        List<Total> columns = new ArrayList<>();
+        if (exercises.current().size() <= MOST_COLUMNS && exercises.totals().size() == 1) {
+            exercises
+                    .current()
+                    .forEach(id -> columns.add(new Total(LessonId.of(id).name(), List.of(id))));
+        }
+        columns.addAll(exercises.totals());
+        List<List<Span>> rows = grades.entries().stream()
+                .map(entry -> Stream.concat(
+                                Stream.of(entry.name()),
+                                columns.stream()
+                                        .map(column -> column.of(entry.results().values())
+                                                .share()))
+                        .map(Span::plain)
+                        .toList())
+                .toList();
+        List<String> header = Stream.concat(
+                        Stream.of("learner"), columns.stream().map(Total::name))
+                .toList();
+        return Page.writing().table(header, rows).done();
     }
 
     private static Page verdicts(List<Scored> scored) {

@@ -30,7 +30,7 @@ import quorumbook.repl.runtime.Program;
 /** Lists the labs, or runs the cluster of one for tools outside the workbook. */
 @Command(
         name = "lab",
-        description = "List the labs; or start the servers of one and keep them until Enter or Ctrl-C.",
+        description = "List the exercises, or run the servers of one until Enter or Ctrl-C.",
         mixinStandardHelpOptions = true)
 final class LabCli implements Callable<Integer> {
     @Parameters(
@@ -38,7 +38,7 @@ final class LabCli implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "EXERCISE",
             completionCandidates = Exercises.Names.class,
-            description = "Such as zookeeper/tree; tree alone will do.")
+            description = "Such as zookeeper/tree, or tree.")
     private Optional<String> exercise = Optional.empty();
 
     @Option(

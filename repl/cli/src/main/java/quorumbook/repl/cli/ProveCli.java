@@ -40,7 +40,7 @@ import quorumbook.repl.workbook.quiz.RecordedAnswers;
 /** Tells an exercise's author whether its right answers pass and its wrong answers are caught. */
 @Command(
         name = "prove",
-        description = "Run the answers of exercises, and compare each verdict with what the answer declares.",
+        description = "Test exercises against their right and wrong answers.",
         mixinStandardHelpOptions = true,
         footer = {
             "",
@@ -50,7 +50,7 @@ import quorumbook.repl.workbook.quiz.RecordedAnswers;
             "",
             "Exit codes: 0 all as declared, 1 an answer is not as declared or has no current",
             "recording, 2 a live run was inconclusive, 3 wrong usage or an invalid answer",
-            "file, 4 trouble of the tool itself, 130 stopped by Ctrl-C."
+            "file, 4 Quorumbook failed, 130 stopped by Ctrl-C."
         })
 final class ProveCli implements Callable<Integer> {
     private static final int STOPPED = 130;
@@ -62,7 +62,7 @@ final class ProveCli implements Callable<Integer> {
             arity = "0..*",
             paramLabel = "EXERCISE",
             completionCandidates = Exercises.Names.class,
-            description = "Such as zookeeper/tree; tree alone will do. Default: all; with --course, its own.")
+            description = "Such as zookeeper/tree, or tree. Default: all; with --course, its own.")
     private List<String> exercises = new ArrayList<>();
 
     @Option(
@@ -89,7 +89,7 @@ final class ProveCli implements Callable<Integer> {
     @Option(
             names = "--jobs",
             paramLabel = "N",
-            description = "Run so many answers at the same time. Default: one per processor, if memory allows.")
+            description = "How many answers to run at once. Default: one per processor, if memory allows.")
     private Optional<Integer> jobs = Optional.empty();
 
     @Option(

@@ -9,8 +9,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine.UnmatchedArgumentException;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.lessons.LessonException;
@@ -55,8 +55,8 @@ import quorumbook.repl.workbook.web.LivePage;
         },
         footer = {
             "",
-            "Without a command it opens the workbook where you left it. Exit codes of check:",
-            "0 pass, 1 fail, 2 unknown, 3 wrong usage, 4 trouble of the tool itself."
+            "Without a command, the workbook opens where you left it. To start the course",
+            "again or to uninstall, see docs/installing.md."
         })
 public final class Quorumbook implements Callable<Integer> {
     static final int USAGE = 3;
@@ -169,8 +169,7 @@ public final class Quorumbook implements Callable<Integer> {
         line.setParameterExceptionHandler((wrong, given) -> {
             // The whole usage would push the sentence off the screen.
             PrintWriter err = wrong.getCommandLine().getErr();
-            err.println(wrong.getMessage());
-            UnmatchedArgumentException.printSuggestions(wrong, err);
+            err.println(Usage.explain(wrong));
             err.println(wrong.getCommandLine().getCommandSpec().qualifiedName() + " --help says what it takes.");
             return USAGE;
         });
@@ -190,7 +189,28 @@ public final class Quorumbook implements Callable<Integer> {
         CommandLine line = new CommandLine(new Quorumbook(prompt)).registerConverter(Path.class, SavedText::path);
         // Their --help offers --version as well.
         line.getSubcommands().values().forEach(each -> each.getCommandSpec().versionProvider(new Version()));
+        HelpPages.install(line);
         return line;
+    }
+
+    @Command(name = "help", description = "List the commands, or explain one.", mixinStandardHelpOptions = true)
+    void help(
+            @Parameters(arity = "0..1", paramLabel = "COMMAND", description = "The command to explain.")
+                    Optional<String> name) {
+        CommandLine command =
+                name.isEmpty() ? ownSpec.commandLine() : ownSpec.subcommands().get(name.get());
+        if (command == null) {
+            throw Usage.wrong(ownSpec, Usage.unknown(ownSpec, name.orElseThrow()));
+        }
+        command.usage(command.getOut());
+    }
+
+    @Command(
+            name = "version",
+            description = "Show the versions of Quorumbook and its servers.",
+            mixinStandardHelpOptions = true)
+    void version() {
+        ownSpec.commandLine().printVersionHelp(ownSpec.commandLine().getOut());
     }
 
     private static String sentence(Throwable failure) {

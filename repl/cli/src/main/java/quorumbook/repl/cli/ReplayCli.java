@@ -37,13 +37,12 @@ import quorumbook.repl.runtime.Program;
 /** Judges an attempt again that was graded before: for an appeal, or after a check was corrected. */
 @Command(
         name = "replay",
-        description = "Judge a graded attempt again, from what was kept of it.",
+        description = "Judge a graded attempt again, from its receipt.",
         mixinStandardHelpOptions = true,
         footer = {
             "",
-            "Exit codes: 0 the same verdicts, 1 other verdicts, 2 nothing was kept that could",
-            "be judged, or that counts, or it is not as it was kept, 3 wrong usage, 4 trouble",
-            "of the tool itself."
+            "Exit codes: 0 the same verdicts, 1 different verdicts, 2 the receipt is unusable",
+            "or was changed, 3 wrong usage, 4 Quorumbook failed."
         })
 final class ReplayCli implements Callable<Integer> {
     private static final int OTHER = 1;
@@ -54,7 +53,7 @@ final class ReplayCli implements Callable<Integer> {
 
     @Option(
             names = "--run",
-            description = "Run the submission again with the same seed, instead of judging what was seen then.")
+            description = "Run the submission again with the same seed, instead of judging its recorded history.")
     private boolean run;
 
     @Spec

@@ -34,7 +34,7 @@ final class SandboxOption {
             names = "--sandbox",
             paramLabel = "container|none",
             completionCandidates = Kinds.class,
-            description = "What a learner's code is locked in (default: container). none needs --trust.")
+            description = "The sandbox for the learners' code (default: container). none needs --trust.")
     private Optional<String> word = Optional.empty();
 
     @Option(names = "--trust", description = "Run the code of the submissions as if it were yours, without a sandbox.")

@@ -38,7 +38,7 @@ import quorumbook.repl.site.data.LessonData;
             "Writing starts no server, and replaces only the files of an earlier site.",
             "",
             "Exit codes: 0 done, 2 a lesson could not be recorded, 3 wrong usage or a",
-            "damaged file, 4 trouble of the tool itself, 130 stopped by Ctrl-C."
+            "damaged file, 4 Quorumbook failed, 130 stopped by Ctrl-C."
         })
 final class SiteCli implements Callable<Integer> {
     private static final int NOT_RECORDED = 2;

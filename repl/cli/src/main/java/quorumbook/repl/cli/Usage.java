@@ -1,8 +1,13 @@
 package quorumbook.repl.cli;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
+import quorumbook.labs.machine.Platform;
+import quorumbook.lessons.Nearest;
 import quorumbook.repl.i18n.Translator;
 
 /** How a command says that it was called wrongly: a sentence, how it is called, and the exit code for that. */
@@ -11,6 +16,28 @@ final class Usage {
 
     static ParameterException wrong(CommandSpec spec, String sentence) {
         return new ParameterException(spec.commandLine(), Translator.current().text(sentence));
+    }
+
+    /** Picocli's own suggestions miss {@code --wbe}, and offer commands that share only two letters with the word. */
+    static String explain(ParameterException wrong) {
+        CommandSpec spec = wrong.getCommandLine().getCommandSpec();
+        return wrong.getCommandLine().getUnmatchedArguments().stream()
+                .findFirst()
+                .filter(word -> word.startsWith("-") || !spec.subcommands().isEmpty())
+                .map(word -> unknown(spec, word.replaceFirst("=.*", "")))
+                .orElse(String.valueOf(wrong.getMessage()));
+    }
+
+    static String unknown(CommandSpec spec, String word) {
+        String problem = "Unknown %s: '%s'.".formatted(word.startsWith("-") ? "option" : "command", word);
+        if (List.of("list", "ls", "lessons", "exercises").contains(word)) {
+            return "%s %s lab lists the exercises.".formatted(problem, Platform.LAUNCHER);
+        }
+        Map<String, String> byBareName = new HashMap<>();
+        spec.options().forEach(option -> byBareName.put(option.longestName().substring(2), option.longestName()));
+        spec.subcommands().keySet().forEach(name -> byBareName.put(name, name));
+        List<String> near = Nearest.of(word.replaceFirst("^-+", ""), byBareName.keySet());
+        return near.isEmpty() ? problem : "%s Did you mean %s?".formatted(problem, byBareName.get(near.get(0)));
     }
 
     /** Reads what the user has given. An {@link IllegalArgumentException} from it is wrong usage. */

@@ -33,7 +33,7 @@ import quorumbook.repl.runtime.Program;
 /** Judges the jobs of {@code grade --queue} until the process is ended. */
 @Command(
         name = "worker",
-        description = "Judge submissions for 'grade --queue', which may run on another machine.",
+        description = "Judge submissions for 'grade --queue' on another machine.",
         mixinStandardHelpOptions = true,
         footer = {
             "",
@@ -58,7 +58,8 @@ final class WorkerCli implements Callable<Integer> {
     @Option(
             names = "--jobs",
             paramLabel = "N",
-            description = "Judge so many side by side. Default: one for each processor, as far as memory allows.")
+            description =
+                    "How many submissions to judge at once. Default: one for each processor, as far as memory allows.")
     private Optional<Integer> jobs = Optional.empty();
 
     @Mixin

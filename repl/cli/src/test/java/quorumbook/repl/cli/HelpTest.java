@@ -2,6 +2,7 @@ package quorumbook.repl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -18,6 +19,20 @@ class HelpTest extends Listening {
             assertThat(Quorumbook.run(new String[] {command, "--help"}, (choice, course) -> 1))
                     .isZero();
             assertThat(said()).startsWith("Usage: quorumbook " + command);
+        }
+    }
+
+    @Test
+    void helpListsEveryCommandAndEachHasExamplesThatParse() {
+        assertThat(Quorumbook.run(new String[] {"help"}, (choice, course) -> 1)).isZero();
+        for (String command : COMMANDS) {
+            assertThat(said.toString(StandardCharsets.UTF_8)).contains("\n  " + command + "  ");
+            assertThat(HelpPages.entries(command + ".examples"))
+                    .hasSizeBetween(2, 3)
+                    .allSatisfy(example -> assertThat(Quorumbook.line((choice, course) -> 0)
+                                    .parseArgs(example.split(" "))
+                                    .unmatched())
+                            .isEmpty());
         }
     }
 

@@ -7,6 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine.Model.CommandSpec;
 import quorumbook.repl.file.SavedText;
 
 /** Whoever mistypes a command hears what it takes, and is not told that we failed. */
@@ -48,17 +51,32 @@ class WrongUsageTest extends Listening {
         assertThat(folder.resolve("out")).doesNotExist();
     }
 
-    @Test
-    void aMisspeltExerciseIsAnsweredWithThoseThereAre() {
-        for (String command : new String[] {"check", "lab"}) {
-            for (String name : new String[] {"tere", "zookeeper/tere", "No such thing", ""}) {
-                said.reset();
-                assertThat(run(new String[] {command}, name)).isEqualTo(USAGE);
-                assertThat(said())
-                        .contains("There is no exercise '" + name + "'. There are zookeeper/tree, ")
-                        .doesNotContain("report");
-            }
-        }
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            check frist-watch  | Did you mean zookeeper/first-watch?
+            lab zookeeper/tere | Did you mean zookeeper/tree?
+            check xylophone    | lab lists them.
+            check none.jsh     | There is no file none.jsh.
+            --wbe              | Did you mean --web?
+            grade --dryrun     | Did you mean --dry-run?
+            help grdae         | Did you mean grade?
+            list               | lab lists the exercises.
+            """)
+    void aMistypedWordGetsTheNearestOne(String line, String advice) {
+        assertThat(run(line.split(" "))).isEqualTo(USAGE);
+        assertThat(said()).contains(advice);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            tree.jsh                   | // zookeeper/acl, answered for draw 7 | zookeeper/acl
+            ana_tree.jsh               | zk ls /                               | zookeeper/tree
+            CompareAndSetSolution.java | class A {}                            | zookeeper/compare-and-set
+            """)
+    void aFileNeedsNoExerciseIfItsHeaderOrNameHasOne(Path file, String text, String exercise) {
+        CommandSpec spec = Quorumbook.line((choice, course) -> 0).getCommandSpec();
+        assertThat(Exercises.answeredBy(file, text, Quorumbook.book(spec), spec))
+                .hasToString(exercise);
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Project;
 import quorumbook.labs.text.Texts;
@@ -61,5 +62,13 @@ public record Intakes(List<Intake> learners, List<String> remarks, Map<Path, Str
                                 .flatMap(each -> each.remarks().stream()
                                         .map(remark -> Texts.of("{0}: {1}", each.learner(), remark))))
                 .toList();
+    }
+
+    /** The one of these exercises that a single file is named after. */
+    public static Optional<String> exerciseNamedBy(Path file, List<String> exercises) {
+        String folder =
+                String.valueOf(file.toAbsolutePath().resolve("..").normalize().getFileName());
+        return AnswerName.of(String.valueOf(file.getFileName()), folder, exercises)
+                .exercise();
     }
 }

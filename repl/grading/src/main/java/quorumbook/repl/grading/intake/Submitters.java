@@ -109,7 +109,7 @@ final class Submitters {
             return DiskItem.given(submission);
         } catch (IOException e) {
             throw new IllegalArgumentException(
-                    "There is no " + submission
+                    "There is no file or folder " + submission
                             + ". Give a folder of submissions, or a submission: a folder, a git checkout, or a zip.",
                     e);
         }

@@ -10,7 +10,7 @@ public enum Stage {
     JVM("the learner's JVM"),
     SUBMISSION("the submission"),
     CHECKS("its checks"),
-    LEAVING("ending what it left"),
+    LEAVING("stopping its programs"),
     RECEIPT("the receipt");
 
     private final String words;

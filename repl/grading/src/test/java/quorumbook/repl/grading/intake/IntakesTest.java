@@ -503,7 +503,7 @@ class IntakesTest {
     void aPathThatIsNotThereIsNamed() {
         assertThatThrownBy(() -> Intakes.of(List.of(temp.resolve("submisions")), EXERCISES, EXERCISES, NOBODY))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("There is no " + temp.resolve("submisions") + ".");
+                .hasMessageStartingWith("There is no file or folder " + temp.resolve("submisions") + ".");
     }
 
     private static List<String> learners(Path... given) {
