@@ -107,7 +107,7 @@ class PromptConversationTest extends AtThePrompt {
         dialogue.submit("/goto tre");
         assertThat(dialogue.prompt()).isEqualTo("tree> ");
         dialogue.submit("/goto tere");
-        assertThat(screen.text()).contains("Did you mean zookeeper/tree?");
+        assertThat(screen.text()).contains("Try /goto tree.");
     }
 
     @Test
