@@ -1,5 +1,9 @@
 package quorumbook.labs.zookeeper.naming;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooKeeper;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +80,17 @@ final class Directory {
                         owner,
                         instance.name(),
                         Typos.visible(id)));
+    }
+
+    boolean isListedFirst(Worker instance) throws Exception {
+        ZooKeeper client = run.bench().zooKeeper();
+        try {
+            List<String> children = client.getChildren(service, false);
+            return !children.isEmpty() && Arrays.equals(client.getData(service + "/" + children.get(0), false, null), address(instance).getBytes(UTF_8));
+        } catch (KeeperException.NoNodeException | KeeperException.NoAuthException e) {
+            // The program has removed or protected its entry, and lookup shows whether that matters.
+            return false;
+        }
     }
 
     void crash(Worker instance) throws Exception {

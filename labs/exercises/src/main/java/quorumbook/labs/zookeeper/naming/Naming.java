@@ -1,5 +1,6 @@
 package quorumbook.labs.zookeeper.naming;
 
+import java.util.List;
 import static quorumbook.labs.kit.Disturbance.lostReply;
 import static quorumbook.labs.kit.Disturbance.lostRequest;
 
@@ -105,7 +106,9 @@ public final class Naming extends Exercise {
         Directory directory = new Directory(run);
         Worker one = directory.register(directory.newInstance());
         Worker two = directory.register(directory.newInstance());
-        run.disturb(directory.caller(), directory.crashOf(one), directory.crashOf(two));
+        // Random names are listed in another order in each case, but a repeated case must remove the same position.
+        List<Worker> listed = directory.isListedFirst(two) ? List.of(two, one) : List.of(one, two);
+        run.disturb(directory.caller(), directory.crashOf(listed.get(0)), directory.crashOf(listed.get(1)));
         directory.expectAtLeastTheLiving();
         run.stopDisturbing();
         directory.expectTheLiving();
