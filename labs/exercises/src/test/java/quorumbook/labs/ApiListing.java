@@ -29,27 +29,29 @@ final class ApiListing {
     private static final Pattern API_CLASS = Pattern.compile(
             "((await|catalogue|cluster|fault|history|history\\.invariant|kit|linearizability|observe|probe|program|workload)\\.)?[\\w$]+\\.class");
 
+    /** Add a new type here if it is meant for authors. Every type that the listing has already is stable too. */
+    private static final Set<String> STABLE_TYPES = Set.of("kit.LastStep");
+
     private ApiListing() {}
 
     public static void main(String[] arguments) throws Exception {
         Path listing = Path.of("labs/exercises/src/test/resources/released-api.txt");
         SortedSet<String> current = ofModules(Path.of("labs"));
-        List<String> frozen = frozen(current, Files.readAllLines(listing), Files.readString(Path.of("docs/kit.md")));
+        List<String> frozen = frozen(current, Files.readAllLines(listing), STABLE_TYPES);
         Files.writeString(listing, String.join("\n", frozen) + "\n");
         Set<String> internal = types(current);
         internal.removeAll(types(frozen));
-        System.out.println("Public, but not frozen, because docs/kit.md does not name them: " + internal);
+        System.out.println("Public, but not frozen, because STABLE_TYPES lacks them: " + internal);
     }
 
     /**
      * A type is often public only because another of our packages needs it. So a new type is left out, with the members that use it,
-     * unless the authors' reference names it as code.
+     * unless it is declared stable.
      */
-    static List<String> frozen(Collection<String> current, Collection<String> released, String reference) {
+    static List<String> frozen(Collection<String> current, Collection<String> released, Set<String> stable) {
         Set<String> internal = types(current);
         internal.removeAll(types(released));
-        internal.removeIf(type -> reference.contains(
-                "`" + type.substring(type.lastIndexOf('.') + 1).replace('$', '.') + "`"));
+        internal.removeAll(stable);
         return current.stream()
                 .filter(line -> Stream.of(line.split("\\.{3}|[^\\w.$]")).noneMatch(internal::contains))
                 .toList();

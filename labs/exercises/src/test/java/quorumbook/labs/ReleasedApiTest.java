@@ -1,5 +1,6 @@
 package quorumbook.labs;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -48,7 +49,7 @@ class ReleasedApiTest {
     }
 
     @Test
-    void aNewTypeIsFrozenOnlyIfTheReferenceForAuthorsNamesIt() {
+    void aNewTypeIsFrozenOnlyIfItIsDeclaredStable() {
         List<String> forAuthors =
                 List.of("kit.Case: is kit.Case", "kit.Case: kit.Walk$Step step()", "kit.Walk$Step: is kit.Walk$Step");
         List<String> internal = List.of("kit.Pool: is kit.Pool", "kit.Case: void runIn(java.util.List<kit.Pool>)");
@@ -56,7 +57,7 @@ class ReleasedApiTest {
         assertThat(ApiListing.frozen(
                         Stream.concat(forAuthors.stream(), internal.stream()).toList(),
                         List.of("kit.Case: is kit.Case"),
-                        "Pool the cases of a `Walk.Step`."))
+                        Set.of("kit.Walk$Step")))
                 .isEqualTo(forAuthors);
     }
 
