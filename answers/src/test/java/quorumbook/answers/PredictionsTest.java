@@ -43,7 +43,7 @@ class PredictionsTest {
         for (String question : lab.questions().keySet()) {
             History wrong = Stream.concat(lab.exampleAnswer(right.given(), question).stream(), GUESSES.stream())
                     .filter(guess -> lab.isReadable(right.given(), question, guess))
-                    .map(guess -> answered(right, question, guess))
+                    .map(guess -> RecordedPoints.withAnswer(right, question, guess))
                     .filter(history -> Report.of(lab, history).outcome() == Outcome.FAIL)
                     .findFirst()
                     .orElseThrow(() -> new AssertionError("GUESSES has no wrong answer to " + question));
@@ -107,17 +107,6 @@ class PredictionsTest {
                 .filter(answer -> answer.question().equals(question))
                 .anyMatch(answer ->
                         lab.isInTime(history.part(0, history.events().indexOf(answer) + 1), answer));
-    }
-
-    private static History answered(History history, String question, String text) {
-        return new History(
-                history.given(),
-                history.events().stream()
-                        .map(event -> event instanceof Event.Predicted old
-                                        && old.question().equals(question)
-                                ? new Event.Predicted(old.at(), question, text, old.situation())
-                                : event)
-                        .toList());
     }
 
     /** Appends the answer that {@code source} has, in the situation of a finished task. */

@@ -1,5 +1,6 @@
 package quorumbook.answers;
 
+import quorumbook.labs.history.Event;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -53,4 +54,17 @@ final class RecordedPoints {
         }
         return 10 * earned / lab.checks().stream().mapToInt(run::shares).sum();
     }
+
+
+    static History withAnswer(History history, String question, String answer) {
+        return new History(
+                history.given(),
+                history.events().stream()
+                        .map(event -> event instanceof Event.Predicted old
+                                        && old.question().equals(question)
+                                ? new Event.Predicted(old.at(), question, answer, old.situation())
+                                : event)
+                        .toList());
+    }
+
 }

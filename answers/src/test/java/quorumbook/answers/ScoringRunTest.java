@@ -142,7 +142,7 @@ class ScoringRunTest {
         History right = RecordedPoints.history(model);
         History wrong = right;
         for (String question : model.lab().questions().keySet()) {
-            wrong = withAnswer(
+            wrong = RecordedPoints.withAnswer(
                     wrong,
                     question,
                     withWrongAnswer(model.lab(), right, question)
@@ -198,21 +198,10 @@ class ScoringRunTest {
                         lab.exampleAnswer(right.given(), question).stream(),
                         Stream.of("yes", "no", "none", "1", "2", "zxid", "read", "at-once", "topic", "rejected"))
                 .filter(answer -> lab.isReadable(right.given(), question, answer))
-                .map(answer -> withAnswer(right, question, answer))
+                .map(answer -> RecordedPoints.withAnswer(right, question, answer))
                 .filter(history -> Report.of(lab, history).outcome() == Outcome.FAIL)
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("Add a wrong answer to " + question));
-    }
-
-    private static History withAnswer(History history, String question, String answer) {
-        return new History(
-                history.given(),
-                history.events().stream()
-                        .map(event -> event instanceof Event.Predicted old
-                                        && old.question().equals(question)
-                                ? new Event.Predicted(old.at(), question, answer, old.situation())
-                                : event)
-                        .toList());
     }
 
     private static List<Answer> wrongAnswersWithoutAProgram() {

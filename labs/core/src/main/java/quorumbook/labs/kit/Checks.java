@@ -21,13 +21,13 @@ public final class Checks {
     static Optional<Event.Noted> whyNotCallable(Evidence trial) {
         return NOT_CALLABLE.stream()
                 .flatMap(note -> trial.events(note).stream())
-                .filter(noted -> !noted.value().isEmpty())
+                .filter(Checks::saysNotCallable)
                 .findFirst();
     }
 
     /** Whether the event says that a method of the task is missing or does not compile. */
     public static boolean saysNotCallable(Event event) {
-        return NOT_CALLABLE.stream().anyMatch(note -> note.matches(event));
+        return event instanceof Event.Noted noted && !noted.value().isEmpty() && NOT_CALLABLE.stream().anyMatch(note -> note.matches(event));
     }
 
     /** Ends the check as failed if the last trial called something that the learner has not defined. */

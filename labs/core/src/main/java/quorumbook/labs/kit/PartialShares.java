@@ -1,5 +1,6 @@
 package quorumbook.labs.kit;
 
+import quorumbook.labs.io.Unexpected;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +17,8 @@ import quorumbook.labs.history.History;
 
 /** Finds what the checks that have not passed earn for the parts of their work that are right. */
 final class PartialShares {
+    private static final PartialShare NOTHING = new PartialShare(0, 1, false);
+    private static final PartialShare OPEN = new PartialShare(0, 1, true);
     private static final PartialShare WHOLE = new PartialShare(1, 1, false);
     private static final PartialShare ALL_BUT_THE_LAST_STEP = new PartialShare(3, 4, false);
 
@@ -38,16 +41,24 @@ final class PartialShares {
         Map<String, PartialShare> shares = new HashMap<>();
         for (Report.Judged each : scored.judged()) {
             boolean hasNotPassed = each.verdict() instanceof Verdict.Fail || each.verdict() instanceof Verdict.Skipped;
-            if (hasNotPassed
-                    && credit.missingWork(each.check().id(), Evidence.of(history))
-                            .isEmpty()) {
-                PartialShare share = of(each.check());
+            if (hasNotPassed) {
+PartialShare share = earnedBy(each.check());
                 if (share.right() > 0 || share.open()) {
                     shares.put(each.check().id(), share);
                 }
             }
         }
         return shares;
+    }
+
+    /** A mistake in an author's predicate is not charged to the learner. */
+    private PartialShare earnedBy(Check check) {
+        try {
+            return credit.missingWork(check.id(), Evidence.of(history)).isPresent() ? NOTHING : of(check);
+        } catch (RuntimeException e) {
+            Unexpected.log("The partial credit of " + check.id() + " in " + lab.id() + " could not be decided.", e);
+            return OPEN;
+        }
     }
 
     private PartialShare of(Check check) {

@@ -95,8 +95,7 @@ final class ScoringVerdicts {
                 verdict = ofSkipped(check);
             }
         } catch (RuntimeException e) {
-            verdict = Optional.of(Verdict.unknown(
-                    Texts.of("the judge of '{0}' stumbled: {1}", check.id(), e), Unexpected.loggedForResult(e)));
+            verdict = Optional.of(ofException(check, e));
         }
         judged.put(check.id(), verdict.map(each -> replaced(check, each)).orElse(inTrial));
     }
@@ -162,17 +161,19 @@ final class ScoringVerdicts {
                         check.judgedBy(history -> all.verdict(Evidence.of(history))), failed.history()));
     }
 
-    /** The trial says only that it has ended early. */
+    /** The trial says only that it has ended early, and not which of several failed checks was its precondition. */
     private Optional<Verdict> whyTheExperimentDidNotRun(Check check) {
         if (lab.programs() > 0 || check.needs().isPresent() || !TrialNotes.endedEarly(failed.history())) {
             return Optional.empty();
         }
-        return second.orElse(failed).judged().stream()
+        List<String> causes = second.orElse(failed).judged().stream()
                 .filter(each -> each.verdict() instanceof Verdict.Fail)
-                .findFirst()
-                .map(cause -> skipped(
-                        "the experiment for this check was not run, because the check \"{0}\" failed",
-                        cause.check().claim()));
+                .map(each -> each.check().claim())
+                .toList();
+        if (causes.size() > 1) {
+            return Optional.of(skipped("the experiment for this check was not run, because it depends on a check that failed"));
+        }
+        return causes.stream().findFirst().map(cause -> skipped("the experiment for this check was not run, because the check \"{0}\" failed", cause));
     }
 
     /** Empty unless what the trial has recorded decides the check. */
@@ -199,8 +200,13 @@ final class ScoringVerdicts {
         if (each.verdict() instanceof Verdict.Fail) {
             return each;
         }
-        Optional<String> missingWork = missingWork(each.check().id());
-        if (holds(each) && missingWork.isPresent()) {
+        Optional<String> missingWork;
+        try {
+            missingWork = holds(each) ? missingWork(each.check().id()) : Optional.empty();
+        } catch (RuntimeException e) {
+            return replaced(each.check(), ofException(each.check(), e));
+        }
+        if (missingWork.isPresent()) {
             return replaced(
                     each.check(), skipped("this check holds, but it earns no points, because {0}", missingWork.get()));
         }
@@ -250,5 +256,9 @@ final class ScoringVerdicts {
 
     private static Verdict unknown(String why) {
         return Verdict.unknown(why, "grade this submission again");
+    }
+
+    private static Verdict ofException(Check check, RuntimeException e) {
+        return Verdict.unknown(Texts.of("the judge of '{0}' stumbled: {1}", check.id(), e), Unexpected.loggedForResult(e));
     }
 }

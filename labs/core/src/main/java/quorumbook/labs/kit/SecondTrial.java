@@ -30,9 +30,7 @@ final class SecondTrial {
     private static boolean waitsForAnAnswer(Lab lab, PartialCredit credit, Report failed) {
         History history = failed.history();
         boolean isAnswered = lab.questions().keySet().stream()
-                .allMatch(question -> history.prediction(question)
-                        .filter(answer -> lab.isReadable(history.given(), question, answer.answer()))
-                        .isPresent());
+                .allMatch(question -> Trial.hasReadableAnswer(lab, history, question));
         boolean needsExperiment = failed.judged().stream()
                 .anyMatch(each -> each.verdict() instanceof Verdict.Skipped
                         && !credit.predictions.containsKey(each.check().id()));

@@ -266,9 +266,11 @@ public sealed class Trial permits Case {
     public boolean isAnswered(Question<?>... questions) {
         History history = bench().history();
         return Stream.of(questions)
-                .allMatch(question -> history.prediction(question.id())
-                        .filter(answer -> lab.isReadable(bench().given(), question.id(), answer.answer()))
-                        .isPresent());
+                .allMatch(question -> hasReadableAnswer(lab, history, question.id()));
+    }
+
+    static boolean hasReadableAnswer(Lab lab, History history, String question) {
+        return history.prediction(question).filter(answer -> lab.isReadable(history.given(), question, answer.answer())).isPresent();
     }
 
     public void record(Function<Instant, Event> event) {

@@ -1,5 +1,7 @@
 package quorumbook.repl.batch;
 
+import quorumbook.repl.grading.rubric.Adjustment;
+import quorumbook.repl.grading.report.SubmissionMark;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,7 +39,7 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
 /** Gives a classroom the grades that its learners may see. */
-public record GradeRelease(ClassRecords classroom, ClassGrades grades, StoredAttempts attempts) {
+public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAttempts attempts) {
     /** Keeps a whole term's feedback within the size of one response. */
     private static final int LONGEST_TEXT = 500;
 
@@ -76,10 +78,12 @@ public record GradeRelease(ClassRecords classroom, ClassGrades grades, StoredAtt
         return page.done();
     }
 
+    /** Only a warning: a learner can write that claim, and must not be able to delay the grades of the class. */
     private Optional<String> lostPasses(Assignment assignment) {
-        List<String> lost = grades.entries().stream()
+        List<String> lost = scores.grades().entries().stream()
                 .flatMap(entry -> entry.of(assignment.exercises()))
-                .filter(scored -> scored.adjustment().notes().contains(Sentence.of(Disagreement.LOST_PASS.note())))
+                .filter(scored -> scores.marks().getOrDefault(scored.result().attempt(), Set.of()).contains(SubmissionMark.LOST_PASS))
+.filter(scored -> !scored.is(Adjustment.Flag.OVERRIDDEN))
                 .map(scored ->
                         scored.result().learner() + " (" + scored.result().exercise() + ")")
                 .toList();
@@ -102,7 +106,7 @@ public record GradeRelease(ClassRecords classroom, ClassGrades grades, StoredAtt
 
     private Map<ClassRow, Entry> recipients(Consumer<String> withheld) throws IOException {
         Map<String, Entry> entries = new HashMap<>();
-        grades.entries().forEach(entry -> entry.person().keys().forEach(key -> entries.put(key, entry)));
+        scores.grades().entries().forEach(entry -> entry.person().keys().forEach(key -> entries.put(key, entry)));
         Map<ClassRow, Entry> recipients = new LinkedHashMap<>();
         for (ClassRow row : classroom.rows()) {
             String key = classroom.keys(row).stream().findFirst().orElse("");

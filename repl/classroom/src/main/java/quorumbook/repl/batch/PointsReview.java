@@ -65,7 +65,7 @@ record PointsReview(LessonId exercise, StoredAttempts attempts, Rubric rubric, S
     }
 
     private boolean wasNotCallable(AttemptResult result) {
-        return attempts.stored(result).history().stream()
+        return attempts.history(result).stream()
                 .flatMap(history -> history.events().stream())
                 .anyMatch(Checks::saysNotCallable);
     }

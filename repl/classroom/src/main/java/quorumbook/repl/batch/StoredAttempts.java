@@ -67,7 +67,7 @@ public record StoredAttempts(Store store, Book book, Map<String, String> refusal
     }
 
     private Stored stored(AttemptResult result, Receipt receipt) {
-        Optional<History> history = receipt.history().flatMap(StoredAttempts::history);
+        Optional<History> history = receipt.history().flatMap(StoredAttempts::read);
         return new Stored(
                 history,
                 receipt.submission(),
@@ -108,8 +108,7 @@ public record StoredAttempts(Store store, Book book, Map<String, String> refusal
 
     /** The result's checks, with templates where its history still gives the same texts. */
     List<CheckResult> translatableChecks(AttemptResult result) {
-        Map<CheckResult, CheckResult> translatable = stored(result)
-                .history()
+        Map<CheckResult, CheckResult> translatable = history(result)
                 .map(history -> Results.translatable(book, LessonId.of(result.exercise()), history))
                 .orElse(Map.of());
         return result.checks().stream()
@@ -125,7 +124,16 @@ public record StoredAttempts(Store store, Book book, Map<String, String> refusal
                         .toList();
     }
 
-    private static Optional<History> history(Path file) {
+    /** Unlike {@link #stored}, this does not judge it again. Empty if the receipt cannot be read. */
+    Optional<History> history(AttemptResult result) {
+        try {
+            return store.receipt(result.attempt()).flatMap(Receipt::history).flatMap(StoredAttempts::read);
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<History> read(Path file) {
         try {
             return Optional.of(Receipt.readHistory(file));
         } catch (IOException e) {

@@ -72,7 +72,7 @@ final class SubmissionReview {
         texts.forEach((result, text) -> {
             List<Sentence> missing = BareProgram.of(attempts.book(), exercise, text)
                     .filter(any -> result.verdict() == Outcome.FAIL)
-                    .flatMap(bare -> attempts.stored(result).history().map(history -> bare.missing(result, history)))
+                    .flatMap(bare -> attempts.history(result).map(history -> bare.missing(result, history)))
                     .orElse(List.of());
             if (!missing.isEmpty()) {
                 notes.computeIfAbsent(result.attempt(), any -> new ArrayList<>())

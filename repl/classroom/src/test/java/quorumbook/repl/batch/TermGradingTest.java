@@ -413,7 +413,7 @@ class TermGradingTest {
             FakeJudge judge = new FakeJudge(new StoreLedger(store, BOOK, "none", Duration.ofMinutes(5)));
             scores = run.grade(judge, List.of()).orElseThrow().scores();
             for (ClassRecords each : run.input().classes()) {
-                said = new GradeRelease(each, scores.grades(), new StoredAttempts(store, BOOK))
+                said = new GradeRelease(each, scores, new StoredAttempts(store, BOOK))
                         .release(term, term.assignments())
                         .plainText();
             }

@@ -231,7 +231,7 @@ final class GradeCli implements Callable<Integer> {
         }
         Term term = run.request().term();
         for (ClassRecords classroom : run.input().classes()) {
-            GradeRelease release = new GradeRelease(classroom, finished.scores().grades(), attempts);
+            GradeRelease release = new GradeRelease(classroom, finished.scores(), attempts);
             screen.show(StepProgress.during(
                     screen, "preparing the feedback", step -> release.release(term, termOption.toRelease(term))));
         }
