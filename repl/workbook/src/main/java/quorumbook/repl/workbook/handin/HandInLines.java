@@ -94,6 +94,12 @@ public final class HandInLines {
      * expression in Java. What is typed of a command answers questions about this draw, and stays.
      */
     public static List<String> withGivenNames(List<String> typed, Map<String, String> given) {
+        return withGivenNames(typed, given, typed);
+    }
+
+    /** @param all the inputs of the whole hand-in, where a case label may need a constant that these inputs declare */
+    public static List<String> withGivenNames(List<String> typed, Map<String, String> given, List<String> all) {
+        RequiredConstants constants = RequiredConstants.of(all.stream().filter(input -> Language.of(input) == Language.JAVA).toList());
         Map<String, String> names = new LinkedHashMap<>();
         given.entrySet().stream()
                 .filter(entry -> entry.getValue().length() >= SHORTEST)
@@ -107,7 +113,7 @@ public final class HandInLines {
         return typed.stream()
                 .map(input -> switch (Language.of(input)) {
                     case ZK, KAFKA -> general(input, names);
-                    case JAVA -> java.general(input);
+                    case JAVA -> java.general(input, constants);
                     case COMMAND -> input.startsWith(Waits.FOR_DELETION) ? general(input, names) : input;
                     case ZK_SERVER, SHELL -> input;
                 })

@@ -17,9 +17,6 @@ import quorumbook.repl.input.JavaScanner;
  * "/x")}. A literal stays as it is where Java takes nothing but a constant.
  */
 final class JavaLiterals {
-    /** A case label or an annotation, in code without its literals and comments. */
-    private static final Pattern NEEDS_CONSTANTS = Pattern.compile("\\bcase\\b[^:>]*+[:>]|@[\\w.]+\\s*\\([^)]*+\\)");
-
     private static final Pattern NUMBER = Pattern.compile("(?<![\\w.$])\\d\\w*+(?!\\.)");
 
     private final Map<String, String> texts;
@@ -45,19 +42,20 @@ final class JavaLiterals {
         return value.matches("\\d+") ? "(?<!\\d)" + value + "(?!\\d)" : Pattern.quote(value);
     }
 
-    String general(String java) {
-        List<JavaScanner.Region> regions = JavaScanner.regions(java);
-        String code = regions.stream()
-                .map(each ->
-                        each.kind() == JavaScanner.Kind.CODE ? each.in(java) : " ".repeat(each.end() - each.start()))
-                .collect(Collectors.joining());
-        BitSet constant = new BitSet();
-        NEEDS_CONSTANTS.matcher(code).results().forEach(found -> constant.set(found.start(), found.end()));
-        return regions.stream()
-                .map(each -> each.kind() == JavaScanner.Kind.STRING && each.isClosed() && !constant.get(each.start())
-                        ? expression(each.in(java))
-                        : each.kind() == JavaScanner.Kind.CODE ? code(each, java, constant) : each.in(java))
-                .collect(Collectors.joining());
+    String general(String java, RequiredConstants constants) {
+        BitSet constant = constants.positionsIn(java);
+        StringBuilder general = new StringBuilder();
+        for (JavaScanner.Region region : JavaScanner.regions(java)) {
+            String text = region.in(java);
+            boolean mayChange = region.isClosed() && !constant.get(region.start());
+            general.append(switch (region.kind()) {
+                case CODE -> code(region, java, constant);
+                case STRING -> mayChange ? expression(text) : text;
+                case TEXT_BLOCK -> mayChange ? formatted(text) : text;
+                case COMMENT, CHARACTER -> text;
+            });
+        }
+        return general.toString();
     }
 
     private String code(JavaScanner.Region region, String java, BitSet constant) {
@@ -83,6 +81,19 @@ final class JavaLiterals {
         }
         addText(parts, literal.substring(from, literal.length() - 1));
         return parts.size() == 1 ? parts.get(0) : "(" + String.join(" + ", parts) + ")";
+    }
+
+    /** Splitting a text block would change its indentation and the numbers of the following lines. */
+    private String formatted(String block) {
+        List<String> arguments = new ArrayList<>();
+        String format = value.matcher(block.replace("%", "%%")).replaceAll(found -> {
+            if (!texts.containsKey(found.group())) {
+                return Matcher.quoteReplacement(found.group());
+            }
+            arguments.add(texts.get(found.group()));
+            return "%s";
+        });
+        return arguments.isEmpty() ? block : format + ".formatted(" + String.join(", ", arguments) + ")";
     }
 
     private static void addText(List<String> parts, String text) {

@@ -78,6 +78,6 @@ record ServerNames(Map<NodeId, Endpoint> addresses) {
         line.facts(Fact.InSession.class)
                 .flatMap(session -> Stream.of(session.id() + "l", "0x" + Long.toHexString(session.id()) + "l"))
                 .forEach(id -> numbers.put(id, "zk.getSessionId()"));
-        return new JavaLiterals(texts, numbers).general(line.text());
+        return new JavaLiterals(texts, numbers).general(line.text(), RequiredConstants.of(List.of(line.text())));
     }
 }

@@ -122,7 +122,6 @@ class HandInLinesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "String a = \"\"\"\n  /shop-4f2a \\\"\"\" and \"red-77\"\n\"\"\";",
                 "@Deprecated(since = \"red-77\") void f() {}",
                 "f(); // \"/shop-4f2a\"",
                 "/* \"/shop-4f2a\" */ f();",
@@ -131,6 +130,26 @@ class HandInLinesTest {
             })
     void whatIsNoStringOrMustBeAConstantStaysAsTyped(String typed) {
         assertThat(HandInLines.withGivenNames(List.of(typed), GIVEN)).containsExactly(typed);
+    }
+
+    @Test
+    void onlyTheConstantsThatACaseLabelNeedsStayAsTyped() {
+        String root = "static final String ROOT = \"/shop-4f2a\"";
+        String others = "final String KIND = \"red-77\", PATH = ROOT + \"/red-77\";";
+        String method = "void f(String path) { switch (path) { case PATH: g(KIND); } }";
+        List<String> all = List.of(root, others, method);
+
+        assertThat(HandInLines.withGivenNames(all, GIVEN))
+                .containsExactly(root, "final String KIND = given(\"apple\"), PATH = ROOT + \"/red-77\";", method);
+        assertThat(HandInLines.withGivenNames(List.of(root), GIVEN, all)).containsExactly(root);
+    }
+
+    @Test
+    void aTextBlockGetsAddressesAndValuesAsArgumentsAndKeepsItsLines() {
+        List<String> lines = kept(new Typed("f(\"\"\"\n  localhost:10019\\t5%\n  red-77\"\"\")"));
+
+        assertThat(HandInLines.withGivenNames(lines, GIVEN))
+                .containsExactly("f(\"\"\"\n  %%s\\t5%%%%\n  %s\"\"\".formatted(given(\"apple\")).formatted(bootstrapServers()))");
     }
 
     @Test
