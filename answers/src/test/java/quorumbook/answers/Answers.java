@@ -14,6 +14,7 @@ import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.proof.Answer;
 import quorumbook.repl.proof.AnswerFolder;
+import quorumbook.repl.proof.Expectation;
 import quorumbook.repl.proof.Recording;
 import quorumbook.repl.proof.Recordings;
 
@@ -74,7 +75,7 @@ final class Answers {
         assertThat(found).extracting(Answer::id).containsAll(ids);
         List<String> extended = List.of(System.getProperty("prove.extended", "").split(","));
         return found.stream()
-                .map(answer -> extended.contains(answer.id()) ? answer : answer.withoutExtended())
+                .map(answer -> extended.contains(answer.id()) ? answer : withoutExtended(answer))
                 .toList();
     }
 
@@ -104,5 +105,15 @@ final class Answers {
         return of(lab).stream()
                 .filter(answer -> only.contains("") || only.contains(answer.name()))
                 .toList();
+    }
+
+    /** A right answer for a shorter run, which ends after the ordinary check. A wrong answer is unchanged. */
+    static Answer withoutExtended(Answer answer) {
+        return answer.isRight() ? changed(answer, answer.seed(), new Expectation.Passes()) : answer;
+    }
+
+    static Answer changed(Answer answer, long seed, Expectation expectation) {
+        return new Answer(
+                answer.lab(), answer.name(), answer.folder(), answer.text(), answer.portable(), seed, expectation);
     }
 }

@@ -78,7 +78,9 @@ class FlakeHunt {
         List<Answer> answers = Answers.selectedLabs().stream()
                 .flatMap(lab -> Answers.selected(lab).stream())
                 .filter(answer -> !journal.has(run, runtime, answer.exercise().toString(), answer.name()))
-                .map(answer -> hasFixedValues(answer) ? answer : answer.withSeed(answer.seed() + run - 1))
+                .map(answer -> hasFixedValues(answer)
+                        ? answer
+                        : Answers.changed(answer, answer.seed() + run - 1, answer.expectation()))
                 .toList();
         LiveRuns.run(runtime, answers, result -> {
             try {

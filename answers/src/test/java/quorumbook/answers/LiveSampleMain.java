@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import quorumbook.repl.proof.Answer;
 
 /**
@@ -53,10 +54,21 @@ public final class LiveSampleMain {
     static Map<String, List<String>> answersByFault() {
         Map<String, List<String>> answers = new TreeMap<>();
         for (Answer answer : Answers.all()) {
-            answer.neededFaults()
+            neededFaults(answer)
                     .forEach(fault -> answers.computeIfAbsent(fault, unused -> new ArrayList<>())
                             .add(answer.id()));
         }
         return answers;
+    }
+
+    /** The kinds of fault without which this wrong answer would not be caught, from its {@code // needs fault:} lines. */
+    private static List<String> neededFaults(Answer answer) {
+        String marker = "// needs fault:";
+        return answer.text()
+                .lines()
+                .filter(line -> line.startsWith(marker))
+                .flatMap(line -> Stream.of(line.substring(marker.length()).split(",")))
+                .map(String::strip)
+                .toList();
     }
 }

@@ -54,7 +54,7 @@ final class LiveTests {
         for (Answer answer : Answers.all()) {
             if (!answer.failsOnlyExtended()) {
                 Kind kind = answer.name().equals("answer") ? Kind.MODEL : Kind.ANSWER;
-                all.add(answer(kind, answer.withoutExtended(), table));
+                all.add(answer(kind, Answers.withoutExtended(answer), table));
             }
             if (answer.isExtended()) {
                 all.add(answer(Kind.EXTENDED, answer, table));
@@ -70,7 +70,7 @@ final class LiveTests {
         }
         for (Lab lab : Catalogue.labs()) {
             double seconds = SandboxIT.answers(lab).stream()
-                    .map(Answer::withoutExtended)
+                    .map(Answers::withoutExtended)
                     .mapToDouble(LiveTests::recordedSeconds)
                     .sum();
             String name = lab.id().toString();

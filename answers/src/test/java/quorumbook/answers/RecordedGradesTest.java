@@ -120,7 +120,8 @@ class RecordedGradesTest {
                     grades,
                     new GradebookFormat.Exercises(List.of(exercise), List.of(exercise), List.of()));
         }
-        ClassInfo info = new ClassInfo(List.of(exercise), Set.of(exercise), grades.names(), List.of());
+        ClassInfo info =
+                new ClassInfo(List.of(exercise), Set.of(exercise), grades.names(), List.of(), List.of(), Map.of());
         ReportPages.write(out, grades.results(), info, result -> Stored.NOTHING, Optional.empty());
     }
 

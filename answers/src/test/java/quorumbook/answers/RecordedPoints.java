@@ -1,6 +1,5 @@
 package quorumbook.answers;
 
-import quorumbook.labs.history.Event;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -10,6 +9,7 @@ import quorumbook.labs.PartialShare;
 import quorumbook.labs.Report;
 import quorumbook.labs.ScoringRun;
 import quorumbook.labs.Verdict;
+import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.RequiredMethods;
@@ -55,7 +55,6 @@ final class RecordedPoints {
         return 10 * earned / lab.checks().stream().mapToInt(run::shares).sum();
     }
 
-
     static History withAnswer(History history, String question, String answer) {
         return new History(
                 history.given(),
@@ -66,5 +65,4 @@ final class RecordedPoints {
                                 : event)
                         .toList());
     }
-
 }

@@ -49,7 +49,7 @@ class SandboxIT {
         boolean isSample = System.getProperty("sandbox") != null;
         List<Answer> all = Answers.selected(lab).stream()
                 .filter(each -> !each.failsOnlyExtended())
-                .map(each -> isSample ? each.withoutExtended() : each)
+                .map(each -> isSample ? Answers.withoutExtended(each) : each)
                 .toList();
         List<Answer> right = all.stream().filter(Answer::isRight).toList();
         Map<String, Answer> wrong = new LinkedHashMap<>();

@@ -20,7 +20,6 @@ import quorumbook.labs.kit.Project;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
-import quorumbook.lessons.Lint;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.proof.Answer;
 
@@ -31,13 +30,6 @@ class WorkbookIsWholeTest {
 
     static List<Lab> labs() {
         return Catalogue.labs();
-    }
-
-    @Test
-    void lessonsHaveNothingToMend() {
-        assertThat(Lint.of(Answers.HOME.resolve("lessons")))
-                .as("mend these lines; mvn -pl lessons test shows them again")
-                .isEmpty();
     }
 
     @ParameterizedTest

@@ -38,14 +38,6 @@ public record Lesson(
         }
     }
 
-    public Lesson(LessonId id, String title, List<Block> blocks, Path source) {
-        this(id, title, blocks, source, Optional.empty());
-    }
-
-    public Lesson(LessonId id, String title, List<Block> blocks, Path source, Optional<Servers> cluster) {
-        this(id, title, blocks, source, cluster, List.of(), List.of());
-    }
-
     public Lesson {
         blocks = List.copyOf(blocks);
         questions = List.copyOf(questions);

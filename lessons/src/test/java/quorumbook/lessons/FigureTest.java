@@ -121,7 +121,7 @@ class FigureTest {
         Lesson lesson = lesson(kind, lines.replace(';', '\n'));
 
         assertThat(lesson.blocks()).singleElement().isInstanceOf(Block.Prose.class);
-        assertThat(Lint.of(folder)).singleElement().satisfies(problem -> {
+        assertThat(FolderLint.of(folder)).singleElement().satisfies(problem -> {
             assertThat(problem.line()).isEqualTo(line);
             assertThat(problem.what()).contains(what);
         });

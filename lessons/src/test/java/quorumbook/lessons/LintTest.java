@@ -15,13 +15,7 @@ class LintTest {
 
     @Test
     void findsNothingInOurOwnLessons() {
-        List<Problem> problems = Lint.of(ours());
-        problems.stream()
-                .filter(problem -> problem.weight() == Problem.Weight.WARNING)
-                .forEach(System.out::println);
-
-        assertThat(problems.stream().filter(problem -> problem.weight() == Problem.Weight.ERROR))
-                .isEmpty();
+        assertThat(FolderLint.of(ours())).isEmpty();
     }
 
     @Test
@@ -129,7 +123,7 @@ class LintTest {
     void refusesALessonThatNoTrackLists() {
         new Folder(temp).tree(TITLE + "Text.\n").write("zookeeper/orphan.md", TITLE + "Text.\n");
 
-        assertThat(Lint.of(temp)).singleElement().satisfies(problem -> {
+        assertThat(FolderLint.of(temp)).singleElement().satisfies(problem -> {
             assertThat(problem.file()).isEqualTo(temp.resolve("zookeeper/orphan.md"));
             assertThat(problem.instead()).isEqualTo("add '- orphan' to the lessons of track 'zookeeper'");
         });
@@ -142,7 +136,7 @@ class LintTest {
                 .write("zookeeper/tree.md", TITLE)
                 .write("zookeeper/node-kinds.md", TITLE);
 
-        assertThat(Lint.of(temp).get(0)).satisfies(problem -> {
+        assertThat(FolderLint.of(temp).get(0)).satisfies(problem -> {
             assertThat(problem.line()).isEqualTo(5);
             assertThat(problem.what()).startsWith("zookeeper/node-kind is listed, but ");
             assertThat(problem.instead()).isEqualTo("the nearest that exists: zookeeper/node-kinds.md");
@@ -153,7 +147,7 @@ class LintTest {
     void saysWhatIsWrongWithABrokenSyllabus() {
         new Folder(temp).syllabus("lessons: [tree]\n");
 
-        assertThat(Lint.of(temp))
+        assertThat(FolderLint.of(temp))
                 .singleElement()
                 .extracting(Problem::what)
                 .asString()
@@ -161,7 +155,7 @@ class LintTest {
     }
 
     private List<Problem> ofTree(String text) {
-        return Lint.of(new Folder(temp).tree(text).path());
+        return FolderLint.of(new Folder(temp).tree(text).path());
     }
 
     private List<String> whats(String text) {

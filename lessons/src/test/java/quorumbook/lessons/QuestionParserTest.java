@@ -46,7 +46,7 @@ class QuestionParserTest {
     Path temp;
 
     private List<Problem> problems(String text) {
-        return Lint.of(new Folder(temp).tree(text).path());
+        return FolderLint.of(new Folder(temp).tree(text).path());
     }
 
     @Test

@@ -27,7 +27,9 @@ public final class Checks {
 
     /** Whether the event says that a method of the task is missing or does not compile. */
     public static boolean saysNotCallable(Event event) {
-        return event instanceof Event.Noted noted && !noted.value().isEmpty() && NOT_CALLABLE.stream().anyMatch(note -> note.matches(event));
+        return event instanceof Event.Noted noted
+                && !noted.value().isEmpty()
+                && NOT_CALLABLE.stream().anyMatch(note -> note.matches(event));
     }
 
     /** Ends the check as failed if the last trial called something that the learner has not defined. */

@@ -1,6 +1,5 @@
 package quorumbook.labs.kit;
 
-import quorumbook.labs.io.Unexpected;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +13,7 @@ import quorumbook.labs.Report;
 import quorumbook.labs.ScoringRun;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.History;
+import quorumbook.labs.io.Unexpected;
 
 /** Finds what the checks that have not passed earn for the parts of their work that are right. */
 final class PartialShares {
@@ -42,7 +42,7 @@ final class PartialShares {
         for (Report.Judged each : scored.judged()) {
             boolean hasNotPassed = each.verdict() instanceof Verdict.Fail || each.verdict() instanceof Verdict.Skipped;
             if (hasNotPassed) {
-PartialShare share = earnedBy(each.check());
+                PartialShare share = earnedBy(each.check());
                 if (share.right() > 0 || share.open()) {
                     shares.put(each.check().id(), share);
                 }

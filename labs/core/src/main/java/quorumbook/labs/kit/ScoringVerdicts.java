@@ -171,9 +171,13 @@ final class ScoringVerdicts {
                 .map(each -> each.check().claim())
                 .toList();
         if (causes.size() > 1) {
-            return Optional.of(skipped("the experiment for this check was not run, because it depends on a check that failed"));
+            return Optional.of(
+                    skipped("the experiment for this check was not run, because it depends on a check that failed"));
         }
-        return causes.stream().findFirst().map(cause -> skipped("the experiment for this check was not run, because the check \"{0}\" failed", cause));
+        return causes.stream()
+                .findFirst()
+                .map(cause ->
+                        skipped("the experiment for this check was not run, because the check \"{0}\" failed", cause));
     }
 
     /** Empty unless what the trial has recorded decides the check. */
@@ -259,6 +263,7 @@ final class ScoringVerdicts {
     }
 
     private static Verdict ofException(Check check, RuntimeException e) {
-        return Verdict.unknown(Texts.of("the judge of '{0}' stumbled: {1}", check.id(), e), Unexpected.loggedForResult(e));
+        return Verdict.unknown(
+                Texts.of("the judge of '{0}' stumbled: {1}", check.id(), e), Unexpected.loggedForResult(e));
     }
 }

@@ -29,8 +29,8 @@ final class SecondTrial {
 
     private static boolean waitsForAnAnswer(Lab lab, PartialCredit credit, Report failed) {
         History history = failed.history();
-        boolean isAnswered = lab.questions().keySet().stream()
-                .allMatch(question -> Trial.hasReadableAnswer(lab, history, question));
+        boolean isAnswered =
+                lab.questions().keySet().stream().allMatch(question -> Trial.hasReadableAnswer(lab, history, question));
         boolean needsExperiment = failed.judged().stream()
                 .anyMatch(each -> each.verdict() instanceof Verdict.Skipped
                         && !credit.predictions.containsKey(each.check().id()));

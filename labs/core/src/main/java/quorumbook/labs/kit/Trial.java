@@ -265,12 +265,13 @@ public sealed class Trial permits Case {
     @Deprecated
     public boolean isAnswered(Question<?>... questions) {
         History history = bench().history();
-        return Stream.of(questions)
-                .allMatch(question -> hasReadableAnswer(lab, history, question.id()));
+        return Stream.of(questions).allMatch(question -> hasReadableAnswer(lab, history, question.id()));
     }
 
     static boolean hasReadableAnswer(Lab lab, History history, String question) {
-        return history.prediction(question).filter(answer -> lab.isReadable(history.given(), question, answer.answer())).isPresent();
+        return history.prediction(question)
+                .filter(answer -> lab.isReadable(history.given(), question, answer.answer()))
+                .isPresent();
     }
 
     public void record(Function<Instant, Event> event) {

@@ -14,8 +14,4 @@ public record Visit(Point point, List<Injection> possible, Kind kind) {
     public Visit {
         possible = List.copyOf(possible);
     }
-
-    public Visit(Point point, List<Injection> possible) {
-        this(point, possible, Kind.PLAIN);
-    }
 }

@@ -20,7 +20,7 @@ class PlannerTest {
         List<Visit> visits = new ArrayList<>();
         for (String operation : operations.split(" ")) {
             Point point = new Point("a", operation, counts.merge(operation, 1, Integer::sum));
-            visits.add(new Visit(point, List.of(new Injection(point, 0, times))));
+            visits.add(new Visit(point, List.of(new Injection(point, 0, times)), Visit.Kind.PLAIN));
         }
         return new Trace(plan, visits);
     }

@@ -1,7 +1,5 @@
 package quorumbook.repl.batch;
 
-import quorumbook.repl.grading.rubric.Adjustment;
-import quorumbook.repl.grading.report.SubmissionMark;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,15 +22,15 @@ import quorumbook.repl.classroom.protocol.SafeText;
 import quorumbook.repl.classroom.room.ClassRecords;
 import quorumbook.repl.classroom.room.ClassRow;
 import quorumbook.repl.classroom.room.FeedbackFiles;
-import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.gradebook.Entry;
 import quorumbook.repl.grading.report.Stored;
+import quorumbook.repl.grading.report.SubmissionMark;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
-import quorumbook.repl.grading.run.Disagreement;
 import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Term;
 import quorumbook.repl.page.Page;
@@ -82,8 +80,10 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
     private Optional<String> lostPasses(Assignment assignment) {
         List<String> lost = scores.grades().entries().stream()
                 .flatMap(entry -> entry.of(assignment.exercises()))
-                .filter(scored -> scores.marks().getOrDefault(scored.result().attempt(), Set.of()).contains(SubmissionMark.LOST_PASS))
-.filter(scored -> !scored.is(Adjustment.Flag.OVERRIDDEN))
+                .filter(scored -> scores.marks()
+                        .getOrDefault(scored.result().attempt(), Set.of())
+                        .contains(SubmissionMark.LOST_PASS))
+                .filter(scored -> !scored.is(Adjustment.Flag.OVERRIDDEN))
                 .map(scored ->
                         scored.result().learner() + " (" + scored.result().exercise() + ")")
                 .toList();

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
@@ -49,7 +50,9 @@ class RemarksTest {
     }
 
     private static List<Intake> learners(List<String> names) {
-        return names.stream().map(name -> new Intake(name, Map.of(), List.of())).toList();
+        return names.stream()
+                .map(name -> new Intake(name, Identity.named(name), Map.of(), List.of()))
+                .toList();
     }
 
     private static List<AttemptResult> judged(List<String> names) {

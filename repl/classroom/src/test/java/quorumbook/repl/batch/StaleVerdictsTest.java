@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.intake.Handed;
+import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
@@ -62,7 +63,9 @@ class StaleVerdictsTest {
     void whoseWholeSubmissionCannotBeOpenedHasNotHandedInTheExercise() {
         StaleVerdicts marks = marks(of("ana", TREE, "1"), of("ben", TREE, ""));
         Map<String, Handed> cutOff = Map.of(TREE, new Handed.Unopened("The zip is damaged."));
-        List<Intake> now = List.of(new Intake("ana", cutOff, List.of()), new Intake("ben", cutOff, List.of()));
+        List<Intake> now = List.of(
+                new Intake("ana", Identity.named("ana"), cutOff, List.of()),
+                new Intake("ben", Identity.named("ben"), cutOff, List.of()));
 
         assertThat(marks.left(now).orElseThrow()).contains(": zookeeper/tree of ana. ");
         assertThat(marks.overtaken(now)).isEmpty();
@@ -84,7 +87,7 @@ class StaleVerdictsTest {
     private static Intake learner(String name, Map<String, String> texts) {
         Map<String, Handed> handed = new TreeMap<>();
         texts.forEach((exercise, text) -> handed.put(exercise, new Handed.Text(text, Sha256.of(text))));
-        return new Intake(name, handed, List.of());
+        return new Intake(name, Identity.named(name), handed, List.of());
     }
 
     /** Judged, or not handed in if there is no text. */

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.intake.Handed;
+import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
@@ -78,6 +79,7 @@ class WorkPlanTest {
     }
 
     private static Intake learner(String name, String text) {
-        return new Intake(name, Map.of("zookeeper/node-kinds", new Handed.Text(text, "")), List.of());
+        return new Intake(
+                name, Identity.named(name), Map.of("zookeeper/node-kinds", new Handed.Text(text, "")), List.of());
     }
 }

@@ -65,7 +65,7 @@ class ReleasedDataTest {
 
     @Test
     void theRubricGivesThePointsThatItGave() throws IOException {
-        Declared checks = new Declared(TREE.checks().stream().map(Check::id).toList(), Set.of("root-was-kept"));
+        Declared checks = new Declared(TREE.checks().stream().map(Check::id).toList(), Set.of("root-was-kept"), false);
         Rubric rubric = Rubric.read(RELEASED.resolve("rubric.yaml"), Map.of("zookeeper/tree", checks));
 
         try (Store store = grades()) {

@@ -18,6 +18,7 @@ import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.labs.cluster.config.Versions;
 import quorumbook.labs.history.HistoryFile;
 import quorumbook.labs.legacy.StoredHistories;
+import quorumbook.labs.machine.Platform;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.course.Book;
@@ -109,7 +110,7 @@ class SecondReleaseDataTest {
     void theCourseCompilesAndItsRecordingsGiveTheApprovedPages() throws IOException {
         Book book = Book.of(places(), Optional.of(copy("course")));
         // The servers of that release: a newer version rightly makes a recording stale.
-        Recordings recordings = new Recordings(new Versions("3.9.6", "4.3.1", "3.9.2"));
+        Recordings recordings = new Recordings(new Versions("3.9.6", "4.3.1", "3.9.2"), Platform.LAUNCHER + " prove");
 
         assertThat(Stream.of("shop/opening", "shop/tickets")
                         .map(LessonId::of)

@@ -1,10 +1,8 @@
 package quorumbook.repl.proof;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import quorumbook.labs.Check;
 import quorumbook.labs.Lab;
 import quorumbook.lessons.LessonId;
@@ -34,8 +32,6 @@ public record Answer(
 
     public static final String RECORDING_SUFFIX = ".recording.gz";
     public static final String PAGE_SUFFIX = ".page.txt";
-
-    private static final String NEEDS_FAULT = "// needs fault:";
 
     /** The comments that Quorumbook reads, and those with a Unicode escape, which can end a comment. */
     private static final Pattern DIRECTIVE = Pattern.compile(String.join(
@@ -78,11 +74,6 @@ public record Answer(
         return caughtBy().isPresent() && caughtBy().equals(lab.extendedCheck().map(Check::id));
     }
 
-    /** A right answer for a shorter run, which ends after the ordinary check. A wrong answer is unchanged. */
-    public Answer withoutExtended() {
-        return isRight() ? new Answer(lab, name, folder, text, portable, seed, new Expectation.Passes()) : this;
-    }
-
     /** Whether it submits the lesson's {@code run} blocks. */
     public boolean isTheLesson() {
         return text.lines().anyMatch(LESSON_LINES::equals);
@@ -93,25 +84,11 @@ public record Answer(
         return expectation instanceof Expectation.CaughtBy caught ? Optional.of(caught.check()) : Optional.empty();
     }
 
-    /** The kinds of fault without which this wrong answer would not be caught, from its {@code // needs fault:} lines. */
-    public List<String> neededFaults() {
-        return text.lines()
-                .filter(line -> line.startsWith(NEEDS_FAULT))
-                .flatMap(line -> Stream.of(line.substring(NEEDS_FAULT.length()).split(",")))
-                .map(String::strip)
-                .toList();
-    }
-
     public Path recordingFile() {
         return folder.resolve(name + RECORDING_SUFFIX);
     }
 
     public Path pageFile() {
         return folder.resolve(name + PAGE_SUFFIX);
-    }
-
-    /** The same answer with other drawn values. */
-    public Answer withSeed(long other) {
-        return new Answer(lab, name, folder, text, portable, other, expectation);
     }
 }

@@ -19,10 +19,6 @@ import quorumbook.repl.proof.ProofResult.Status;
 /** Stores live runs beside their answers, and judges them again without servers. */
 public record Recordings(Versions versions, String command) {
 
-    public Recordings(Versions versions) {
-        this(versions, Platform.LAUNCHER + " prove");
-    }
-
     /** For the built-in exercises and those of the course, if there is one. */
     public static Recordings of(Optional<CourseFolder> course) {
         return new Recordings(

@@ -39,11 +39,11 @@ class AnswerFolderTest {
         write("wrong/typo.jsh", WRONG + "// needs fault: Crash, Pause\n");
 
         assertThat(answers())
-                .extracting(Answer::name, Answer::expectation, Answer::neededFaults)
+                .extracting(Answer::name, Answer::expectation)
                 .containsExactly(
-                        tuple("answer", new Expectation.Passes(), List.of()),
-                        tuple("nothing-done", new Expectation.NoProgress(), List.of()),
-                        tuple("typo", new Expectation.CaughtBy("values-are-exact"), List.of("Crash", "Pause")));
+                        tuple("answer", new Expectation.Passes()),
+                        tuple("nothing-done", new Expectation.NoProgress()),
+                        tuple("typo", new Expectation.CaughtBy("values-are-exact")));
     }
 
     @Test

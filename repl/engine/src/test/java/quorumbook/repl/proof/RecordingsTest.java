@@ -29,6 +29,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.machine.Platform;
 import quorumbook.repl.proof.ProofResult.Status;
 
 class RecordingsTest {
@@ -82,7 +83,7 @@ class RecordingsTest {
     }
 
     private Recordings recordings(Versions versions) {
-        return new Recordings(versions);
+        return new Recordings(versions, Platform.LAUNCHER + " prove");
     }
 
     private Recordings recordings() {

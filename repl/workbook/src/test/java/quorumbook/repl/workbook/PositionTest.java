@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import quorumbook.lessons.Block;
@@ -33,7 +34,8 @@ class PositionTest {
                         default -> new Block.Prose("Text.", 1);
                     });
         }
-        return new Lesson(LessonId.of(ID), "Title", blocks, Path.of("lesson.md"));
+        return new Lesson(
+                LessonId.of(ID), "Title", blocks, Path.of("lesson.md"), Optional.empty(), List.of(), List.of());
     }
 
     private static Standing journal(String id, String... lines) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
@@ -24,7 +25,10 @@ class ReadingTest {
                             example("zk ls /a"),
                             example("zk ls /b"),
                             new Block.CheckHints("built", List.of("a hint"), 1)),
-                    Path.of("")),
+                    Path.of(""),
+                    Optional.empty(),
+                    List.of(),
+                    List.of()),
             Map.of("root", "/shop"),
             0);
 
@@ -72,7 +76,10 @@ class ReadingTest {
                         new Block.Prose("So.\n\n## Your turn\n\nBuild this:", 3),
                         figure("The goal"),
                         new Block.CheckHints("built", List.of("a hint"), 5)),
-                Path.of("tree.md"));
+                Path.of("tree.md"),
+                Optional.empty(),
+                List.of(),
+                List.of());
         Reading withFigures = new Reading(lesson, Map.of("app", "shop"), 0);
 
         assertThat(withFigures.isAtTask()).isTrue();
@@ -101,7 +108,10 @@ class ReadingTest {
                             last,
                             new Block.Details("It waits for ${root}.", 3),
                             new Block.CheckHints("built", List.of("a hint"), 4)),
-                    Path.of("b.md"));
+                    Path.of("b.md"),
+                    Optional.empty(),
+                    List.of(),
+                    List.of());
             Reading open = new Reading(lesson, Map.of("root", "/shop"), 0);
 
             assertThat(open.stepCount()).isOne();
@@ -171,7 +181,10 @@ class ReadingTest {
         List<Block> questions = List.of(
                 new Block.Predict("after-delete", "Which number?", 1),
                 new Block.Predict("after-plain", "In step 2: which number?", 2));
-        Reading lesson = new Reading(new Lesson(LessonId.of("a/b"), "B", questions, Path.of("b.md")), Map.of(), 0);
+        Reading lesson = new Reading(
+                new Lesson(LessonId.of("a/b"), "B", questions, Path.of("b.md"), Optional.empty(), List.of(), List.of()),
+                Map.of(),
+                0);
 
         assertThat(lesson.offered(question -> false)).contains("/predict after-delete ");
         assertThat(lesson.offered("after-delete"::equals)).contains("/next");

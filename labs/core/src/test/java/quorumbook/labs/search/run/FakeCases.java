@@ -181,7 +181,7 @@ final class FakeCases implements CaseExecutor, SearchLog, SearchListener {
                 drawn(plan),
                 IntStream.rangeClosed(1, 2 + plan.injections().size())
                         .mapToObj(occurrence -> new Point("client", "read", occurrence))
-                        .map(point -> new Visit(point, List.of(new Injection(point, 0, 3))))
+                        .map(point -> new Visit(point, List.of(new Injection(point, 0, 3)), Visit.Kind.PLAIN))
                         .toList());
     }
 

@@ -1,8 +1,7 @@
 package quorumbook.labs.zookeeper.naming;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.ZooKeeper;
+
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +9,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooKeeper;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
@@ -86,7 +87,10 @@ final class Directory {
         ZooKeeper client = run.bench().zooKeeper();
         try {
             List<String> children = client.getChildren(service, false);
-            return !children.isEmpty() && Arrays.equals(client.getData(service + "/" + children.get(0), false, null), address(instance).getBytes(UTF_8));
+            return !children.isEmpty()
+                    && Arrays.equals(
+                            client.getData(service + "/" + children.get(0), false, null),
+                            address(instance).getBytes(UTF_8));
         } catch (KeeperException.NoNodeException | KeeperException.NoAuthException e) {
             // The program has removed or protected its entry, and lookup shows whether that matters.
             return false;

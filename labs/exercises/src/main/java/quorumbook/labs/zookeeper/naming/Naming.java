@@ -1,9 +1,9 @@
 package quorumbook.labs.zookeeper.naming;
 
-import java.util.List;
 import static quorumbook.labs.kit.Disturbance.lostReply;
 import static quorumbook.labs.kit.Disturbance.lostRequest;
 
+import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.kit.Case;

@@ -82,12 +82,11 @@ public enum Kit {
                 .toList();
     }
 
-    /** Writes all of it, over what is there; a link is replaced, not followed. Returns the files, what to read first last. */
-    public List<Path> write(Path folder) throws IOException {
-        return write(folder, List.of());
-    }
-
-    /** The same, with these exercises in the configuration unless the list is empty. */
+    /**
+     * Writes all files over those that exist; a link is replaced, not followed. Returns them, with the one to read first at the end.
+     *
+     * @param exercises go into the configuration unless the list is empty
+     */
     public List<Path> write(Path folder, List<String> exercises) throws IOException {
         List<Path> files = new ArrayList<>();
         for (Part part : parts) {

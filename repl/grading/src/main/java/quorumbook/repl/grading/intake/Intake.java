@@ -34,10 +34,6 @@ public record Intake(
         this(learner, identity, exercises, remarks, List.of());
     }
 
-    public Intake(String learner, Map<String, Handed> exercises, List<String> remarks) {
-        this(learner, Identity.named(learner), exercises, remarks);
-    }
-
     /**
      * Searches these files, folders and archives. Never throws for what is in them, and follows no link.
      *

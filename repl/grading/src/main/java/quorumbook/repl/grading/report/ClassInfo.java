@@ -21,10 +21,6 @@ public record ClassInfo(
         List<Total> assignments,
         Map<String, Set<SubmissionMark>> marks) {
 
-    public ClassInfo(List<String> order, Set<String> assigned, Map<String, String> names, List<String> remarks) {
-        this(order, assigned, names, remarks, List.of(), Map.of());
-    }
-
     public ClassInfo {
         order = List.copyOf(order);
         assigned = Set.copyOf(assigned);

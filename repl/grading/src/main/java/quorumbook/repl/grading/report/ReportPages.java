@@ -10,11 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import quorumbook.labs.catalogue.Catalogue;
-import quorumbook.labs.history.History;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.rubric.Scored;
@@ -29,39 +25,6 @@ public final class ReportPages {
     public static final String LEARNERS = "learners";
 
     private ReportPages() {}
-
-    /**
-     * Exercises come in the order of the catalogue.
-     *
-     * @see #write(Path, List, Function, Optional, List)
-     */
-    public static List<Path> write(
-            Path out,
-            List<Scored> results,
-            Function<AttemptResult, Optional<History>> histories,
-            Optional<KnownMistakes> known)
-            throws IOException {
-        List<String> order =
-                Catalogue.labs().stream().map(lab -> lab.id().toString()).toList();
-        return write(out, results, histories, known, order);
-    }
-
-    /** Every exercise has a column, learners are shown by their keys, and no code is shown. */
-    public static List<Path> write(
-            Path out,
-            List<Scored> results,
-            Function<AttemptResult, Optional<History>> histories,
-            Optional<KnownMistakes> known,
-            List<String> order)
-            throws IOException {
-        Set<String> all = results.stream().map(each -> each.result().exercise()).collect(Collectors.toSet());
-        return write(
-                out,
-                results,
-                new ClassInfo(order, all, Map.of(), List.of()),
-                result -> new Stored(histories.apply(result), Optional.empty()),
-                known);
-    }
 
     /**
      * Writes all pages anew, each at once, and none of anybody else's: a page is either the old or the new one.

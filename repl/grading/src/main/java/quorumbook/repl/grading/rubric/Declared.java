@@ -25,10 +25,6 @@ public record Declared(List<String> checks, Set<String> safety, boolean hasExten
         }
     }
 
-    public Declared(List<String> checks, Set<String> safety) {
-        this(checks, safety, false);
-    }
-
     public static Declared of(Lab lab) {
         List<Check> checks = lab.checks();
         return new Declared(

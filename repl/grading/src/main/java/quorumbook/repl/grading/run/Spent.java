@@ -43,10 +43,6 @@ public record Spent(Map<Stage, Duration> times) {
         return times.getOrDefault(stage, Duration.ZERO);
     }
 
-    public Duration total() {
-        return times.values().stream().reduce(Duration.ZERO, Duration::plus);
-    }
-
     /** As it is shown: {@code starting servers 1.2 s, the submission 0.4 s}. */
     @Override
     public String toString() {

@@ -34,8 +34,8 @@ class ClassroomStepTest {
 
     @BeforeEach
     void layOut() throws IOException {
-        Kit.GITHUB_CLASSROOM.write(root.resolve("submission"));
-        Kit.CI.write(root.resolve("course"));
+        Kit.GITHUB_CLASSROOM.write(root.resolve("submission"), List.of());
+        Kit.CI.write(root.resolve("course"), List.of());
         grader = Pretended.in(root, root.resolve("quorumbook"));
     }
 

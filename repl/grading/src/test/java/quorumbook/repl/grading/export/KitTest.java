@@ -24,7 +24,7 @@ class KitTest {
     @ParameterizedTest
     @EnumSource
     void isWholeAndSaysWhatToReadNext(Kit kit) throws IOException {
-        List<Path> written = kit.write(folder);
+        List<Path> written = kit.write(folder, List.of());
 
         assertThat(written).allSatisfy(file -> assertThat(file).isNotEmptyFile());
         assertThat(written.get(written.size() - 1).toString()).endsWith(".md");
@@ -34,7 +34,7 @@ class KitTest {
     @ParameterizedTest
     @EnumSource
     void filesAreOfTheirKind(Kit kit) throws IOException {
-        for (Path file : kit.write(folder)) {
+        for (Path file : kit.write(folder, List.of())) {
             String text = Files.readString(file);
             if (file.toString().endsWith(".yml")) {
                 assertThat(new Load(LoadSettings.builder().build()).loadFromString(text))
@@ -51,7 +51,7 @@ class KitTest {
     @EnumSource
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "has no sh")
     void scriptsAreWhatAnyShellReads(Kit kit) throws Exception {
-        for (Path file : scripts(kit.write(folder))) {
+        for (Path file : scripts(kit.write(folder, List.of()))) {
             assertThat(file).isExecutable();
             Process check = new ProcessBuilder("sh", "-n", file.toString())
                     .redirectErrorStream(true)
@@ -68,7 +68,7 @@ class KitTest {
         Files.createSymbolicLink(folder.resolve("setup.sh"), elsewhere);
 
         assertThat(Kit.GRADESCOPE.presentIn(folder)).containsExactly(folder.resolve("setup.sh"));
-        Kit.GRADESCOPE.write(folder);
+        Kit.GRADESCOPE.write(folder, List.of());
 
         assertThat(elsewhere).hasContent("precious");
         assertThat(folder.resolve("setup.sh")).isRegularFile();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,7 @@ class RunAutograderTest {
 
     @BeforeEach
     void layOut() throws IOException {
-        Kit.GRADESCOPE.write(root.resolve("source"));
+        Kit.GRADESCOPE.write(root.resolve("source"), List.of());
         grader = Pretended.in(root, root.resolve("source").resolve("quorumbook"));
         Files.createDirectory(root.resolve("submission"));
     }

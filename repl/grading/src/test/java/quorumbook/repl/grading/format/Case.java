@@ -90,8 +90,8 @@ public enum Case {
     private static final String MARKED = "<script>alert('x')</script> & &amp; ]]> <![CDATA[ <!-- -->\n"
             + "<failure message=\"none\"/></testcase> **bold** [link](http://x) \"quoted\", \\ backslash";
 
-    private static final Rubric RUBRIC = Rubric.plain(
-            Map.of("zookeeper/tree", new Declared(List.of("root-was-kept", "app-is-there"), Set.of("root-was-kept"))));
+    private static final Rubric RUBRIC = Rubric.plain(Map.of(
+            "zookeeper/tree", new Declared(List.of("root-was-kept", "app-is-there"), Set.of("root-was-kept"), false)));
 
     @SuppressWarnings("ImmutableEnumChecker") // made with List.of
     private final List<AttemptResult> results;

@@ -123,7 +123,7 @@ class GradescopeTest {
                       topic-is-there: {shares: 1, safety: true, cap: 0.25}
                 """);
         Rubric capped = Rubric.read(
-                rubric, Map.of("kafka/acks", new Declared(List.of("topic-is-there", "nothing-lost"), Set.of())));
+                rubric, Map.of("kafka/acks", new Declared(List.of("topic-is-there", "nothing-lost"), Set.of(), false)));
 
         Written written = Written.by(
                 "gradescope",

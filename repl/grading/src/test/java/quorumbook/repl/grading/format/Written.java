@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import quorumbook.repl.grading.report.ReportPages;
+import quorumbook.repl.grading.report.Handmade;
 import quorumbook.repl.grading.rubric.Scored;
 
 /** What a format wrote, read back from its files. */
@@ -26,7 +26,7 @@ record Written(Map<String, String> files) {
     static Written by(String format, Path folder, List<Scored> results) throws IOException {
         Map<String, String> files = new TreeMap<>();
         List<Path> written = format.equals(PAGES)
-                ? ReportPages.write(folder, results, each -> Optional.empty(), Optional.empty())
+                ? Handmade.writePages(folder, results, each -> Optional.empty(), Optional.empty())
                 : Formats.named(format).orElseThrow().write(folder, results);
         for (Path file : written) {
             // Strict: bytes that are no UTF-8 are refused.

@@ -1,13 +1,20 @@
 package quorumbook.repl.grading.report;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import quorumbook.labs.catalogue.Catalogue;
+import quorumbook.labs.history.History;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
 import quorumbook.repl.grading.result.CheckResult;
@@ -146,5 +153,20 @@ public final class Handmade {
     Handmade withShares() {
         checks.replaceAll(check -> check.withShares(Optional.of(1)));
         return this;
+    }
+
+    /** Every exercise has a column, learners are shown by their keys, and no code is shown. */
+    public static List<Path> writePages(
+            Path out,
+            List<Scored> results,
+            Function<AttemptResult, Optional<History>> histories,
+            Optional<KnownMistakes> known)
+            throws IOException {
+        List<String> order =
+                Catalogue.labs().stream().map(lab -> lab.id().toString()).toList();
+        Set<String> all = results.stream().map(each -> each.result().exercise()).collect(Collectors.toSet());
+        ClassInfo info = new ClassInfo(order, all, Map.of(), List.of(), List.of(), Map.of());
+        return ReportPages.write(
+                out, results, info, result -> new Stored(histories.apply(result), Optional.empty()), known);
     }
 }

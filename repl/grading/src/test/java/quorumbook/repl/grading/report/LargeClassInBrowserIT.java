@@ -57,7 +57,7 @@ class LargeClassInBrowserIT {
         ReportPages.write(
                 OUT,
                 Handmade.scored(results.toArray(AttemptResult[]::new)),
-                new ClassInfo(EXERCISES, Set.copyOf(EXERCISES), names, remarks),
+                new ClassInfo(EXERCISES, Set.copyOf(EXERCISES), names, remarks, List.of(), Map.of()),
                 result -> result.learner().equals("learner-0")
                         ? new Stored(Optional.of(story().history()), Optional.of(CODE))
                         : Stored.NOTHING,

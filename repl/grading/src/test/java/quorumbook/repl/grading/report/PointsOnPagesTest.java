@@ -21,8 +21,8 @@ class PointsOnPagesTest {
     private static final String TREE = "zookeeper/tree";
     private static final String LOCK = "zookeeper/lock";
     private static final Map<String, Declared> CHECKS = Map.of(
-            TREE, new Declared(List.of("root-was-kept", "one", "two"), Set.of("root-was-kept")),
-            LOCK, new Declared(List.of("one", "two", "three"), Set.of()));
+            TREE, new Declared(List.of("root-was-kept", "one", "two"), Set.of("root-was-kept"), false),
+            LOCK, new Declared(List.of("one", "two", "three"), Set.of(), false));
     private static final String RUBRIC = """
             exercises:
               zookeeper/tree:
@@ -89,7 +89,7 @@ class PointsOnPagesTest {
     }
 
     private List<String> pages(Rubric rubric, AttemptResult... results) throws IOException {
-        List<Path> files = ReportPages.write(
+        List<Path> files = Handmade.writePages(
                 out, Stream.of(results).map(rubric::scored).toList(), each -> Optional.empty(), Optional.empty());
         return List.of(Files.readString(files.get(0)), Files.readString(files.get(1)));
     }

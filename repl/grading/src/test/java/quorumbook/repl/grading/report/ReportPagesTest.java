@@ -63,7 +63,7 @@ class ReportPagesTest {
                     Handmade.scored(new Handmade("ada", TREE)
                             .trouble(Blame.NOBODY, new String(reason))
                             .done()),
-                    new ClassInfo(List.of(), Set.of(TREE), Map.of(), List.of()),
+                    new ClassInfo(List.of(), Set.of(TREE), Map.of(), List.of(), List.of(), Map.of()),
                     each -> new Stored(
                             Optional.empty(), Optional.empty(), Map.of(), stored -> reason, Optional.empty()),
                     Optional.empty());
@@ -118,7 +118,7 @@ class ReportPagesTest {
         List<Path> files = ReportPages.write(
                 out,
                 Handmade.scored(new Handmade("ada", TREE).pass("one").done()),
-                new ClassInfo(List.of(), Set.of(TREE), Map.of("ada", text), List.of(text)),
+                new ClassInfo(List.of(), Set.of(TREE), Map.of("ada", text), List.of(text), List.of(), Map.of()),
                 each -> new Stored(Optional.empty(), Optional.of(text)),
                 Optional.empty());
 
@@ -171,7 +171,7 @@ class ReportPagesTest {
         AttemptResult other = new Handmade("ada", "zookeeper/lock")
                 .fail("one", "x", "y", 0, 2, 99)
                 .done();
-        List<Path> files = ReportPages.write(
+        List<Path> files = Handmade.writePages(
                 out, Handmade.scored(one, other), each -> Optional.of(story.history()), Optional.empty());
 
         Document page = parsed(files.get(1));
@@ -189,7 +189,7 @@ class ReportPagesTest {
         IntStream.range(0, 2_000).forEach(each -> story.after(1).typed("zk ls /" + each));
         AttemptResult result =
                 new Handmade("ada", TREE).fail("one", "x", "y", 1).done();
-        Path page = ReportPages.write(
+        Path page = Handmade.writePages(
                         out, Handmade.scored(result), each -> Optional.of(story.history()), Optional.empty())
                 .get(1);
 
@@ -231,7 +231,7 @@ class ReportPagesTest {
                 .printed(text)
                 .sandbox(text)
                 .done();
-        List<Path> files = ReportPages.write(
+        List<Path> files = Handmade.writePages(
                 out,
                 Handmade.scored(result),
                 each -> Optional.of(new Story().typed(text).history()),
@@ -314,7 +314,7 @@ class ReportPagesTest {
     @Test
     void thePageOfALearnerDoesNotNameAWrongAnswerNorAnotherLearner() throws Exception {
         Path bundle = KnownMistakesTest.bundle(out.resolve("answers"));
-        List<Path> files = ReportPages.write(
+        List<Path> files = Handmade.writePages(
                 out,
                 Handmade.scored(
                         KnownMistakesTest.likeOneReplica("ada"),
@@ -336,7 +336,7 @@ class ReportPagesTest {
     }
 
     private List<Path> write(AttemptResult... results) throws IOException {
-        return ReportPages.write(out, Handmade.scored(results), each -> Optional.empty(), Optional.empty());
+        return Handmade.writePages(out, Handmade.scored(results), each -> Optional.empty(), Optional.empty());
     }
 
     private static Document parsed(Path file) throws Exception {

@@ -77,7 +77,7 @@ class ExtendedRubricTest {
 
     @Test
     void aCoursesOrdinaryCheckOfThatNameKeepsItsPoints() {
-        Rubric rubric = Rubric.plain(Map.of(LOCK, new Declared(List.of("held", "extended"), Set.of())));
+        Rubric rubric = Rubric.plain(Map.of(LOCK, new Declared(List.of("held", "extended"), Set.of(), false)));
 
         assertPoints(rubric.scored(solvedWith(Outcome.FAIL)), "5", "0");
     }
@@ -98,7 +98,7 @@ class ExtendedRubricTest {
                         LOCK,
                         new Declared(List.of("held"), Set.of(), true),
                         "zookeeper/tree",
-                        new Declared(List.of("app"), Set.of())));
+                        new Declared(List.of("app"), Set.of(), false)));
     }
 
     @Test

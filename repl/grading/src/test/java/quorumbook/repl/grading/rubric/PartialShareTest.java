@@ -23,7 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 class PartialShareTest {
     private static final String EXERCISE = "zookeeper/tree";
     private static final Map<String, Declared> COURSE =
-            Map.of(EXERCISE, new Declared(List.of("runs", "steps", "table"), Set.of("runs")));
+            Map.of(EXERCISE, new Declared(List.of("runs", "steps", "table"), Set.of("runs"), false));
     private static final Rubric PLAIN = Rubric.plain(COURSE);
 
     @TempDir

@@ -19,9 +19,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RubricFileTest {
     private static final Map<String, Declared> KNOWN = Map.of(
-            "zookeeper/tree", new Declared(List.of("app"), Set.of()),
-            "zookeeper/lock", new Declared(List.of("one-holder", "released"), Set.of()),
-            "kafka/acks", new Declared(List.of("kept", "sent"), Set.of("kept")));
+            "zookeeper/tree", new Declared(List.of("app"), Set.of(), false),
+            "zookeeper/lock", new Declared(List.of("one-holder", "released"), Set.of(), false),
+            "kafka/acks", new Declared(List.of("kept", "sent"), Set.of("kept"), false));
 
     @TempDir
     private Path folder = Path.of("");

@@ -20,7 +20,7 @@ import quorumbook.repl.grading.result.Outcome;
 
 class RubricTest {
     private static final Rubric PLAIN = Rubric.plain(Map.of());
-    private static final Declared LOCK = new Declared(List.of("kept", "a", "b"), Set.of("kept"));
+    private static final Declared LOCK = new Declared(List.of("kept", "a", "b"), Set.of("kept"), false);
     private static final Rubric WITH_SAFETY = Rubric.plain(Map.of("zookeeper/lock", LOCK));
 
     @Test
@@ -53,7 +53,7 @@ class RubricTest {
 
     @Test
     void anExerciseOfNothingButSafetyIsNone() {
-        assertThatThrownBy(() -> new Declared(List.of("kept"), Set.of("kept")))
+        assertThatThrownBy(() -> new Declared(List.of("kept"), Set.of("kept"), false))
                 .hasMessageContaining("not all are about safety");
     }
 

@@ -15,18 +15,17 @@ class SpentTest {
                 .and(Stage.SUBMISSION, Duration.ofMillis(100));
 
         assertThat(one.and(other)).hasToString("starting servers 1.2 s, the submission 0.5 s");
-        assertThat(one.and(other).total()).isEqualTo(Duration.ofMillis(1700));
     }
 
     @Test
     void movesAPartFromOneStageToAnother() {
         Laps laps = new Laps();
         laps.lap(Stage.SUBMISSION);
-        Duration before = laps.spent().total();
+        Duration before = laps.spent().times().get(Stage.SUBMISSION);
 
         laps.move(before, Stage.SUBMISSION, Stage.JVM);
 
         assertThat(laps.spent().times()).containsOnlyKeys(Stage.JVM);
-        assertThat(laps.spent().total()).isEqualTo(before);
+        assertThat(laps.spent().times()).containsEntry(Stage.JVM, before);
     }
 }

@@ -99,7 +99,9 @@ public final class HandInLines {
 
     /** @param all the inputs of the whole hand-in, where a case label may need a constant that these inputs declare */
     public static List<String> withGivenNames(List<String> typed, Map<String, String> given, List<String> all) {
-        RequiredConstants constants = RequiredConstants.of(all.stream().filter(input -> Language.of(input) == Language.JAVA).toList());
+        RequiredConstants constants = RequiredConstants.of(all.stream()
+                .filter(input -> Language.of(input) == Language.JAVA)
+                .toList());
         Map<String, String> names = new LinkedHashMap<>();
         given.entrySet().stream()
                 .filter(entry -> entry.getValue().length() >= SHORTEST)

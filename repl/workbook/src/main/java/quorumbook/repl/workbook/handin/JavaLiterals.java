@@ -48,12 +48,13 @@ final class JavaLiterals {
         for (JavaScanner.Region region : JavaScanner.regions(java)) {
             String text = region.in(java);
             boolean mayChange = region.isClosed() && !constant.get(region.start());
-            general.append(switch (region.kind()) {
-                case CODE -> code(region, java, constant);
-                case STRING -> mayChange ? expression(text) : text;
-                case TEXT_BLOCK -> mayChange ? formatted(text) : text;
-                case COMMENT, CHARACTER -> text;
-            });
+            general.append(
+                    switch (region.kind()) {
+                        case CODE -> code(region, java, constant);
+                        case STRING -> mayChange ? expression(text) : text;
+                        case TEXT_BLOCK -> mayChange ? formatted(text) : text;
+                        case COMMENT, CHARACTER -> text;
+                    });
         }
         return general.toString();
     }

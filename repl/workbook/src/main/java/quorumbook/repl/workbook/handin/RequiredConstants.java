@@ -17,7 +17,8 @@ import quorumbook.repl.input.JavaWords;
  * @param names those that occur in such places
  */
 record RequiredConstants(Set<String> names) {
-    private static final Pattern LABEL_OR_ANNOTATION = Pattern.compile("\\bcase\\b[^:>]*+[:>]|@[\\w.]+\\s*\\([^)]*+\\)");
+    private static final Pattern LABEL_OR_ANNOTATION =
+            Pattern.compile("\\bcase\\b[^:>]*+[:>]|@[\\w.]+\\s*\\([^)]*+\\)");
     private static final Pattern FINAL_DECLARATION = Pattern.compile("\\bfinal\\s[^;(){}=]*+=[^;]*+");
     private static final Pattern DECLARATOR = Pattern.compile("(\\p{javaJavaIdentifierPart}++)\\s*=[^,]*+");
 
@@ -26,7 +27,9 @@ record RequiredConstants(Set<String> names) {
         Set<String> names = new HashSet<>();
         boolean hasGrown = true;
         while (hasGrown) {
-            hasGrown = names.addAll(places(code, names).flatMap(place -> new JavaWords(place.group()).names()).toList());
+            hasGrown = names.addAll(places(code, names)
+                    .flatMap(place -> new JavaWords(place.group()).names())
+                    .toList());
         }
         return new RequiredConstants(names);
     }
@@ -38,8 +41,13 @@ record RequiredConstants(Set<String> names) {
     }
 
     private static Stream<MatchResult> places(String code, Set<String> names) {
-        Stream<MatchResult> variables = FINAL_DECLARATION.matcher(code).results()
-                .flatMap(declaration -> DECLARATOR.matcher(code).region(declaration.start(), declaration.end()).results())
+        Stream<MatchResult> variables = FINAL_DECLARATION
+                .matcher(code)
+                .results()
+                .flatMap(declaration -> DECLARATOR
+                        .matcher(code)
+                        .region(declaration.start(), declaration.end())
+                        .results())
                 .filter(variable -> names.contains(variable.group(1)));
         return Stream.concat(LABEL_OR_ANNOTATION.matcher(code).results(), variables);
     }
@@ -47,7 +55,8 @@ record RequiredConstants(Set<String> names) {
     /** Spaces replace the literals and comments, so that positions stay. */
     private static String code(String java) {
         return JavaScanner.regions(java).stream()
-                .map(each -> each.kind() == JavaScanner.Kind.CODE ? each.in(java) : " ".repeat(each.end() - each.start()))
+                .map(each ->
+                        each.kind() == JavaScanner.Kind.CODE ? each.in(java) : " ".repeat(each.end() - each.start()))
                 .collect(Collectors.joining());
     }
 }

@@ -149,7 +149,8 @@ class HandInLinesTest {
         List<String> lines = kept(new Typed("f(\"\"\"\n  localhost:10019\\t5%\n  red-77\"\"\")"));
 
         assertThat(HandInLines.withGivenNames(lines, GIVEN))
-                .containsExactly("f(\"\"\"\n  %%s\\t5%%%%\n  %s\"\"\".formatted(given(\"apple\")).formatted(bootstrapServers()))");
+                .containsExactly(
+                        "f(\"\"\"\n  %%s\\t5%%%%\n  %s\"\"\".formatted(given(\"apple\")).formatted(bootstrapServers()))");
     }
 
     @Test

@@ -60,10 +60,6 @@ final class ZkSession implements AutoCloseable {
         return !closed && client.getState().isAlive();
     }
 
-    boolean isConnected() {
-        return isAlive() && client.getState().isConnected();
-    }
-
     /** Tells whether a server gave this session an id within that time. */
     boolean awaitConnected(Duration longest) throws InterruptedException {
         return connected.await(longest.toMillis(), TimeUnit.MILLISECONDS) && isAlive();
