@@ -3,7 +3,7 @@ package quorumbook.labs;
 /**
  * What a check earns although it has not passed: {@code right / of} of its share.
  *
- * @param open whether trouble of the machine kept the grader from deciding the rest
+ * @param open whether trouble of the machine or a mistake in the exercise kept the grader from deciding the rest
  */
 public record PartialShare(int right, int of, boolean open) {
     public PartialShare {

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -35,9 +36,15 @@ class ReportInBrowserIT {
         ReportPages.write(
                 out,
                 Handmade.scored(MadeUpClass.results().toArray(AttemptResult[]::new)),
-                MadeUpClass::history,
-                Optional.of(KnownMistakes.in(KnownMistakesTest.bundle(folder.resolve("answers")))),
-                MadeUpClass.EXERCISES);
+                new ClassInfo(
+                        MadeUpClass.EXERCISES,
+                        Set.copyOf(MadeUpClass.EXERCISES),
+                        Map.of(),
+                        List.of(),
+                        List.of(),
+                        Map.of()),
+                result -> new Stored(MadeUpClass.history(result), Optional.empty()),
+                Optional.of(KnownMistakes.in(KnownMistakesTest.bundle(folder.resolve("answers")))));
     }
 
     @AfterAll
