@@ -49,6 +49,12 @@ class ReleasedHistoriesTest {
         return tests("23eb7738");
     }
 
+    /** Like the one before, this archive has only the new histories. */
+    @TestFactory
+    Stream<DynamicTest> everyCheckJudgesAHistoryOfTheEighthReleaseAsItDid() throws IOException {
+        return tests("1aa6a30c");
+    }
+
     private static Stream<DynamicTest> tests(String release) throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
         try (ZipFile zip = new ZipFile(Answers.FOLDER
