@@ -134,7 +134,10 @@ final class CheckCli implements Callable<Integer> {
         submission.remarks().forEach(remark -> screen.stream(Screen.Stream.ERR, Message.of("{0}\n", remark)));
         try (Program program = Program.begin(folders, runtime.choice())) {
             program.sweep(screen);
-            program.pullImages(book.lab(id).stream(), screen);
+            book.lab(id)
+                    .ifPresent(
+                            lab -> program.chosen().backend().pullRequired(lab.cluster(), lab.demands(), screen::busy));
+            screen.idle();
             return judged(
                     program, book, id, SolutionFiles.submission(file.orElse(Path.of("-")), submission.text()), screen);
         }
