@@ -9,6 +9,7 @@ import quorumbook.labs.PartialShare;
 import quorumbook.labs.Report;
 import quorumbook.labs.ScoringRun;
 import quorumbook.labs.Verdict;
+import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.RequiredMethods;
@@ -52,5 +53,16 @@ final class RecordedPoints {
             earned += each.verdict() instanceof Verdict.Pass ? shares : (double) shares * part.right() / part.of();
         }
         return 10 * earned / lab.checks().stream().mapToInt(run::shares).sum();
+    }
+
+    static History withAnswer(History history, String question, String answer) {
+        return new History(
+                history.given(),
+                history.events().stream()
+                        .map(event -> event instanceof Event.Predicted old
+                                        && old.question().equals(question)
+                                ? new Event.Predicted(old.at(), question, answer, old.situation())
+                                : event)
+                        .toList());
     }
 }

@@ -22,22 +22,22 @@ import quorumbook.repl.classroom.protocol.SafeText;
 import quorumbook.repl.classroom.room.ClassRecords;
 import quorumbook.repl.classroom.room.ClassRow;
 import quorumbook.repl.classroom.room.FeedbackFiles;
-import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.gradebook.Entry;
 import quorumbook.repl.grading.report.Stored;
+import quorumbook.repl.grading.report.SubmissionMark;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
-import quorumbook.repl.grading.run.Disagreement;
 import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Term;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
 /** Gives a classroom the grades that its learners may see. */
-public record GradeRelease(ClassRecords classroom, ClassGrades grades, StoredAttempts attempts) {
+public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAttempts attempts) {
     /** Keeps a whole term's feedback within the size of one response. */
     private static final int LONGEST_TEXT = 500;
 
@@ -76,10 +76,14 @@ public record GradeRelease(ClassRecords classroom, ClassGrades grades, StoredAtt
         return page.done();
     }
 
+    /** Only a warning: a learner can write that claim, and must not be able to delay the grades of the class. */
     private Optional<String> lostPasses(Assignment assignment) {
-        List<String> lost = grades.entries().stream()
+        List<String> lost = scores.grades().entries().stream()
                 .flatMap(entry -> entry.of(assignment.exercises()))
-                .filter(scored -> scored.adjustment().notes().contains(Sentence.of(Disagreement.LOST_PASS.note())))
+                .filter(scored -> scores.marks()
+                        .getOrDefault(scored.result().attempt(), Set.of())
+                        .contains(SubmissionMark.LOST_PASS))
+                .filter(scored -> !scored.is(Adjustment.Flag.OVERRIDDEN))
                 .map(scored ->
                         scored.result().learner() + " (" + scored.result().exercise() + ")")
                 .toList();
@@ -102,7 +106,7 @@ public record GradeRelease(ClassRecords classroom, ClassGrades grades, StoredAtt
 
     private Map<ClassRow, Entry> recipients(Consumer<String> withheld) throws IOException {
         Map<String, Entry> entries = new HashMap<>();
-        grades.entries().forEach(entry -> entry.person().keys().forEach(key -> entries.put(key, entry)));
+        scores.grades().entries().forEach(entry -> entry.person().keys().forEach(key -> entries.put(key, entry)));
         Map<ClassRow, Entry> recipients = new LinkedHashMap<>();
         for (ClassRow row : classroom.rows()) {
             String key = classroom.keys(row).stream().findFirst().orElse("");

@@ -1,11 +1,16 @@
 package quorumbook.labs.zookeeper.naming;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooKeeper;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
@@ -76,6 +81,20 @@ final class Directory {
                         owner,
                         instance.name(),
                         Typos.visible(id)));
+    }
+
+    boolean isListedFirst(Worker instance) throws Exception {
+        ZooKeeper client = run.bench().zooKeeper();
+        try {
+            List<String> children = client.getChildren(service, false);
+            return !children.isEmpty()
+                    && Arrays.equals(
+                            client.getData(service + "/" + children.get(0), false, null),
+                            address(instance).getBytes(UTF_8));
+        } catch (KeeperException.NoNodeException | KeeperException.NoAuthException e) {
+            // The program has removed or protected its entry, and lookup shows whether that matters.
+            return false;
+        }
     }
 
     void crash(Worker instance) throws Exception {
