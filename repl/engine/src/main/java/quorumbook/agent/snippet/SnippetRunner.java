@@ -81,7 +81,8 @@ public final class SnippetRunner {
         Map<Field, Object> variables = loader.variables(current::contains);
         end(ended, variables);
         List<String> lost = SnippetLoader.namesOfVariables(variables, value -> isOwnedBy(ended, value));
-        loader = loader.withOnly(Set.copyOf(kept));
+        loader.clearVariablesOf(ended);
+loader = loader.withOnly(Set.copyOf(kept));
         return Payload.of(ReplyType.VALUE, String.join(" ", lost));
     }
 

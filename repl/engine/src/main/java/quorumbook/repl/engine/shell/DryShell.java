@@ -78,7 +78,8 @@ final class DryShell implements AutoCloseable {
         loadImports(inputs);
         List<Step> imports = List.copyOf(steps);
         beginProgram();
-        shell.declareProgram(draft);
+        shell.state().ifPresent(SessionState::retireClasses);
+shell.declareProgram(draft);
         for (String input : inputs) {
             imports.stream()
                     .filter(each -> each.input().equals(input))

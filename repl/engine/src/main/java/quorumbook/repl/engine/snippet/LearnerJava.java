@@ -120,7 +120,8 @@ public final class LearnerJava implements AutoCloseable {
             Optional<Result> lostValues = shell.state().flatMap(state -> state.noteOnLostValues(source));
             Evaluation evaluation = new Evaluation(Stream.concat(evaluateAll(source, run).stream(), lostValues.stream())
                     .toList());
-            mayHaveCompileErrors |= !evaluation.isFullyCompiled();
+            shell.state().flatMap(SessionState::noteOnImports).ifPresent(jvm.output()::event);
+mayHaveCompileErrors |= !evaluation.isFullyCompiled();
             return evaluation;
         });
     }

@@ -99,7 +99,8 @@ final class ShuffledMembersIT {
                     "inbox.join()",
                     "static final java.util.concurrent.CompletableFuture<String> inbox = new java.util.concurrent.CompletableFuture<>();",
                     "Object started = java.util.concurrent.CompletableFuture.runAsync(this::deliver);",
-                    "void deliver() { inbox.complete(\"mail\"); }"),
+                    // Members on one line count as one, so this one has its own.
+"\nvoid deliver() { inbox.complete(\"mail\"); }\n"),
             List.of("blank", "final String blank;", "{ this.blank = \"b\" + note(\"blank\"); }"));
 
     private static final List<String> SEPARATORS =

@@ -39,16 +39,17 @@ public record ProgramSubmission(
                 .filter(each ->
                         inputs.contains(each.text()) && !typed.contains(each) && !usesCluster(List.of(each), code))
                 .toList();
-        // A hand-in that was opened again has an outdated header.
+        List<String> everything = Stream.of(code.inputs(), helpers, typed).flatMap(List::stream).map(ParsedInput::text).toList();
+// A hand-in that was opened again has an outdated header.
         String body = Submission.withoutHeader(
                 program.starter().lesson().toString(),
                 code.map(each -> written(
                                 each,
                                 program.layout(code).actions().contains(each)
                                         && !warned.contains(each)
-                                        && !isInitializer(each, code)))
+                                        && !isInitializer(each, code), everything))
                         .text());
-        String all = new SubmittedProgram(body, InputReader.write(general(helpers)), InputReader.write(general(typed)))
+        String all = new SubmittedProgram(body, InputReader.write(general(helpers, everything)), InputReader.write(general(typed, everything)))
                 .text();
         String free = "//\n//\n";
         return all.startsWith(free) ? header + all.substring(free.length()) : all + "\n" + header;
@@ -61,18 +62,18 @@ public record ProgramSubmission(
     }
 
     /** An action that has run becomes a comment. It is among the typed inputs, in the order in which it ran. */
-    private String written(ParsedInput input, boolean isAction) {
+    private String written(ParsedInput input, boolean isAction, List<String> everything) {
         boolean hasRun = session.typed().all().stream()
                 .anyMatch(typed ->
                         typed.text().equals(input.text()) || typed.text().startsWith(input.text() + " //"));
         return hasRun && isAction
                 ? input.text().replaceAll("(?m)^", "// ")
-                : general(List.of(input)).get(0);
+                : general(List.of(input), everything).get(0);
     }
 
-    private List<String> general(List<ParsedInput> inputs) {
+    private List<String> general(List<ParsedInput> inputs, List<String> everything) {
         return HandInLines.withGivenNames(
-                ParsedInput.texts(inputs), session.given().values());
+                ParsedInput.texts(inputs), session.given().values(), everything);
     }
 
     /**

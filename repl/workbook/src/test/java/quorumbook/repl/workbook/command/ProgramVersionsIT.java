@@ -84,11 +84,13 @@ class ProgramVersionsIT extends AtThePrompt {
                 "P q = new P(1)\nvar r = List.of(new P(2))\nRunnable j = job()\nRunnable k = () -> follow(\"\")\nString text = q.toString()\nlong id = zk.getSessionId()");
 
         assertThat(type("class Box { int size = 4; }")).contains("was replaced: j, k, q, r.");
-        assertThat(type("import java.text.*;\ntext + box.size + (id == zk.getSessionId())"))
-                .as(screen::text)
+        assertThat(type("text + box.size + (id == zk.getSessionId())"))
+                
                 .contains("P[x=1]4true");
 
-        type("String log = zk.create(\"/log\", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT)");
+        assertThat(type("import java.text.*;")).contains("the imports have changed: text.");
+
+type("String log = zk.create(\"/log\", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT)");
         assertThat(type("int helper() { return log.length(); }\nhelper()"))
                 .contains("==> 4")
                 .doesNotContain("NodeExists");
@@ -96,7 +98,7 @@ class ProgramVersionsIT extends AtThePrompt {
                 .contains("failed: String log = zk.create", "safe to repeat");
 
         assertThat(type("/goto tree\nzk ls /\n/vars")).doesNotContain("null");
-        assertThat(type("text")).contains("from an earlier attempt: text.");
+        assertThat(type("id")).contains("from an earlier attempt: id.");
     }
 
     @Test

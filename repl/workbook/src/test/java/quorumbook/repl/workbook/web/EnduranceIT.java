@@ -1,5 +1,8 @@
 package quorumbook.repl.workbook.web;
 
+import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.UnixOperatingSystemMXBean;
@@ -29,7 +32,7 @@ import quorumbook.repl.workbook.program.ProgramFile;
 @Isolated("It counts the objects of the whole JVM.")
 class EnduranceIT extends WorkbookWithPage {
     private static final int ROUNDS = Integer.getInteger("rounds", 20);
-    private static final int ROUNDS_PER_EXERCISE = Integer.getInteger("per", 100);
+    private static final int ROUNDS_PER_EXERCISE = 100;
     private static final int WARM_UP = 10;
     private static final String AS_SNIPPETS = "zookeeper/java-client";
     private static final List<String> EXERCISES = List.of(
@@ -172,17 +175,16 @@ class EnduranceIT extends WorkbookWithPage {
                         new String[] {String[].class.getName()});
         Files.writeString(Path.of("target/endurance-histogram-" + round + ".txt"), histogram);
         Usage own = new Usage(
-                number(histogram, "Total +\\d+ +(\\d+)") / 1024,
+                liveHeapKb(() -> { System.gc(); return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed(); }),
                 ManagementFactory.getClassLoadingMXBean().getLoadedClassCount(),
                 ManagementFactory.getThreadMXBean().getThreadCount(),
                 ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
                         ? unix.getOpenFileDescriptorCount()
                         : 0);
-        // The serial collector compacts the whole heap only in every fourth collection.
-        type("for (int i = 0; i < 4; i++) System.gc();");
+        
         String beans = ManagementFactory.class.getName();
         Usage learner = new Usage(
-                value(beans + ".getMemoryMXBean().getHeapMemoryUsage().getUsed() / 1024"),
+                liveHeapKb(() -> value("System.gc(); " + beans + ".getMemoryMXBean().getHeapMemoryUsage().getUsed()")),
                 value(beans + ".getClassLoadingMXBean().getLoadedClassCount()"),
                 value(beans + ".getThreadMXBean().getThreadCount()"),
                 value("Objects.requireNonNullElse(new File(\"/dev/fd\").list(), new String[0]).length"));
@@ -200,7 +202,10 @@ class EnduranceIT extends WorkbookWithPage {
         return sample;
     }
 
-    private long value(String java) {
+    /** The serial collector compacts the whole heap only in every fourth collection. */
+private static long liveHeapKb(LongSupplier usedAfterCollection) { return LongStream.generate(usedAfterCollection).limit(4).min().orElseThrow() / 1024; }
+
+private long value(String java) {
         return number(shown(java), "==> (\\d+)");
     }
 
