@@ -149,10 +149,12 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
     }
 
     void clearVariablesOf(Set<String> owners) {
-variables(name -> owners.contains(GeneratedNames.ownerOf(name))).keySet().stream().filter(each -> !each.getType().isPrimitive()).forEach(each -> set(each, null));
-}
+        variables(name -> owners.contains(GeneratedNames.ownerOf(name))).keySet().stream()
+                .filter(each -> !each.getType().isPrimitive())
+                .forEach(each -> set(each, null));
+    }
 
-private void set(Field earlier, @Nullable Object value) {
+    private void set(Field earlier, @Nullable Object value) {
         try {
             Field variable = loadClass(earlier.getDeclaringClass().getName()).getField(earlier.getName());
             variable.setAccessible(true);

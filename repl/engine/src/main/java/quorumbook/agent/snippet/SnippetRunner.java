@@ -82,7 +82,7 @@ public final class SnippetRunner {
         end(ended, variables);
         List<String> lost = SnippetLoader.namesOfVariables(variables, value -> isOwnedBy(ended, value));
         loader.clearVariablesOf(ended);
-loader = loader.withOnly(Set.copyOf(kept));
+        loader = loader.withOnly(Set.copyOf(kept));
         return Payload.of(ReplyType.VALUE, String.join(" ", lost));
     }
 

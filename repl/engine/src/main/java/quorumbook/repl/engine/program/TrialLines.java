@@ -175,7 +175,8 @@ public final class TrialLines {
 
     private Stream<Part> fieldsOfTask(List<Facts> users) {
         return usedByTask.stream()
-                .filter(field -> field.variables().findAny().isPresent() && users.stream().anyMatch(each -> each.uses(field)));
+                .filter(field -> field.variables().findAny().isPresent()
+                        && users.stream().anyMatch(each -> each.uses(field)));
     }
 
     private Set<Part> reachedFrom(List<Part> roots) {

@@ -95,7 +95,7 @@ final class AgentExecutionControl extends LocalExecutionControl {
     @Override
     public void redefine(ClassBytecodes[] classes) throws NotImplementedException {
         if (!Arrays.stream(classes).allMatch(retired::contains)) {
-            throw new NotImplementedException("JShell has to choose another name.");
+            throw new NotImplementedException("redefine");
         }
         Arrays.stream(classes).forEach(retired::remember);
     }

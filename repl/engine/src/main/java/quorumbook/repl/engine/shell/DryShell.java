@@ -79,7 +79,7 @@ final class DryShell implements AutoCloseable {
         List<Step> imports = List.copyOf(steps);
         beginProgram();
         shell.state().ifPresent(SessionState::retireClasses);
-shell.declareProgram(draft);
+        shell.declareProgram(draft);
         for (String input : inputs) {
             imports.stream()
                     .filter(each -> each.input().equals(input))

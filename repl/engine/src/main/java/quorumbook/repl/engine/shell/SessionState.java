@@ -1,12 +1,10 @@
 package quorumbook.repl.engine.shell;
 
-import java.util.LinkedHashSet;
-import jdk.jshell.SnippetEvent;
-
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +16,7 @@ import jdk.jshell.ImportSnippet;
 import jdk.jshell.JShell;
 import jdk.jshell.PersistentSnippet;
 import jdk.jshell.Snippet;
+import jdk.jshell.SnippetEvent;
 import jdk.jshell.VarSnippet;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.declaration.Definition;
@@ -39,7 +38,7 @@ public final class SessionState {
     private final Set<VarSnippet> ofEarlierAttempts = new HashSet<>();
 
     private final Set<VarSnippet> resetByImport = new LinkedHashSet<>();
-private ShellProgram.Version earlier = ShellProgram.Version.NONE;
+    private ShellProgram.Version earlier = ShellProgram.Version.NONE;
 
     /** @param evaluate evaluates a snippet of the learner's */
     SessionState(LearnerCode code, AgentExecutionControl control, Consumer<String> evaluate) {
@@ -47,21 +46,36 @@ private ShellProgram.Version earlier = ShellProgram.Version.NONE;
         this.code = code;
         this.control = control;
         this.evaluate = evaluate;
-var unused = shell.onSnippetEvent(this::noteRecompilation);
-}
+        var unused = shell.onSnippetEvent(this::noteRecompilation);
+    }
 
-/** An import with a star makes JShell compile the variables again. One that gets a new class has no value. */
-private void noteRecompilation(SnippetEvent event) {
-boolean isResetByImport = event.isSignatureChange() && event.previousStatus() == Snippet.Status.VALID && event.causeSnippet() instanceof ImportSnippet cause && cause.fullname().endsWith("*");
-if (isResetByImport && event.snippet() instanceof VarSnippet variable && !LocalShell.isPreloaded(variable) && !ofEarlierAttempts.contains(variable)) { resetByImport.add(variable); }
-}
+    /** An import with a star makes JShell compile the variables again. One that gets a new class has no value. */
+    private void noteRecompilation(SnippetEvent event) {
+        boolean isResetByImport = event.isSignatureChange()
+                && event.previousStatus() == Snippet.Status.VALID
+                && event.causeSnippet() instanceof ImportSnippet cause
+                && cause.fullname().endsWith("*");
+        if (isResetByImport
+                && event.snippet() instanceof VarSnippet variable
+                && !LocalShell.isPreloaded(variable)
+                && !ofEarlierAttempts.contains(variable)) {
+            resetByImport.add(variable);
+        }
+    }
 
-/** Names the variables that an import has reset since the last call, except those that were declared again. */
-public Optional<String> noteOnImports() {
-String names = resetByImport.stream().filter(each -> shell.status(each).isActive()).map(VarSnippet::name).collect(Collectors.joining(", "));
-resetByImport.clear();
-return names.isEmpty() ? Optional.empty() : Optional.of(Texts.of("These variables have lost their values, because the imports have changed: {0}. Declare them again.", names));
-}
+    /** Names the variables that an import has reset since the last call, except those that were declared again. */
+    public Optional<String> noteOnImports() {
+        String names = resetByImport.stream()
+                .filter(each -> shell.status(each).isActive())
+                .map(VarSnippet::name)
+                .collect(Collectors.joining(", "));
+        resetByImport.clear();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Texts.of(
+                        "These variables have lost their values, because the imports have changed: {0}. Declare them again.",
+                        names));
+    }
 
     /** Drops what depends on the version before the latest one, and returns the names of the variables among that. */
     public List<String> dropEarlierVersion() {

@@ -121,7 +121,7 @@ public final class LearnerJava implements AutoCloseable {
             Evaluation evaluation = new Evaluation(Stream.concat(evaluateAll(source, run).stream(), lostValues.stream())
                     .toList());
             shell.state().flatMap(SessionState::noteOnImports).ifPresent(jvm.output()::event);
-mayHaveCompileErrors |= !evaluation.isFullyCompiled();
+            mayHaveCompileErrors |= !evaluation.isFullyCompiled();
             return evaluation;
         });
     }

@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import javax.tools.SimpleJavaFileObject;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
@@ -40,6 +41,17 @@ public final class ClassFile extends SimpleJavaFileObject {
 
     public byte[] bytes() {
         return bytes;
+    }
+
+    /** What a compiler reads of it. */
+    ByteBuffer withoutCode() {
+        try {
+            ClassWriter writer = new ClassWriter(0);
+            new ClassReader(bytes).accept(writer, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
+            return ByteBuffer.wrap(writer.toByteArray());
+        } catch (IllegalArgumentException newerThanAsm) {
+            return ByteBuffer.wrap(bytes);
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package quorumbook.repl.engine.source;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -33,6 +34,7 @@ public final class SourceClasses {
     private final List<Entry> entries = new ArrayList<>();
     private List<ClassFile> workbookClass = List.of();
     private boolean isWorkbookClassLoaded;
+    private Set<ByteBuffer> knownToCompiler = Set.of();
 
     /**
      * Inputs that declare a type of the same name are compiled together, with the latest version of that type.
@@ -287,12 +289,26 @@ public final class SourceClasses {
         entries.removeAll(old);
         entries.addAll(added);
         publishClasses();
-        // Nothing else makes JShell forget the classes that its compiler has read.
-        shell.addToClasspath("");
+        renewCompilerIfNeeded();
         importsOf(added).forEach(callbacks.preload());
         imports.stream()
                 .filter(each -> !each.id().startsWith(Predefined.SNIPPET_ID_PREFIX))
                 .forEach(each -> callbacks.evaluate().accept(each.source()));
+    }
+
+    /**
+     * JShell reads the classes of its own package anew for each snippet. Only a new compiler forgets the others. That is avoided where possible,
+     * because each rejected snippet retains the compiler that has rejected it.
+     */
+    private void renewCompilerIfNeeded() {
+        Set<ByteBuffer> current = classesWithout(List.of()).stream()
+                .filter(each -> !each.packageName().equals(SourceCompiler.SNIPPET_PACKAGE))
+                .map(ClassFile::withoutCode)
+                .collect(Collectors.toSet());
+        if (!current.equals(knownToCompiler)) {
+            knownToCompiler = current;
+            shell.addToClasspath("");
+        }
     }
 
     /** Gives the current classes to the compiler and to the learner's JVM. */

@@ -100,7 +100,7 @@ final class ShuffledMembersIT {
                     "static final java.util.concurrent.CompletableFuture<String> inbox = new java.util.concurrent.CompletableFuture<>();",
                     "Object started = java.util.concurrent.CompletableFuture.runAsync(this::deliver);",
                     // Members on one line count as one, so this one has its own.
-"\nvoid deliver() { inbox.complete(\"mail\"); }\n"),
+                    "\nvoid deliver() { inbox.complete(\"mail\"); }\n"),
             List.of("blank", "final String blank;", "{ this.blank = \"b\" + note(\"blank\"); }"));
 
     private static final List<String> SEPARATORS =

@@ -39,17 +39,24 @@ public record ProgramSubmission(
                 .filter(each ->
                         inputs.contains(each.text()) && !typed.contains(each) && !usesCluster(List.of(each), code))
                 .toList();
-        List<String> everything = Stream.of(code.inputs(), helpers, typed).flatMap(List::stream).map(ParsedInput::text).toList();
-// A hand-in that was opened again has an outdated header.
+        List<String> everything = Stream.of(code.inputs(), helpers, typed)
+                .flatMap(List::stream)
+                .map(ParsedInput::text)
+                .toList();
+        // A hand-in that was opened again has an outdated header.
         String body = Submission.withoutHeader(
                 program.starter().lesson().toString(),
                 code.map(each -> written(
                                 each,
                                 program.layout(code).actions().contains(each)
                                         && !warned.contains(each)
-                                        && !isInitializer(each, code), everything))
+                                        && !isInitializer(each, code),
+                                everything))
                         .text());
-        String all = new SubmittedProgram(body, InputReader.write(general(helpers, everything)), InputReader.write(general(typed, everything)))
+        String all = new SubmittedProgram(
+                        body,
+                        InputReader.write(general(helpers, everything)),
+                        InputReader.write(general(typed, everything)))
                 .text();
         String free = "//\n//\n";
         return all.startsWith(free) ? header + all.substring(free.length()) : all + "\n" + header;

@@ -84,13 +84,11 @@ class ProgramVersionsIT extends AtThePrompt {
                 "P q = new P(1)\nvar r = List.of(new P(2))\nRunnable j = job()\nRunnable k = () -> follow(\"\")\nString text = q.toString()\nlong id = zk.getSessionId()");
 
         assertThat(type("class Box { int size = 4; }")).contains("was replaced: j, k, q, r.");
-        assertThat(type("text + box.size + (id == zk.getSessionId())"))
-                
-                .contains("P[x=1]4true");
+        assertThat(type("text + box.size + (id == zk.getSessionId())")).contains("P[x=1]4true");
 
         assertThat(type("import java.text.*;")).contains("the imports have changed: text.");
 
-type("String log = zk.create(\"/log\", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT)");
+        type("String log = zk.create(\"/log\", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT)");
         assertThat(type("int helper() { return log.length(); }\nhelper()"))
                 .contains("==> 4")
                 .doesNotContain("NodeExists");

@@ -1,8 +1,5 @@
 package quorumbook.repl.workbook.web;
 
-import java.util.function.LongSupplier;
-import java.util.stream.LongStream;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.UnixOperatingSystemMXBean;
@@ -14,7 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -175,13 +174,18 @@ class EnduranceIT extends WorkbookWithPage {
                         new String[] {String[].class.getName()});
         Files.writeString(Path.of("target/endurance-histogram-" + round + ".txt"), histogram);
         Usage own = new Usage(
-                liveHeapKb(() -> { System.gc(); return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed(); }),
+                liveHeapKb(() -> {
+                    System.gc();
+                    return ManagementFactory.getMemoryMXBean()
+                            .getHeapMemoryUsage()
+                            .getUsed();
+                }),
                 ManagementFactory.getClassLoadingMXBean().getLoadedClassCount(),
                 ManagementFactory.getThreadMXBean().getThreadCount(),
                 ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
                         ? unix.getOpenFileDescriptorCount()
                         : 0);
-        
+
         String beans = ManagementFactory.class.getName();
         Usage learner = new Usage(
                 liveHeapKb(() -> value("System.gc(); " + beans + ".getMemoryMXBean().getHeapMemoryUsage().getUsed()")),
@@ -203,9 +207,11 @@ class EnduranceIT extends WorkbookWithPage {
     }
 
     /** The serial collector compacts the whole heap only in every fourth collection. */
-private static long liveHeapKb(LongSupplier usedAfterCollection) { return LongStream.generate(usedAfterCollection).limit(4).min().orElseThrow() / 1024; }
+    private static long liveHeapKb(LongSupplier usedAfterCollection) {
+        return LongStream.generate(usedAfterCollection).limit(4).min().orElseThrow() / 1024;
+    }
 
-private long value(String java) {
+    private long value(String java) {
         return number(shown(java), "==> (\\d+)");
     }
 
