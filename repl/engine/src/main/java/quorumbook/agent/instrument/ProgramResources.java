@@ -2,7 +2,6 @@ package quorumbook.agent.instrument;
 
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.Timer;
@@ -27,7 +26,7 @@ public final class ProgramResources {
     });
 
     // Both guarded by the class.
-    private static final Map<Object, Resource> ALL = new IdentityHashMap<>();
+    private static final IdentityHashMap<Object, Resource> ALL = new IdentityHashMap<>();
     private static int sizeAfterPruning;
 
     /**

@@ -135,17 +135,23 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
         Map<Field, Object> values = new HashMap<>();
         for (String name : snippets.keySet()) {
             Class<?> snippet = isSelected.test(name) && isClassOfSnippet(name) ? findLoadedClass(name) : null;
-            try {
-                for (Field variable : snippet == null ? new Field[0] : snippet.getFields()) {
-                    variable.setAccessible(true);
-                    Optional.ofNullable(variable.get(null)).ifPresent(value -> values.put(variable, value));
-                }
-            } catch (ReflectiveOperationException | LinkageError e) {
-                // Its declaration uses a class that no longer exists.
-                continue;
+            if (snippet != null) {
+                readVariables(snippet, values);
             }
         }
         return values;
+    }
+
+    private static void readVariables(Class<?> snippet, Map<Field, Object> values) {
+        try {
+            for (Field variable : snippet.getFields()) {
+                variable.setAccessible(true);
+                Optional.ofNullable(variable.get(null)).ifPresent(value -> values.put(variable, value));
+            }
+        } catch (ReflectiveOperationException | LinkageError e) {
+            // Its declaration uses a class that no longer exists.
+            return;
+        }
     }
 
     void clearVariablesOf(Set<String> owners) {

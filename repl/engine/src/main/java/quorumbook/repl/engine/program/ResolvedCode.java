@@ -84,7 +84,6 @@ final class ResolvedCode {
                 "java.util.concurrent.Future",
                 "java.util.concurrent.CountDownLatch");
 
-        @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable.
         private final Set<String> members;
 
         Effect(String... members) {
@@ -225,7 +224,8 @@ final class ResolvedCode {
                         .forEach(this::add);
             }
             if (element instanceof ExecutableElement method) {
-                boolean callsCallback = isCallback(method.getEnclosingElement().asType());
+                boolean callsCallback =
+                        method.getEnclosingElement() instanceof TypeElement owner && isCallback(owner.asType());
                 boolean passesCallback =
                         member.isEmpty() && method.getParameters().stream().anyMatch(each -> isCallback(each.asType()));
                 if (callsCallback || passesCallback) {

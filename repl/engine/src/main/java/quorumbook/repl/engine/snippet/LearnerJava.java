@@ -1,7 +1,6 @@
 package quorumbook.repl.engine.snippet;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -22,7 +21,6 @@ import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.Output;
 import quorumbook.repl.engine.Predefined;
 import quorumbook.repl.engine.Predefined.PredefinedVariable;
-import quorumbook.repl.engine.advice.Advice;
 import quorumbook.repl.engine.compiler.CompilerPool;
 import quorumbook.repl.engine.javadoc.JavadocEntry;
 import quorumbook.repl.engine.jvm.JvmExitedException;
@@ -39,7 +37,6 @@ import quorumbook.repl.engine.shell.SessionState;
 import quorumbook.repl.engine.shell.Shell;
 import quorumbook.repl.engine.shell.Variable;
 import quorumbook.repl.engine.source.SnippetLine;
-import quorumbook.repl.input.JavaSources;
 import quorumbook.repl.input.JavaWords;
 
 /**
@@ -117,10 +114,7 @@ public final class LearnerJava implements AutoCloseable {
     public Evaluation evaluate(String source) {
         return stoppable(settings.snippetLimit(), run -> {
             compiled.clear();
-            Optional<Result> lostValues = shell.state().flatMap(state -> state.noteOnLostValues(source));
-            Evaluation evaluation = new Evaluation(Stream.concat(evaluateAll(source, run).stream(), lostValues.stream())
-                    .toList());
-            shell.state().flatMap(SessionState::noteOnImports).ifPresent(jvm.output()::event);
+            Evaluation evaluation = new InputEvaluator(shell, preloader, running).evaluate(source, run);
             mayHaveCompileErrors |= !evaluation.isFullyCompiled();
             return evaluation;
         });
@@ -339,71 +333,6 @@ public final class LearnerJava implements AutoCloseable {
         } finally {
             lock.unlock();
         }
-    }
-
-    private List<Result> evaluateAll(String source, RunningEvaluation run) {
-
-        Optional<Result> unprepared = preloader.prepare(source);
-        if (unprepared.isPresent()) {
-            return List.of(abortedOr(unprepared.get(), source, run));
-        }
-        // A change of the cluster, or an input that was rejected, may have affected earlier declarations.
-        shell.retryWaiting();
-        Advice advice = new Advice(shell::snippets);
-        return JavaSources.of(source)
-                .map(files -> evaluateFiles(source, files, run))
-                .orElseGet(() -> evaluateSnippets(source, run))
-                .stream()
-                .flatMap(result -> Stream.concat(Stream.of(result), advice.after(result).stream()))
-                .toList();
-    }
-
-    private List<Result> evaluateFiles(String source, JavaSources files, RunningEvaluation run) {
-        List<Result> results = new ArrayList<>();
-        shell.evaluate(source, source, 0).ifPresent(results::add);
-        if (results.isEmpty()) {
-            shell.snippetsOf(files.files().get(0)).forEach(each -> results.addAll(evaluateSnippets(each, run)));
-        } else {
-            results.addAll(shell.retryWaiting());
-            // A submission of an earlier release may rely on the clients of a replaced class.
-            if (results.get(0).succeeded() && jvm.stopEndsProgram()) {
-                running.ifPresent(each -> each.endEarlierVersionOf(files.files().get(0)));
-            }
-        }
-        return results;
-    }
-
-    private List<Result> evaluateSnippets(String source, RunningEvaluation run) {
-        List<Result> results = new ArrayList<>();
-        String rest = source;
-        while (!rest.isBlank()) {
-            Shell.Piece piece = shell.analyze(rest);
-            // Incomplete or invalid text is evaluated too, because the compiler gives the best error message.
-            String snippet = piece.snippet().orElse(rest);
-            int offset = source.length() - rest.length();
-            Optional<Result> result =
-                    shell.evaluate(snippet, source, offset).map(each -> abortedOr(each, snippet, run));
-            if (result.isEmpty() && run.stopRequest().isPresent()) {
-                result = Optional.of(run.aborted(snippet.strip()));
-            }
-            result.ifPresent(results::add);
-            if (result.filter(each -> each instanceof Result.Declared
-                            || each instanceof Result.Value
-                            || each instanceof Result.Thrown
-                            || each.source().startsWith("import"))
-                    .isPresent()) {
-                results.addAll(shell.retryWaiting());
-            }
-            if (result.filter(each -> !each.succeeded()).isPresent()) {
-                break;
-            }
-            rest = piece.snippet().isEmpty() ? "" : piece.remaining();
-        }
-        return results;
-    }
-
-    private static Result abortedOr(Result result, String source, RunningEvaluation run) {
-        return run.wasAborted() ? run.aborted(source.strip()) : result;
     }
 
     private <T> T locked(Supplier<T> work) {

@@ -48,9 +48,18 @@ record RunningCode(SnippetJvm jvm, SessionState state) {
 
     /** Call it when the file was compiled again. The files that came with it may be part of another program too. */
     void endEarlierVersionOf(JavaFile file) {
+        // A submission of an earlier release may rely on the clients of a replaced class.
+        if (!jvm.stopEndsProgram()) {
+            return;
+        }
         List<String> classes = file.qualifiedTypeNames().stream()
                 .map(name -> name.contains(".") ? name : SourceCompiler.SNIPPET_PACKAGE + "." + name)
                 .toList();
         var unused = jvm.ask(Payload.of(CommandType.END_SOURCES, out -> Wire.writeList(out, classes, Wire::writeText)));
+    }
+
+    /** As an event, because loading a program shows no results. */
+    void announceResetVariables() {
+        state.noteOnImports().ifPresent(jvm.output()::event);
     }
 }

@@ -1,6 +1,6 @@
 package quorumbook.repl.workbook.program;
 
-import com.sun.source.tree.Tree;
+import com.sun.source.tree.PrimitiveTypeTree;
 import com.sun.source.tree.VariableTree;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -131,7 +131,7 @@ final class ProgramLoader {
         return ParsedMembers.ofSnippets(variable.text())
                 .first(VariableTree.class)
                 .filter(each -> each.getModifiers().getFlags().contains(Modifier.FINAL))
-                .filter(each -> each.getType().getKind() == Tree.Kind.PRIMITIVE_TYPE
+                .filter(each -> each.getType() instanceof PrimitiveTypeTree
                         || IMMUTABLE_TYPES.contains(each.getType().toString()))
                 .isPresent();
     }
