@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.apache.zookeeper.AsyncCallback.ChildrenCallback;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.cli.CliCommand;
 import org.apache.zookeeper.cli.CliException;
@@ -317,6 +318,12 @@ public final class ZkTool implements AutoCloseable {
         } catch (CliException e) {
             if (e.getCause() instanceof InterruptedException) {
                 throw new InterruptedException("zk " + words.get(0) + " was stopped");
+            }
+            boolean watchesExistence = words.get(0).equals("stat") && words.contains("-w");
+            if (watchesExistence && e.getCause() instanceof KeeperException.NoNodeException) {
+                // The watch is set, so the command has done what it was typed for.
+                output.out(e.getMessage() + "\n");
+                return 0;
             }
             return failed(Optional.ofNullable(e.getMessage()).orElseGet(e::toString));
         } catch (IllegalArgumentException e) {

@@ -80,6 +80,13 @@ final class ZkToolIT {
     }
 
     @Test
+    void onlyStatWithAWatchSucceedsOnAMissingZnode() throws InterruptedException {
+        assertThat(shown("stat -w /not-yet")).isEqualTo("Node does not exist: /not-yet\n");
+        assertThat(refused("stat /not-yet")).contains("Node does not exist");
+        assertThat(refused("get -w /not-yet")).contains("Node does not exist");
+    }
+
+    @Test
     void newSessionsUseTheChosenAddressUntilTheNextAttempt() throws InterruptedException {
         // With one server, a chroot path shows which address a session has used.
         zk.useOnly(live.cluster().connectString() + "/zookeeper");
