@@ -217,6 +217,14 @@ public interface Lab {
         return true;
     }
 
+    /**
+     * The questions whose deadline this line of a tool or of Java would pass, so that the prompt can ask first. It is no part of a
+     * verdict. For a command that acts on servers, the prompt uses {@link #isInTime}.
+     */
+    default List<String> questionsDueBefore(Given given, String input) {
+        return List.of();
+    }
+
     /** Whether the learner has run the experiment that answers the question. The prompt gives a later answer no tick. */
     default boolean isExperimentDone(Bench bench, String question) throws Exception {
         return false;

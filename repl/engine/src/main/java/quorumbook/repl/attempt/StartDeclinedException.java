@@ -1,6 +1,6 @@
 package quorumbook.repl.attempt;
 
-/** The learner chose to keep an unfinished attempt instead of starting another. The message is for the learner. */
+/** The learner chose to keep their attempt, and declined a step that would end or spoil it. The message is for the learner. */
 public final class StartDeclinedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -9,9 +9,11 @@ import java.util.stream.IntStream;
 import org.apache.zookeeper.KeeperException;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
+import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.KafkaOnZooKeeper;
+import quorumbook.labs.cluster.Verb;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.kit.AnswerType;
@@ -21,6 +23,7 @@ import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Topics;
+import quorumbook.labs.observe.Observation;
 
 /**
  * In ZooKeeper mode, the broker that creates one ephemeral znode first is the controller. The lab watches that znode from the start,
@@ -124,6 +127,20 @@ public final class ControllerElection extends Exercise {
     @Override
     public boolean isAtRest(Bench bench) throws KeeperException, InterruptedException {
         return new ControllerZnodes(bench).isReadyForAnElection();
+    }
+
+    @Override
+    public Optional<String> reasonToReset(History history, Optional<Observation> settled) {
+        Evidence evidence = Evidence.of(history);
+        // A learner who repeats the experiment may still pass.
+        boolean isFirstKill = evidence.actions().of(Verb.KILLED).all().size() == 1;
+        Verdict inTime =
+                PredictionChecks.deadline(evidence).metBy(evidence, RULE, AFTER_KILL, AFTER_DELETE, EPOCH, NEW_LEADER);
+        return Succession.of(history)
+                .filter(any -> isFirstKill && inTime instanceof Verdict.Fail)
+                .map(
+                        any ->
+                                "You killed the controller before you had answered all five questions, so that election does not count.");
     }
 
     @Override

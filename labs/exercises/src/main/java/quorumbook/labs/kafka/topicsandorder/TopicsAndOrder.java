@@ -226,6 +226,20 @@ public final class TopicsAndOrder extends Exercise {
     }
 
     @Override
+    public List<String> questionsDueBefore(Given given, String input) {
+        boolean namesTopic = given.fill(input).contains(given.value("topic")) || input.contains("given(\"topic\")");
+        if (!namesTopic || input.startsWith("void ")) {
+            return List.of();
+        }
+        if (input.contains("console-producer") || input.contains(".send(")) {
+            return List.of(PARTITIONS_BEFORE.id());
+        }
+        boolean addsPartitions =
+                (input.contains("--alter") && input.contains("--partitions")) || input.contains(".createPartitions(");
+        return addsPartitions ? List.of(MOVING_KEYS.id()) : List.of();
+    }
+
+    @Override
     public boolean isInTime(History history, Event.Predicted answer) {
         Moment moment = new Moment(answer);
         if (answer.question().equals(MOVING_KEYS.id())) {

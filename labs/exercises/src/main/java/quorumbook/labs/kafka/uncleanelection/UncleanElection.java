@@ -17,6 +17,7 @@ import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.AnswerType;
@@ -77,6 +78,13 @@ public final class UncleanElection extends Exercise {
     @Override
     public boolean isAtRest(Bench bench) throws IOException, ExecutionException, InterruptedException {
         return new OfflineTopics(bench).isAtRest();
+    }
+
+    @Override
+    public List<String> questionsDueBefore(Given given, String input) {
+        boolean elects =
+                input.matches("(?is).*(election-?type\\W+unclean|unclean\\.leader\\.election\\.enable\\W+true).*");
+        return elects ? List.of(LOST.id(), RESTORED.id()) : List.of();
     }
 
     @Override

@@ -19,16 +19,14 @@ import quorumbook.labs.probe.EnsembleProbe;
  * and repeats the steps, so the messages name that condition. They do not say who should follow zk3: that is a question.
  */
 final class ResetReason {
-    private static final String UNLESS =
-            " The check cannot pass unless zk3 wins a new election and you repeat the steps.";
-
     private ResetReason() {}
 
     static Optional<String> of(Evidence evidence, Observation settled) {
         return settled.leader()
                 .filter(leader -> !leader.equals(THIRD))
                 .flatMap(leader -> mistake(evidence, settled, leader))
-                .map(mistake -> mistake + UNLESS);
+                .map(mistake -> Message.of(
+                        "{0} The check cannot pass unless zk3 wins a new election and you repeat the steps.", mistake));
     }
 
     private static Optional<String> mistake(Evidence evidence, Observation settled, NodeId leader) {

@@ -46,7 +46,8 @@ class KilledPromptIT {
             see(tmux.enter("/goto first-start"), "first-start> ");
             seeStatus(tmux, "zk1 down", "zk5 down");
             // Without zk2 there are still three of five, a majority.
-            seeStatus(tmux.enter("/start zk1 zk2 zk3 zk4"), "zk2 follower", " leader");
+            see(tmux.enter("/start zk1 zk2 zk3 zk4"), "Continue?");
+            seeStatus(tmux.enter("y"), "zk2 follower", " leader");
 
             see(tmux.enter("/kill zk2"), "zk2 killed  process ");
             seeStatus(tmux, "zk2 down", " leader");

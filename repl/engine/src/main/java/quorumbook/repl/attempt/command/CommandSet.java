@@ -16,6 +16,9 @@ public interface CommandSet {
     /** A command has changed or shown the state of the cluster, and its output is on the screen. */
     default void afterClusterCommand() {}
 
+    /** A verdict or a hint is on the screen. */
+    default void afterFeedback() {}
+
     /** A submission may not do everything that works at the prompt. */
     default boolean isSubmission() {
         return false;

@@ -35,6 +35,8 @@ import quorumbook.repl.page.Span;
 public final class InputDispatcher implements InputRunner {
     private final CommandSet commands;
     private final InputReader reader;
+    private final PredictionGuard predictions = new PredictionGuard();
+    private int runningScripts;
     private volatile Optional<Thread> busy = Optional.empty();
 
     /** An input, and each script around it, compares this count with its value when it began. */
@@ -141,6 +143,9 @@ public final class InputDispatcher implements InputRunner {
     private Turn dispatch(AttemptSession session, String input) throws Exception {
         // What an earlier input or a background job has printed is not this input's error.
         session.interpreters().takeErrors();
+        if (guardsPredictions(session) && Language.of(input) != Language.COMMAND) {
+            predictions.confirm(session, session.lab().questionsDueBefore(session.given(), input));
+        }
         ToolLines tools = new ToolLines(session, commands.isSubmission());
         return switch (Language.of(input)) {
             case COMMAND -> command(session, input);
@@ -157,6 +162,11 @@ public final class InputDispatcher implements InputRunner {
                 offeringExplanations(session, runClient(session, () -> notingStop(session, () -> tools.kafka(input))));
             case JAVA -> offeringExplanations(session, javaOrShell(session, input));
         };
+    }
+
+    private boolean guardsPredictions(AttemptSession session) {
+        boolean isTyped = session.screen().isAttended() && !commands.isSubmission() && runningScripts == 0;
+        return isTyped && session.hasExercise() && !session.lab().questions().isEmpty();
     }
 
     /** A submission has no {@code /search}. */
@@ -198,6 +208,8 @@ public final class InputDispatcher implements InputRunner {
         }
         if (command.isSaved() || command == Command.CLUSTER) {
             commands.afterClusterCommand();
+        } else if (command == Command.CHECK || command == Command.HINT) {
+            commands.afterFeedback();
         }
         return reply.scripts().isPresent() ? runAll(reply.scripts().get()) : reply.turn();
     }
@@ -208,6 +220,11 @@ public final class InputDispatcher implements InputRunner {
         if (refusal.isPresent()) {
             throw new IllegalArgumentException(refusal.get());
         }
+        String arguments = new Words(input.substring(1)).rest();
+        if (command.controlsServers() && guardsPredictions(session)) {
+            Words servers = new Words(Variables.expand(session, arguments));
+            predictions.beforeActions(session, new NodeCommand(command).plannedActions(session, servers));
+        }
         if (command.isSaved()) {
             boolean isAtRest = session.observeRest();
             session.recordInput(input);
@@ -215,7 +232,6 @@ public final class InputDispatcher implements InputRunner {
                 session.typed().note(new Fact.AfterRest());
             }
         }
-        String arguments = new Words(input.substring(1)).rest();
         try {
             return commands.run(
                     command, new Words(command.expandsVariables() ? Variables.expand(session, arguments) : arguments));
@@ -236,9 +252,11 @@ public final class InputDispatcher implements InputRunner {
                     .map(time -> CompletableFuture.runAsync(
                             this::interrupt,
                             CompletableFuture.delayedExecutor(time.toMillis(), TimeUnit.MILLISECONDS)));
+            runningScripts++;
             try {
                 turn = submitEach(next.get(), input -> scripts.around(input, () -> submit(input)));
             } finally {
+                runningScripts--;
                 stop.ifPresent(timer -> timer.cancel(false));
             }
             scripts.ended(turn);

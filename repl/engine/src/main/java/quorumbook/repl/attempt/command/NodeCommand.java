@@ -2,12 +2,16 @@ package quorumbook.repl.attempt.command;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Proof;
+import quorumbook.labs.cluster.Verb;
+import quorumbook.labs.history.Event;
 import quorumbook.labs.kit.Application;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.observe.Members;
@@ -19,6 +23,17 @@ import quorumbook.repl.page.Span;
 
 /** Starts, stops or disturbs servers, and shows the proof that it took effect. */
 record NodeCommand(Command command) implements CommandHandler<AttemptSession> {
+    private static final Map<Command, Verb> VERBS = Map.of(
+            Command.START, Verb.STARTED,
+            Command.STOP, Verb.STOPPED,
+            Command.KILL, Verb.KILLED,
+            Command.RESTART, Verb.RESTARTED,
+            Command.PAUSE, Verb.PAUSED,
+            Command.RESUME, Verb.RESUMED,
+            Command.ISOLATE, Verb.ISOLATED,
+            Command.REJOIN, Verb.REJOINED,
+            Command.WIPE, Verb.WIPED);
+
     @Override
     public List<String> choices(AttemptSession session, Words before) {
         return ApplicationControl.namesWithServers(session).stream()
@@ -35,11 +50,7 @@ record NodeCommand(Command command) implements CommandHandler<AttemptSession> {
                     "Name a server, as in /{0} {1}. /cluster lists the servers.",
                     command.word(), cluster.spec().nodes().get(0).id()));
         }
-        List<NodeId> nodes = LeaderWord.replaceIn(words.all(), session).stream()
-                .filter(word -> ApplicationControl.named(session, word).isEmpty())
-                .map(word -> Nodes.named(cluster, word))
-                .distinct()
-                .toList();
+        List<NodeId> nodes = nodes(session, words);
         Page.Writing page = Page.writing();
         Optional<Application> application = words.all().stream()
                 .flatMap(word -> ApplicationControl.named(session, word).stream())
@@ -65,6 +76,29 @@ record NodeCommand(Command command) implements CommandHandler<AttemptSession> {
             return Reply.done(Page.empty());
         }
         return Reply.done(page.done());
+    }
+
+    /** What the command would add to the history. */
+    List<Event.Done> plannedActions(AttemptSession session, Words words) throws InterruptedException {
+        Verb verb = VERBS.get(command);
+        if (verb == null) {
+            return List.of();
+        }
+        Cluster cluster = session.attempt().cluster();
+        Instant now = Instant.now();
+        return nodes(session, words).stream()
+                .filter(node -> verb != Verb.STARTED || cluster.condition(node) != Condition.RUNNING)
+                .map(node -> new Event.Done(now, new Proof(node, verb.id(), now, List.of("planned"))))
+                .toList();
+    }
+
+    private static List<NodeId> nodes(AttemptSession session, Words words) throws InterruptedException {
+        Cluster cluster = session.attempt().cluster();
+        return LeaderWord.replaceIn(words.all(), session).stream()
+                .filter(word -> ApplicationControl.named(session, word).isEmpty())
+                .map(word -> Nodes.named(cluster, word))
+                .distinct()
+                .toList();
     }
 
     private Proof apply(Cluster cluster, NodeId node) {

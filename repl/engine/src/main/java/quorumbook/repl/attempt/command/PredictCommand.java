@@ -31,18 +31,18 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
         if (!session.predict(question, answer)) {
             return Reply.failed(unreadable(session, question, answer));
         }
-
+        if (!session.attempt().wasAnsweredInTime(question)) {
+            return Reply.done(
+                    Page.of(
+                            Span.warning(
+                                    "This answer does not count, because the task needs it at another step. /task shows the steps. If you are past that step, /reset starts again.")));
+        }
         Page lockedIn = Page.of(
                 Span.good("Locked in: "), Span.code(question), Span.plain(" = "), Span.code(answer), Span.plain("."));
         return Reply.done(lockedIn.then(timing(session.attempt(), question)));
     }
 
     private static Page timing(Attempt attempt, String question) {
-        if (!attempt.wasAnsweredInTime(question)) {
-            return Page.of(
-                    Span.warning(
-                            "This answer does not count, because the task needs it at another step. /task shows the steps. If you are past that step, /reset starts again."));
-        }
         return attempt.history().prediction(question).filter(Report::isLate).isEmpty()
                 ? Page.empty()
                 : Page.of(
@@ -113,6 +113,7 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
         Page.Writing page = Page.writing();
         session.lab().questions().forEach((id, question) -> {
             String lockedIn = session.attemptNow()
+                    .filter(attempt -> attempt.wasAnsweredInTime(id))
                     .flatMap(attempt -> attempt.lockedIn(id))
                     .map(answer -> Message.of("  Locked in: {0}", answer))
                     .orElse("");

@@ -152,6 +152,11 @@ final class PromptCommands implements CommandSet, AutoCloseable {
     }
 
     @Override
+    public void afterFeedback() {
+        advice.repeatUnlessSolved(session());
+    }
+
+    @Override
     public void close() {
         web.close();
     }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.Attempt;
+import quorumbook.labs.Report;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.Settling;
 import quorumbook.labs.text.Texts;
@@ -22,6 +23,14 @@ final class ResetAdvice {
     /** A command has acted on servers, so earlier observations are out of date. */
     void serversChanged() {
         lastChange = Instant.now();
+    }
+
+    /** Otherwise a verdict or a hint would suggest that the attempt can still be repaired. */
+    void repeatUnlessSolved(AttemptSession session) {
+        if (session.latestReport().filter(Report::isSolved).isEmpty()) {
+            shown.clear();
+            show(session);
+        }
     }
 
     void show(AttemptSession session) {

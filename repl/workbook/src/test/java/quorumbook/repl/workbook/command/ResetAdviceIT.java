@@ -23,6 +23,7 @@ class ResetAdviceIT extends AtThePrompt {
 
         assertThat(outputOf(dialogue::submitAll, "/start zk2")).contains("zk2 was started before zk1", ADVICE);
         assertThat(outputOf(dialogue::submitAll, "/cluster")).doesNotContain(ADVICE);
+        assertThat(outputOf(dialogue::submitAll, "/hint")).contains(ADVICE);
         assertThat(outputOf(dialogue::submitAll, "/reset\nzkServer.sh start zk2"))
                 .contains(ADVICE);
         assertThat(outputOf(InputDispatcher.forSubmission(workbook.session())::submitAll, "/start zk4"))

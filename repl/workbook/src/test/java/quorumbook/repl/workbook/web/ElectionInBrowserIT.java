@@ -54,6 +54,7 @@ class ElectionInBrowserIT extends PageInBrowser {
     @Test
     void aMenuKeepsItsFocusAcrossUpdatesAndAFailedCheckLinksToItsMoment() throws Exception {
         workbook.navigator().open(LessonId.of("zookeeper/first-start"));
+        Stream.of(1, 2, 3, 4).forEach(server -> type("/predict after-" + server + " none"));
         type("/start zk1 zk2 zk3 zk4\n/await");
         showPage();
         type("zk create /app <img/src=x>\nzk create -e /app/worker\nzk get -w /app");

@@ -1,0 +1,66 @@
+package quorumbook.repl.attempt.command;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import quorumbook.labs.Attempt;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.StartDeclinedException;
+import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+
+/** Asks before a step after which a missing prediction would be too late, and throws {@link StartDeclinedException} on "no". */
+final class PredictionGuard {
+    private final Set<String> skipped = new HashSet<>();
+    private Optional<Attempt> skippedIn = Optional.empty();
+
+    /** Tries the exercise's own deadlines on the history as it would be after these actions. */
+    void beforeActions(AttemptSession session, List<Event.Done> actions) throws InterruptedException {
+        Attempt attempt = session.attempt();
+        List<String> due = attempt.lab().questions().keySet().stream()
+                .filter(id -> isInTimeAfter(List.of(), attempt, id) && !isInTimeAfter(actions, attempt, id))
+                .toList();
+        confirm(session, due);
+    }
+
+    private static boolean isInTimeAfter(List<Event.Done> actions, Attempt attempt, String question) {
+        Event.Predicted answer = new Event.Predicted(Instant.now(), question, "", Map.of());
+        List<Event> added = new ArrayList<>(actions);
+        added.add(answer);
+        return attempt.lab().isInTime(attempt.bench().historyWith(added), answer);
+    }
+
+    void confirm(AttemptSession session, List<String> due) throws InterruptedException {
+        if (due.isEmpty()) {
+            return;
+        }
+        Attempt attempt = session.attempt();
+        if (!skippedIn.equals(Optional.of(attempt))) {
+            skippedIn = Optional.of(attempt);
+            skipped.clear();
+        }
+        List<String> missing = due.stream()
+                .filter(id -> !skipped.contains(id) && !attempt.wasAnsweredInTime(id))
+                .toList();
+        if (missing.isEmpty()) {
+            return;
+        }
+        String warning = Message.of(
+                "You have not answered {0} yet. After this step it is too late, and you would have to start again with /reset.",
+                missing);
+        session.screen().show(Page.of(Span.warning(warning)));
+        Optional<String> reply =
+                session.screen().askYesOrNo(Translator.current().text("Continue? [y/N] "));
+        if (!reply.orElse("").strip().matches("(?i)y|yes")) {
+            throw new StartDeclinedException(Message.of("The step was not run. /predict shows the questions."));
+        }
+        skipped.addAll(missing);
+    }
+}
