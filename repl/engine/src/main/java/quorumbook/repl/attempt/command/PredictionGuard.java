@@ -2,11 +2,9 @@ package quorumbook.repl.attempt.command;
 
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.kit.Message;
@@ -18,8 +16,8 @@ import quorumbook.repl.page.Span;
 
 /** Asks before a step after which a missing prediction would be too late, and throws {@link StartDeclinedException} on "no". */
 final class PredictionGuard {
-    private final Set<String> skipped = new HashSet<>();
-    private Optional<Attempt> skippedIn = Optional.empty();
+    /** A learner who has gone on once is not asked again in that attempt. */
+    private Optional<Attempt> confirmedIn = Optional.empty();
 
     /** Tries the exercise's own deadlines on the history as it would be after these actions. */
     void beforeActions(AttemptSession session, List<Event.Done> actions) throws InterruptedException {
@@ -42,18 +40,13 @@ final class PredictionGuard {
             return;
         }
         Attempt attempt = session.attempt();
-        if (!skippedIn.equals(Optional.of(attempt))) {
-            skippedIn = Optional.of(attempt);
-            skipped.clear();
-        }
-        List<String> missing = due.stream()
-                .filter(id -> !skipped.contains(id) && !attempt.wasAnsweredInTime(id))
-                .toList();
-        if (missing.isEmpty()) {
+        List<String> missing =
+                due.stream().filter(id -> !attempt.wasAnsweredInTime(id)).toList();
+        if (missing.isEmpty() || confirmedIn.equals(Optional.of(attempt))) {
             return;
         }
         String warning = Message.of(
-                "You have not answered {0} yet. After this step it is too late, and you would have to start again with /reset.",
+                "You have not locked in an answer to {0}. After this step it is too late, and you would have to start again with /reset.",
                 missing);
         session.screen().show(Page.of(Span.warning(warning)));
         Optional<String> reply =
@@ -61,6 +54,6 @@ final class PredictionGuard {
         if (!reply.orElse("").strip().matches("(?i)y|yes")) {
             throw new StartDeclinedException(Message.of("The step was not run. /predict shows the questions."));
         }
-        skipped.addAll(missing);
+        confirmedIn = Optional.of(attempt);
     }
 }

@@ -12,7 +12,7 @@ import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.workbook.Workbook;
 
 class MissingPredictionIT extends AtThePrompt {
-    private static final String WARNING = "You have not answered";
+    private static final String WARNING = "You have not locked in an answer to";
 
     private CapturingScreen openAnswering(String lesson, String... replies) {
         CapturingScreen attended = new CapturingScreen(replies);
@@ -30,18 +30,18 @@ class MissingPredictionIT extends AtThePrompt {
         assertThat(dialogue.submitAll("/start zk1\n/predict after-2 none")).isEqualTo(Turn.FAILED);
         assertThat(dialogue.submitAll("zkServer.sh start zk1")).isEqualTo(Turn.FAILED);
 
-        assertThat(attended.text()).contains(WARNING + " after-1 yet");
+        assertThat(attended.text()).contains(WARNING + " after-1.");
         assertThat(workbook.session().attempt().history().all(Event.Done.class)).isEmpty();
         assertThat(workbook.session().typed().all()).isEmpty();
     }
 
     @Test
-    void anAnswerAfterAConfirmedStepIsNotCalledLockedIn() {
+    void afterAConfirmedStepNoOtherAsksAndALateAnswerIsNotCalledLockedIn() {
         CapturingScreen attended = openAnswering("zookeeper/first-start", "y");
 
-        dialogue.submitAll("/start zk1\n/predict after-1 none\n/predict");
+        dialogue.submitAll("/start zk1\n/start zk2\n/predict after-1 none\n/predict");
 
-        assertThat(attended.text()).contains("zk1 started", "does not count").doesNotContain("Locked in");
+        assertThat(attended.text()).contains("zk2 started", "does not count").doesNotContain("Locked in");
     }
 
     @Test
