@@ -29,10 +29,8 @@
                         </p>
                     @endfor
                     @if(row.isCause())<p class="blame"><span>${names.apply(row.cause())}</span></p>@endif
-                    @if(step == diagram.rows().size() - 1)
+                    @if(step == diagram.rows().size() - 1 && !page.details().isEmpty())
                         <dl>
-                            <dt>${Texts.of("expected")}</dt><dd>${names.apply(page.check().expected())}</dd>
-                            <dt>${Texts.of("actual")}</dt><dd>${names.apply(page.check().actual())}</dd>
                             @for(var detail : page.details())
                                 <dt>${detail.label()}</dt><dd>${detail.text()}</dd>
                             @endfor

@@ -69,7 +69,7 @@ public record Check(
         return onFailure(ANY_EXPECTATION, headline);
     }
 
-    /** The same for one way to fail. {@code expectation} is the template of what was expected, with its placeholders. */
+    /** The same for one way to fail. {@code expectation} is the template of what was expected or found, whose placeholders the headline may use. */
     public Check onFailure(String expectation, String headline) {
         Map<String, String> all = new HashMap<>(headlines);
         all.put(expectation, headline);

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -202,7 +201,7 @@ final class ZooKeeperDecoder {
                         "found v{0}",
                         read(new ExistsResponse(), frame, REPLY_BODY).getStat().getVersion());
             case "getChildren" ->
-                new TreeSet<>(read(new GetChildrenResponse(), frame, REPLY_BODY).getChildren()).toString();
+                read(new GetChildrenResponse(), frame, REPLY_BODY).getChildren().toString();
             case "getData" -> {
                 GetDataResponse response = read(new GetDataResponse(), frame, REPLY_BODY);
                 yield data(response.getData()) + " v" + response.getStat().getVersion();

@@ -234,7 +234,8 @@ public abstract class Exercise implements Lab {
         /**
          * The sentence that the learner reads when a program does not meet this expectation, whichever claim then fails.
          *
-         * @param expectation the template of what was expected, with its placeholders, or the subject of a wait
+         * @param expectation the template of what was expected, with its placeholders, or the subject of a wait. The template of what
+         *     was found, or of the note on the cause, is more exact and comes first. The headline may use the same placeholders.
          */
         public Builder onFailure(String expectation, String headline) {
             program.headlines.put(expectation, headline);

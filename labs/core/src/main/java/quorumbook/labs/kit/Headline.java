@@ -1,5 +1,6 @@
 package quorumbook.labs.kit;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import quorumbook.labs.Check;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.search.Counterexample;
 import quorumbook.labs.search.inject.Convergence;
 import quorumbook.labs.text.Texts;
 
@@ -21,6 +23,9 @@ import quorumbook.labs.text.Texts;
  */
 public record Headline(String text, boolean showsExpected) {
     private static final Pattern STARTER = Pattern.compile("UnsupportedOperationException: (\\w+) is not written yet");
+
+    private static final Pattern EXCEPTION = Pattern.compile("\\w+(Exception|Error)\\b");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\d}");
 
     /** For the expectations of the kit's own helpers, which can fail in any check that uses them. */
     private static final Map<String, String> SHARED = Map.ofEntries(
@@ -55,14 +60,13 @@ public record Headline(String text, boolean showsExpected) {
             throw new IllegalArgumentException(
                     "%s has not failed.".formatted(judged.check().id()));
         }
-        Texts.Source expected =
-                Texts.sourceOf(fail.expected()).orElseGet(() -> new Texts.Source(fail.expected(), List.of(), false));
+        Texts.Source expected = sourceOf(fail.expected());
         Optional<Event> last = report.evidence(judged).stream().reduce((earlier, later) -> later);
+        List<Texts.Source> keys = keys(report, fail, last);
         return aboutAnAnswer(expected, last.isPresent())
                 .or(() -> last.flatMap(Headline::aboutACall))
-                .or(() ->
-                        chargedByExtended(report, judged).flatMap(check -> declared(check, expected.template(), last)))
-                .or(() -> declared(judged.check(), expected.template(), last))
+                .or(() -> chargedByExtended(report, judged).flatMap(check -> declared(check, keys)))
+                .or(() -> declared(judged.check(), keys))
                 .map(text -> new Headline(text, !expected.template().equals(Prediction.MATCHES)))
                 .orElseGet(() -> neutral(judged.check().claim()));
     }
@@ -104,24 +108,63 @@ public record Headline(String text, boolean showsExpected) {
                 Optional.of(
                         starter.find()
                                 ? Message.of("Your method {0} still throws the starter's exception.", starter.group(1))
-                                : Message.of("Your method {0} threw an exception.", call.method()));
+                                : aboutAnException(call));
             case TIMED_OUT -> Optional.of(Message.of("Your method {0} did not return in time.", call.method()));
             case EXITED -> Optional.of(Message.of("The JVM ended while your method {0} was running.", call.method()));
             case RETURNED -> Optional.empty();
         };
     }
 
-    private static Optional<String> declared(Check check, String template, Optional<Event> last) {
-        return Stream.concat(last.stream().flatMap(Headline::expectation), Stream.of(template, Check.ANY_EXPECTATION))
-                .flatMap(key -> Stream.of(check.headlines(), SHARED).flatMap(each -> Stream.ofNullable(each.get(key))))
-                .findFirst()
-                .map(Message::of);
+    private static String aboutAnException(Event.Called call) {
+        Matcher type = EXCEPTION.matcher(call.value());
+        return type.lookingAt()
+                ? Message.of("Your method {0} threw {1}.", call.method(), type.group())
+                : Message.of("Your method {0} threw an exception.", call.method());
     }
 
-    private static Stream<String> expectation(Event event) {
+    private static Optional<String> declared(Check check, List<Texts.Source> keys) {
+        return keys.stream()
+                .flatMap(key -> Stream.of(check.headlines(), SHARED)
+                        .flatMap(each -> Stream.ofNullable(each.get(key.template())))
+                        .map(sentence -> Message.of(sentence, key.arguments().toArray())))
+                .findFirst();
+    }
+
+    /** The texts for which a headline may be declared, the most exact first: the cause, what was found, and what was expected. */
+    private static List<Texts.Source> keys(Report report, Verdict.Fail fail, Optional<Event> last) {
+        List<Texts.Source> keys = new ArrayList<>();
+        Counterexample.at(report.history(), fail.events())
+                .flatMap(Counterexample::cause)
+                .ifPresent(cause -> keys.add(sourceOf(cause.note())));
+        Event event = last.orElse(null);
         if (event instanceof Event.Violated violation) {
-            return Stream.of(violation.expected().template());
+            keys.add(unwrapped(violation.actual().toString()));
+            keys.add(sourceOf(violation.expected().toString()));
+        } else if (event instanceof Event.Awaited wait) {
+            keys.add(new Texts.Source(wait.subject(), List.of(wait.expected(), wait.actual()), false));
+        } else {
+            keys.add(unwrapped(fail.actual()));
         }
-        return event instanceof Event.Awaited wait ? Stream.of(wait.subject()) : Stream.empty();
+        keys.add(sourceOf(fail.expected()));
+        // An empty actual text must not select the most general headline.
+        keys.removeIf(key -> key.template().equals(Check.ANY_EXPECTATION));
+        keys.add(sourceOf(Check.ANY_EXPECTATION));
+        return keys;
+    }
+
+    /** A template that is only a placeholder stands for that argument. */
+    private static Texts.Source unwrapped(String text) {
+        Texts.Source source = sourceOf(text);
+        return PLACEHOLDER.matcher(source.template()).matches()
+                ? source.arguments().stream()
+                        .filter(text::equals)
+                        .findFirst()
+                        .map(Headline::unwrapped)
+                        .orElse(source)
+                : source;
+    }
+
+    private static Texts.Source sourceOf(String text) {
+        return Texts.sourceOf(text).orElseGet(() -> new Texts.Source(text, List.of(), false));
     }
 }

@@ -33,7 +33,10 @@ final class CommitFindings {
     }
 
     Optional<Cause> cause() {
-        return outsideATransaction().or(this::pastALostRecord).or(this::backBeforeAProcessedRecord);
+        return outsideATransaction()
+                .or(this::pastALostRecord)
+                .or(this::backBeforeAProcessedRecord)
+                .or(this::ignoredRefusal);
     }
 
     /** Only one that skips a failed result; another does no harm by itself. */
@@ -59,9 +62,30 @@ final class CommitFindings {
                         .map(commit -> new Cause(
                                 commit.index,
                                 Texts.of(
-                                        "this commits past {0} (p{1}@{2}), which is not finished",
-                                        item.value(), item.partition(), item.offset()))))
+                                        isAutomatic(commit)
+                                                ? "this auto commit is past {0} (p{1}@{2}), which is not finished"
+                                                : "this commits past {0} (p{1}@{2}), which is not finished",
+                                        item.value(),
+                                        item.partition(),
+                                        item.offset()))))
                 .min(Comparator.comparingInt(Cause::index));
+    }
+
+    private boolean isAutomatic(CommitStep commit) {
+        return steps.get(commit.index).event() instanceof Event.Requested request && calls.isAutomatic(request);
+    }
+
+    /** A record is repeated that the worker went on to process directly after its commit had failed. */
+    private Optional<Cause> ignoredRefusal() {
+        return IntStream.range(0, steps.size() - 1)
+                .filter(index -> steps.get(index).isCallOf("commitSync")
+                        && steps.get(index).isFailedCall())
+                .filter(index ->
+                        steps.get(index).worker().equals(steps.get(index + 1).worker()))
+                .filter(index -> namedRecords().stream()
+                        .anyMatch(item -> isReportOf(item, steps.get(index + 1)) && reports(item) > 1))
+                .mapToObj(index -> new Cause(index, Texts.of("this commit fails, but the processing goes on")))
+                .findFirst();
     }
 
     private Optional<Cause> backBeforeAProcessedRecord() {

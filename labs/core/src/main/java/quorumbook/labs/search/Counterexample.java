@@ -135,10 +135,29 @@ public record Counterexample(List<Step> steps) {
         return steps.stream().filter(step -> step.role() == Role.CAUSE).findFirst();
     }
 
-    /** The lines of the learner's code that the steps name. That of the cause comes first, and then the nearest to the failure. */
+    /** Where to begin reading: at the cause, or else at the last fault. Empty if the case ends in an exception, which says more. */
+    public Optional<Step> opening() {
+        boolean endsInException = !steps.isEmpty()
+                && steps.get(steps.size() - 1).event() instanceof Event.Called call
+                && call.end() == Event.CallEnd.THREW;
+        return cause().or(() -> steps.stream()
+                .filter(step -> step.kind() == Kind.DISTURBANCE && !endsInException)
+                .reduce((earlier, later) -> later));
+    }
+
+    /** The step whose line is highlighted: the cause, or else the request that the {@link #opening} fault directly follows. */
+    public Optional<Step> highlighted() {
+        return cause().or(() -> opening()
+                .flatMap(fault -> steps.subList(0, steps.indexOf(fault)).stream()
+                        .filter(step -> step.kind() != Kind.DISTURBANCE)
+                        .reduce((earlier, later) -> later))
+                .filter(step -> step.kind() == Kind.REQUEST && step.source().isPresent()));
+    }
+
+    /** The lines of the learner's code that the steps name. The highlighted one comes first, and then the nearest to the failure. */
     public List<SourceLine> lines() {
         return Stream.concat(
-                        cause().stream(),
+                        highlighted().stream(),
                         Relevance.nearest(steps, steps.size()).stream().map(steps::get))
                 .flatMap(step -> step.source().stream())
                 .distinct()
@@ -146,8 +165,8 @@ public record Counterexample(List<Step> steps) {
     }
 
     /**
-     * Whether the line at which that worker's threads are can explain a timeout. It cannot if a step is the cause, if the worker has
-     * reported a state since the last change and so waits with good reason, or if it sends requests in a loop.
+     * Whether the line at which that worker's threads are can explain a timeout. It cannot if the program has caused it in another step,
+     * if the worker has reported a state since the last change and so waits with good reason, or if it sends requests in a loop.
      */
     public boolean mayBeStuck(String worker) {
         boolean hasReported = false;
@@ -163,10 +182,10 @@ public record Counterexample(List<Step> steps) {
                 requests += step.kind() == Kind.REQUEST ? 1 : 0;
             }
         }
-        return cause().isEmpty() && !hasReported && requests < REQUESTS_OF_A_LOOP;
+        return cause().stream().allMatch(Findings::isIgnoredEvent) && !hasReported && requests < REQUESTS_OF_A_LOOP;
     }
 
-    /** At most so many steps, but never without the cause. */
+    /** At most so many steps, but never without the highlighted one. */
     public Counterexample shortenedTo(int rows) {
         return steps.size() <= rows ? this : new Counterexample(Shortening.of(steps, rows));
     }

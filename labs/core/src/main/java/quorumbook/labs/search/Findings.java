@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Waited;
 import quorumbook.labs.search.Counterexample.Kind;
 import quorumbook.labs.search.Counterexample.Role;
 import quorumbook.labs.search.Counterexample.Step;
@@ -17,6 +18,7 @@ import quorumbook.labs.text.Texts;
 
 /** Finds the step that made a case's state wrong, and the related ones. A step is marked only for what the history proves of it. */
 final class Findings {
+    private static final String NO_REACTION = "your program does nothing after this event";
     private static final Pattern READ_DATA = Pattern.compile("\"(.+)\" v\\d+");
 
     private final List<Step> steps;
@@ -69,7 +71,10 @@ final class Findings {
                 .cause()
                 .or(() -> ThreadRaces.cause(steps, failure))
                 .or(this::repeatedSend)
-                .or(this::missingRead);
+                .or(this::missingRead)
+                .or(new ZnodeFindings(steps, values, failure)::cause)
+                .or(() -> ignoredExpiry(failure))
+                .or(() -> ignoredDeletion(failure));
     }
 
     private List<Step> marked(Optional<Cause> cause) {
@@ -88,6 +93,32 @@ final class Findings {
         return cause.event() instanceof Event.Requested request && calls.isAutomatic(request)
                 ? cause.from(calls.autoCommitSource(cause.worker()))
                 : cause;
+    }
+
+    /** The lab has waited in vain for a worker that sent nothing after its session had expired. */
+    private Optional<Cause> ignoredExpiry(Event failure) {
+        return IntStream.range(0, steps.size())
+                .filter(index -> failure instanceof Event.Awaited wait
+                        && wait.worker().equals(steps.get(index).worker()))
+                .filter(index -> steps.get(index).isExpiry() && !Steps.isFollowedByRequest(steps.get(index), steps))
+                .mapToObj(
+                        index -> new Cause(index, Texts.of("an expired client stays closed, and its watches are gone")))
+                .findFirst();
+    }
+
+    private Optional<Cause> ignoredDeletion(Event failure) {
+        int last = steps.size() - 1;
+        boolean isIgnored = last >= 0
+                && Waited.timeoutOf(failure).isPresent()
+                && steps.get(last).event() instanceof Event.Notified watch
+                && watch.type().equals("NodeDeleted")
+                && values.isExpected(watch.worker());
+        return isIgnored ? Optional.of(new Cause(last, Texts.of(NO_REACTION))) : Optional.empty();
+    }
+
+    /** Such a cause does not say where the program waits instead. */
+    static boolean isIgnoredEvent(Step cause) {
+        return cause.isExpiry() || cause.note().equals(NO_REACTION);
     }
 
     /** In a transaction, sending again is how a program recovers. */
@@ -121,16 +152,23 @@ final class Findings {
                             .anyMatch(step -> step.kind() == Kind.SCENARIO
                                     || step.kind() == Kind.DISTURBANCE
                                     || sign.event() instanceof Event.Notified)) {
-                return Optional.of(new Cause(
-                        index,
-                        DefaultWatcher.got(sign)
-                                ? Texts.of("watch=true selects the client's default watcher, and no getData follows")
-                                : Texts.of(
-                                        "no getData follows, so the result keeps the data of request {0}",
-                                        steps.get(read).number())));
+                return Optional.of(new Cause(index, whyNotRead(sign, read)));
             }
         }
         return Optional.empty();
+    }
+
+    private String whyNotRead(Step sign, int read) {
+        if (DefaultWatcher.got(sign)) {
+            return Texts.of("watch=true selects the client's default watcher, and no getData follows");
+        }
+        boolean wasNotified = steps.stream()
+                .skip(read)
+                .anyMatch(step -> step.event() instanceof Event.Notified && lastRead(step) == read);
+        int number = steps.get(read).number();
+        return sign.event() instanceof Event.Requested exists && exists.watch() && !wasNotified
+                ? Texts.of("this watch comes too late for the change after request {0}", number)
+                : Texts.of("no getData follows, so the result keeps the data of request {0}", number);
     }
 
     /** The index of the worker's last getData of the znode that a watch event or an exists is about; else -1. */

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Sentence;
 import quorumbook.labs.search.Counterexample.Kind;
@@ -89,9 +88,7 @@ final class Shortening {
 
     private List<Step> choose(int rows) {
         NavigableSet<Integer> kept = new TreeSet<>();
-        IntStream.range(0, steps.size())
-                .filter(index -> steps.get(index).role() == Role.CAUSE)
-                .forEach(kept::add);
+        new Counterexample(steps).highlighted().map(steps::indexOf).ifPresent(kept::add);
         for (int index : Relevance.nearest(steps, CANDIDATES_PER_ROW * rows)) {
             if (kept.add(index) && kept.size() > 1 && withGaps(kept).size() > rows) {
                 kept.remove(index);

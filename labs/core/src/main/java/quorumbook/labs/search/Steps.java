@@ -55,7 +55,7 @@ public final class Steps {
                 .toList();
     }
 
-    private static boolean isFollowedByRequest(Step step, List<Step> steps) {
+    static boolean isFollowedByRequest(Step step, List<Step> steps) {
         return steps.stream()
                 .anyMatch(other -> other.kind() == Kind.REQUEST
                         && other.worker().equals(step.worker())

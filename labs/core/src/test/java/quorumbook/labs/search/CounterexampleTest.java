@@ -318,6 +318,31 @@ class CounterexampleTest {
                 .contains("watch event NodeDeleted /g/x");
     }
 
+    private void loseTheReplyOfACreate() {
+        Optional<SourceLine> line = Optional.of(new SourceLine("work", "a.jsh", 4, "zk.create(…);"));
+        events.add(new Event.Requested(next(), "a", "create", "/n-", "", false, true, "n-0000000005", line));
+        events.add(new Event.Intervened(next(), Event.Intervention.DISCONNECTION, Sentence.of("the reply is lost")));
+    }
+
+    @Test
+    void aCaseOpensAtTheSecondCreateIfTheFailureNamesBothZnodes() {
+        loseTheReplyOfACreate();
+        request("a", "create", "/n-", "", "n-0000000007");
+        assertThat(failWith("", "…0000000005, …0000000007").opening().map(Step::number))
+                .contains(2);
+    }
+
+    @Test
+    void withoutACauseItOpensAtTheFaultWithTheLineOfTheLostRequest() {
+        loseTheReplyOfACreate();
+        request("a", "create", "/n-", "", "n-0000000007");
+        Counterexample example = failWith("", "…0000000007");
+        assertThat(example.cause()).isEmpty();
+        assertThat(example.opening().map(Step::text)).contains("the reply is lost");
+        assertThat(example.highlighted().flatMap(Step::source).map(SourceLine::line))
+                .contains(4);
+    }
+
     @Test
     void aReadIsNotMarkedBecauseItsValueIsOutdated() {
         request("a", "getData", "/g/x", "", "\"starting\" v0");

@@ -98,6 +98,9 @@ public final class ConsumerGroups extends Exercise {
                         "Your code reported something that is not the value of a record.")
                 .onFailure("a new owner continues where the old one was", "Your consumers processed a record twice.")
                 .onFailure(
+                        "this moves the committed offset of p{0} back from {1} to {2}",
+                        "Your code moved a committed offset back.")
+                .onFailure(
                         "two members share the partitions, and each reports its own",
                         "Your consumers did not report the partitions that they own.")
                 .onFailure("the state", "The group did not become stable with all members and partitions.");

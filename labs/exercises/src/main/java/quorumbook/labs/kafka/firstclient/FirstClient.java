@@ -45,6 +45,9 @@ public final class FirstClient extends Exercise {
                         "readAll returns the {0} values from {1} to {2}, each once",
                         "readAll did not return each of the topic's values exactly once.")
                 .onFailure(
+                        "it returned {3} of them, and {4} that were written while it waited",
+                        "readAll returned new values, and {3} of the {0} earlier ones.")
+                .onFailure(
                         "readAll returns {0} values, of which two are equal",
                         "Two records had the same value, and readAll did not return one value for each record."));
     }

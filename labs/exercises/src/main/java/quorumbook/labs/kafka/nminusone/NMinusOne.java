@@ -114,7 +114,9 @@ public final class NMinusOne extends Exercise {
                     "a-replica-on-each-broker",
                     "both topics have one partition, with a replica on each broker",
                     SetUpChecks::aReplicaOnEachBroker)
-            .onFailure("A topic is missing, or does not have one partition with a replica on each broker.")
+            .onFailure("A topic has too few replicas.")
+            .onFailure("there is no such topic", "A topic of the task does not exist.")
+            .onFailure("{0} partitions", "A topic has {0} partitions instead of one.")
             .after(ALL_RUN);
 
     /** The experiment takes half a minute, so it runs only when there is something to compare it with. */
@@ -130,6 +132,9 @@ public final class NMinusOne extends Exercise {
             check("table-is-filled-in", "your table has its five rows", SetUpChecks::tableIsFilledIn),
             check("two-died-by-your-hand", "you killed two brokers, one by one", SetUpChecks::twoWereKilled)
                     .onFailure("Your kills and answers did not follow the steps of the task.")
+                    .onFailure("down: {0}", "The wrong number of brokers was down when you answered.")
+                    .onFailure("{0} was {1}", "You did not end {0} with /kill.")
+                    .onFailure("in sync in {0} when {1} is answered: {2}", "You answered before the ISR had changed.")
                     .after(REPLICAS));
 
     public NMinusOne() {

@@ -100,10 +100,20 @@ public final class OffsetCommits extends Exercise {
 
     private static Builder withHeadlines(Builder exercise) {
         return exercise.onFailure("the next record", "Your consumer did not go on to the next record.")
-                .onFailure("the committed offset", "Your code did not commit the offset of the next record to read.")
+                .onFailure(
+                        "the committed offset", "The committed offset is {1}, but the next record to read is at {0}.")
                 .onFailure(
                         "the next consumer processes all that the first one has not finished",
-                        "Your code lost records in a crash.");
+                        "Your code lost records in a crash.")
+                .onFailure(
+                        "this auto commit is past {0} (p{1}@{2}), which is not finished",
+                        "An automatic commit included records that your code had not finished.")
+                .onFailure(
+                        "this commits past {0} (p{1}@{2}), which is not finished",
+                        "Your code committed past a record that it had not processed.")
+                .onFailure(
+                        "this commit fails, but the processing goes on",
+                        "Your code processed records although their commit had failed.");
     }
 
     private static CommitScenarios least(Case run) throws Exception {

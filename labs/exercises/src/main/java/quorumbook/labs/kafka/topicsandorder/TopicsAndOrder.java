@@ -242,9 +242,13 @@ public final class TopicsAndOrder extends Exercise {
         String moves = "moves-were-foretold";
         return List.of(
                 check(shape, "the topic has all its partitions, three replicas each", TopicChecks::shape)
-                        .onFailure("The topic is missing, or has the wrong number of partitions or replicas."),
+                        .onFailure("The topic has the wrong number of partitions or replicas.")
+                        .onFailure("there is no topic of that name", "The topic does not exist.")
+                        .onFailure("partition {0} of {1} has {2}", "The topic's replication factor is {2}.")
+                        .onFailure("the topic has {0}", "The topic's number of partitions is {0}."),
                 check(keyed, "every record has a key, and each key has records", TopicChecks::everyEventHasAKey)
-                        .onFailure("The records in the topic do not have the required keys."),
+                        .onFailure("Some records have no key.")
+                        .onFailure("none with {0}", "Some of the keys have no records."),
                 check(
                                 "partitions-were-foretold",
                                 "you predicted the partition of each key",
@@ -265,10 +269,15 @@ public final class TopicsAndOrder extends Exercise {
                                 "each key's records count up within each partition",
                                 OrderChecks::eventsCountUp)
                         .onFailure("The records of a key were not written as the task describes.")
+                        .onFailure("{0} of them", "A key has too few records.")
+                        .onFailure(
+                                "they are in {0}: was one chosen by hand?",
+                                "The records of one key are in several partitions.")
+                        .onFailure("in partition {0}, {1} comes after {2}", "The values of a key are out of order.")
                         .after(added),
                 check(moves, "you predicted which keys choose another partition", OrderChecks::movesWerePredicted)
-                        .onFailure(
-                                "The records after the new partitions are missing, or are not where their keys put them.")
+                        .onFailure("A later record is not in the partition that its key now selects.")
+                        .onFailure("{0} of them", "Too few records were written after you added partitions.")
                         .after(added),
                 check(
                         "order-is-per-partition",

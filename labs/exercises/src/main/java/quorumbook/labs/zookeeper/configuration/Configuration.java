@@ -87,6 +87,9 @@ public final class Configuration extends Exercise {
     private static Builder withHeadlines(Builder exercise) {
         return exercise.onFailure(
                         "the last report(\"config\", …)", "Your subscriber did not report the current settings.")
+                .onFailure(
+                        "an expired client stays closed, and its watches are gone",
+                        "Your code stopped reading after its session had expired.")
                 .onFailure("the last report", "Your subscriber did not report the current settings.")
                 .onFailure("exactly one of them gets true", "Two publishers of the same revision got the same result.")
                 .onFailure(

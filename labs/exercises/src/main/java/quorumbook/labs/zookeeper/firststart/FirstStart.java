@@ -100,7 +100,13 @@ public final class FirstStart extends Exercise {
                                 order,
                                 "the servers were started one by one, zk1 first",
                                 e -> StartChecks.of(e).inOrder())
-                        .onFailure("The servers were not started as the task describes."),
+                        .onFailure("The servers were not started as the task describes.")
+                        .onFailure("no server is started", "No server has been started.")
+                        .onFailure("{0} was {1}; /reset starts again", "You did more to {0} than start it.")
+                        .onFailure("started: {0}; /reset starts again", "You started the servers in the order {0}.")
+                        .onFailure(
+                                "zk1, zk2 and zk3 have a leader when zk4 is started",
+                                "You started zk4 before there was a leader."),
                 check(
                                 "servers-began-empty",
                                 "every server began with nothing on its disk",

@@ -5,6 +5,7 @@ import static quorumbook.labs.kit.Verdicts.require;
 import static quorumbook.labs.kit.Verdicts.unknownThen;
 import static quorumbook.labs.zookeeper.laterelection.LaterElection.THIRD;
 
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,8 @@ import quorumbook.labs.zookeeper.laterelection.LaterElection.Decider;
 /** What each server came with, who won, and whether the learner predicted that for the right reason. */
 record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standing> standings) {
 
+    private static final List<Long> DUE_LAGS = List.of(0L, 0L, 0L, 1L, 1L);
+
     ElectionChecks(Evidence evidence) {
         this(evidence, new Elections(evidence), Standing.all(evidence.history()));
     }
@@ -53,7 +56,7 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
                         .mapToObj(server -> standing(server).behind(standing(1)))
                         .toList()
                 : List.of();
-        if (lags.equals(List.of(0L, 0L, 0L, 1L, 1L))) {
+        if (lags.equals(DUE_LAGS)) {
             return pass("(epoch, zxid, server) {0}", described());
         }
         Optional<Zxid> expiry = evidence.find(LaterElection.LAST_EXPIRY)
@@ -78,12 +81,30 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
                         "zk1, zk2 and zk3 with the same last zxid, zk4 and zk5 with the one before it, all in one epoch")
                 .see("/cluster")
                 .at(Event.Observed.class);
+        List<NodeId> neverJoined = IntStream.rangeClosed(1, 5)
+                .mapToObj(NodeId::zk)
+                .filter(server -> !standings.containsKey(server)
+                        || standing(server.number()).epoch() == 0)
+                .toList();
+        if (!neverJoined.isEmpty()) {
+            return failure.actual("these servers have no data from any leader: {0}", neverJoined);
+        }
         if (standings.values().stream().map(Standing::epoch).distinct().count() > 1) {
             return failure.actual("(epoch, zxid, server) {0}: {1}", described(), elections.describeLeaders());
         }
         return lags.equals(Collections.nCopies(5, 0L))
                 ? failure.actual("(epoch, zxid, server) {0}: no server has missed anything", described())
-                : failure.actual("(epoch, zxid, server) {0}", described());
+                : wrongLag(failure);
+    }
+
+    /** The further arguments are for the headline, which names the first server that has missed too much or too little. */
+    private Verdict wrongLag(Failure failure) {
+        Object[] lags = IntStream.rangeClosed(1, 5)
+                .mapToObj(server -> Math.max(0, standing(server).behind(standing(3))))
+                .toArray();
+        int first = Math.max(0, Arrays.mismatch(lags, DUE_LAGS.toArray()));
+        return failure.actual(
+                "(epoch, zxid, server) {0}", described(), NodeId.zk(first + 1), lags[first], DUE_LAGS.get(first));
     }
 
     private List<String> described() {
@@ -161,6 +182,11 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
                         ledger, news, last)
                 .see("zk get -s {0}", ledger)
                 .at(Event.TreeSeen.class);
+        if (znode.filter(each -> each.data().equals(news)).isPresent()) {
+            return failure.actual(
+                    "that value was written by transaction {0}",
+                    Message.hex(znode.orElseThrow().mzxid()));
+        }
         return znode.map(each -> failure.actual(
                         "it holds {0}, written by {1}", Typos.visible(each.data()), Message.hex(each.mzxid())))
                 .orElseGet(() -> failure.actual("it is not there"));

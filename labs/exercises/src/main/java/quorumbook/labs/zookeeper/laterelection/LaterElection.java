@@ -187,12 +187,20 @@ public final class LaterElection extends Exercise {
         String leads = "second-server-leads";
         return List.of(
                 undisturbed(led, "zk3 led before it failed", ElectionChecks::thirdLedBefore)
-                        .onFailure("The sequence of leaders so far differs from the task."),
+                        .onFailure("The sequence of leaders so far differs from the task.")
+                        .onFailure("nobody has led yet", "No server has been the leader yet."),
                 undisturbed(
                                 behind,
                                 "zk4 and zk5 missed one transaction, zk1, zk2 and zk3 have it",
                                 ElectionChecks::twoMissedOneTransaction)
-                        .onFailure("zk4 and zk5 were not exactly one transaction behind the other three.")
+                        .onFailure("The servers came to the election with different epochs.")
+                        .onFailure(
+                                "these servers have no data from any leader: {0}",
+                                "{0} never joined the ensemble while zk3 led.")
+                        .onFailure(
+                                "(epoch, zxid, server) {0}: no server has missed anything",
+                                "zk4 and zk5 missed no transaction.")
+                        .onFailure("(epoch, zxid, server) {0}", "{1} missed {2} of zk3's transactions instead of {3}.")
                         .after(led),
                 undisturbed("third-and-fifth-are-down", "zk3 and zk5 are down", ElectionChecks::thirdAndFifthAreDown)
                         .onFailure("zk3 or zk5 is still running.")
@@ -204,7 +212,11 @@ public final class LaterElection extends Exercise {
                                 "last-write-survived",
                                 "zk4 has the write that it had missed",
                                 ElectionChecks::lastWriteSurvived)
-                        .onFailure("zk4 does not have the required value from the last write before zk3 failed.")
+                        .onFailure("The ledger on zk4 holds another value than the task gives.")
+                        .onFailure("it is not there", "The ledger does not exist on zk4.")
+                        .onFailure(
+                                "that value was written by transaction {0}",
+                                "The right value was written, but not by zk3's last transaction.")
                         .after(leads),
                 check(
                         "answers-were-sealed-in-time",

@@ -85,7 +85,29 @@ public final class Lock extends Exercise {
                         "An instance of your program kept sending requests while it waited.")
                 .onFailure(
                         "{1} has one znode, and watches its predecessor or acquires the lock",
-                        "An instance neither took the lock nor waited with one znode and a watch on its predecessor.")
+                        "An instance is stuck in the queue.")
+                .onFailure(
+                        "your program does nothing after this event",
+                        "An instance kept waiting after its watch had fired.")
+                .onFailure(
+                        "request {0} was applied, so this creates a second znode",
+                        "After a lost reply, {1} created a second znode.")
+                .onFailure("it has {0} znodes in the queue: {1}", "An instance has {0} znodes in the queue.")
+                .onFailure("it has no znode in the queue", "An instance waits without a znode in the queue.")
+                .onFailure("it watches only its own znode", "An instance waits for its own znode.")
+                .onFailure("it waits for {0}, which has gone", "An instance waits for a znode that is already gone.")
+                .onFailure(
+                        "its znode is the first, but it has not reported acquired",
+                        "An instance is the first in the queue, but did not take the lock.")
+                .onFailure(
+                        "it has no watch on its predecessor", "An instance waits without a watch on its predecessor.")
+                .onFailure(
+                        "it watches the lock itself, so a change wakes all instances",
+                        "A waiting instance watched the whole queue.")
+                .onFailure("its znode is persistent", "An instance joined the queue with a persistent znode.")
+                .onFailure(
+                        "its znode is {0}, without a sequence number from the server",
+                        "An instance created a znode that is not sequential.")
                 .onFailure(
                         "{0} waits for its turn and does its work",
                         "An instance of your program ended before it had done its work.")
@@ -110,7 +132,7 @@ public final class Lock extends Exercise {
                         "the call of {1} ends once the server is back", "work neither returned nor threw an exception.")
                 .onFailure(
                         "{1} leaves no znode in the queue, however its call ends",
-                        "An instance of your program left its znode in the queue.")
+                        "After a fault, {1} left its znode in the queue.")
                 .onFailure("the call of {1} returns or throws", "work did not end after it had lost the lock.")
                 .onFailure(
                         "{0} skips its work", "An instance of your program did its work after it had lost the lock.");

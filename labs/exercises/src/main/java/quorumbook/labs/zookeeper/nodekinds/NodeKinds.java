@@ -187,12 +187,25 @@ public final class NodeKinds extends Exercise {
                                 "you predicted the number that follows a deleted one",
                                 SuffixChecks::afterDelete)
                         .onFailure("The steps before or after your answer differ from the task.")
+                        .onFailure(
+                                "{0} was numbered by hand: the server would have given out {1}",
+                                "You numbered a znode by hand.")
+                        .onFailure("{0} was still there then", "You answered before you had deleted the newest znode.")
+                        .onFailure(
+                                "the last one then was {0}, which is not sequential",
+                                "The last znode before your answer was not sequential.")
                         .after(kept),
                 check(
                                 "plain-znodes-are-counted",
                                 "you predicted the number that follows a plain znode",
                                 SuffixChecks::afterPlain)
                         .onFailure("The steps before or after your answer differ from the task.")
+                        .onFailure(
+                                "the last one then was {0}, a sequential one",
+                                "The last znode before your answer was sequential.")
+                        .onFailure(
+                                "{0} was numbered by hand: the server would have given out {1}",
+                                "You numbered a znode by hand.")
                         .after(kept),
                 check(
                                 four,
@@ -210,7 +223,8 @@ public final class NodeKinds extends Exercise {
                                 "ephemerals-left-with-their-session",
                                 "the ephemeral znodes left with their session, not before it",
                                 e -> KindChecks.of(e).leftWithTheirSession())
-                        .onFailure("The ephemeral znodes have not been removed by the end of their session.")
+                        .onFailure("The ephemeral znodes were deleted while their session was alive.")
+                        .onFailure("session {0} has ended", "The session that owns the ephemeral znodes is still open.")
                         .after(oneSession),
                 check(
                                 "persistent-ones-stayed",

@@ -74,8 +74,20 @@ public final class OneShotWatches extends Exercise {
         return exercise.onFailure(
                         "the last value reported", "Your code's latest report is not the znode's current value.")
                 .onFailure(
+                        "this watch comes too late for the change after request {0}",
+                        "Your code missed a change between its read and its watch.")
+                .onFailure(
+                        "an expired client stays closed, and its watches are gone",
+                        "Your code stopped reading after its session had expired.")
+                .onFailure(
+                        "watch=true selects the client's default watcher, and no getData follows",
+                        "The default watcher got a change, and your code did not read it.")
+                .onFailure(
+                        "no getData follows, so the result keeps the data of request {0}",
+                        "Your code did not read the znode again after a change.")
+                .onFailure(
                         "one watch is on the znode after you have reported its newest value",
-                        "Your code did not leave exactly one watch on the znode.")
+                        "Your code left {0} watches on the znode instead of one.")
                 .onFailure(
                         "you send at most 4 requests for each change, and 10 more", "Your code sent too many requests.")
                 .onFailure(

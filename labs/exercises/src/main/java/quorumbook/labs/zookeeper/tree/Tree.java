@@ -92,6 +92,9 @@ public final class Tree extends Exercise {
                                 "the tree has the znodes of the table and no others",
                                 TreeChecks.exactly(List.of("$root", STOCK, APPLES, PEARS), OLD))
                         .onFailure("The znodes in the tree differ from the table.")
+                        .onFailure("missing: {0}", "A znode from the table is missing.")
+                        .onFailure("not asked for: {0}", "The tree has a znode that is not in the table.")
+                        .onFailure("there is {0} instead of {1}: {2}", "The name of a znode has a typo.")
                         .after(kept),
                 check(
                                 "values-are-exact",
@@ -99,6 +102,7 @@ public final class Tree extends Exercise {
                                 TreeChecks.values(
                                         "$root", "open", STOCK, "$crates", APPLES, "$applecount", PEARS, "$pearcount"))
                         .onFailure("A znode does not hold the value from the table.")
+                        .onFailure("it holds {0}; {1}", "The value of a znode has a typo.")
                         .after(shape),
                 check(
                                 "stock-was-set-later",

@@ -106,14 +106,13 @@ class LaterElectionTest {
     }
 
     @Test
-    void aServerOfAnotherEpochIsAnotherSituation() {
+    void aServerThatNeverJoinedIsNamed() {
         History other = whole().without(event ->
                         event instanceof Event.Noted noted && noted.name().equals("epoch of " + NodeId.zk(5)))
                 .noted("epoch of " + NodeId.zk(5), "0")
                 .history();
 
-        assertThat(fail(judged("two-missed-one-transaction", other)).actual())
-                .contains("zk5 (0, 0x100000007, 5) differs from that of zk1");
+        assertThat(fail(judged("two-missed-one-transaction", other)).actual()).contains("no data from any leader: zk5");
     }
 
     @Test

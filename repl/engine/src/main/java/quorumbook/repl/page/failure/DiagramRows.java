@@ -10,6 +10,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.observe.Write;
 import quorumbook.labs.output.ClientCall;
+import quorumbook.labs.output.SourceLine;
 import quorumbook.labs.search.Counterexample;
 import quorumbook.labs.search.Counterexample.Step;
 import quorumbook.labs.text.Texts;
@@ -23,16 +24,24 @@ final class DiagramRows {
 
     private final Episode episode;
     private final Lane server;
+    private final Optional<Step> opening;
+    private final List<SourceLine> openingLines;
     private final List<Row> rows = new ArrayList<>();
     private final Deque<Write> writes;
     private final OperationRows operations;
     private final Deque<Step> steps;
     private final Deque<Event.ClientCalled> lostCommits = new ArrayDeque<>();
 
-    /** What the last step says below its headline. */
+    /** What the verdict and the last step say. */
     private final List<String> findings = new ArrayList<>();
 
-    private DiagramRows(Episode episode) {
+    private DiagramRows(Episode episode, List<SourceLine> lastLines) {
+        this.opening = episode.opening();
+        this.openingLines = new Counterexample(episode.steps())
+                .highlighted()
+                .flatMap(Step::source)
+                .map(List::of)
+                .orElse(lastLines);
         this.episode = episode;
         this.server = episode.server();
         this.writes = new ArrayDeque<>(episode.writes());
@@ -41,7 +50,8 @@ final class DiagramRows {
     }
 
     static List<Row> of(Episode episode, FailedCheck check, List<FailureDetails.Row> details, History history) {
-        DiagramRows all = new DiagramRows(episode);
+        List<SourceLine> lastLines = episode.lastLines(history);
+        DiagramRows all = new DiagramRows(episode, lastLines);
         all.findings.add(check.actual());
         details.forEach(detail -> all.findings.add(detail.text()));
         all.lostCommits.addAll(episode.lostCommits(history));
@@ -50,7 +60,7 @@ final class DiagramRows {
         all.operations.flushTo(all.rows);
         Event last = episode.events().get(episode.events().size() - 1);
         Mark violation = Mark.note(Shape.VIOLATION, Lane.LAB, Texts.of(check.headline()));
-        all.rows.add(new Row(last.at(), Optional.of(last), 0, List.of(violation), episode.lastLines(history), ""));
+        all.rows.add(new Row(last.at(), Optional.of(last), 0, List.of(violation), lastLines, ""));
         return all.rows;
     }
 
@@ -76,7 +86,9 @@ final class DiagramRows {
                 Optional.of(step.event()),
                 step.number(),
                 marks(step),
-                step.source().stream().toList(),
+                opening.equals(Optional.of(step))
+                        ? openingLines
+                        : step.source().stream().toList(),
                 step.note()));
     }
 

@@ -86,6 +86,11 @@ record Episode(
         return event instanceof Event.Called || event instanceof Event.Reported || event instanceof Event.Invoked;
     }
 
+    /** A scripted trial has no such step. */
+    Optional<Step> opening() {
+        return new Counterexample(steps).opening().filter(any -> isSearched);
+    }
+
     /** Where the failing call threw; or else, if nothing else explains a timeout, where the program's threads were. */
     List<SourceLine> lastLines(History history) {
         Event last = events.get(events.size() - 1);

@@ -11,7 +11,6 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -19,8 +18,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.labs.Report;
+import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.output.SourceLine;
+import quorumbook.labs.search.Counterexample;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.net.http.Templates;
 import quorumbook.repl.page.timeline.CallBars;
@@ -34,6 +35,7 @@ import quorumbook.repl.page.timeline.ShortNames;
  * @param exercise its id
  * @param details exceptions and output of the program
  * @param bars present if the failure is that calls are not linearizable
+ * @param firstShown the step at which the page opens: the cause, or else the fault, or else the failure
  */
 public record FailurePage(
         String exercise,
@@ -42,7 +44,8 @@ public record FailurePage(
         SourcePanel source,
         List<StatePanel.Shown> state,
         List<FailureDetails.Row> details,
-        Optional<CallBars> bars) {
+        Optional<CallBars> bars,
+        int firstShown) {
     /** Of the first failed check that has a page. */
     public static Optional<FailurePage> of(Report report, List<SourceFile> source) {
         return FailedCheck.allOf(report).stream()
@@ -67,7 +70,8 @@ public record FailurePage(
                             rows.stream().flatMap(row -> row.source().stream()).toList()),
                     StatePanel.of(episode.writes(), rows),
                     details,
-                    CallBars.at(history, check.events()));
+                    CallBars.at(history, check.events()),
+                    firstShown(episode, rows));
         });
     }
 
@@ -81,20 +85,21 @@ public record FailurePage(
         return Templates.render("failure/view.jte", this, Markup::escaped);
     }
 
-    /** The step at which the page opens: the cause if it is known, or else the failure. */
-    public int firstShown() {
-        List<Row> rows = diagram.rows();
+    private static int firstShown(Episode episode, List<Row> rows) {
+        Optional<Event> opening = episode.opening().map(Counterexample.Step::event);
         return IntStream.range(0, rows.size())
-                .filter(step -> rows.get(step).isCause())
+                .filter(step -> rows.get(step).isCause()
+                        || (rows.get(step).has(Mark.Shape.DISTURBANCE)
+                                && rows.get(step).event().equals(opening)))
                 .findFirst()
                 .orElse(rows.size() - 1);
     }
 
-    /** The lines of the learner's code that the steps name: that of the cause, and then the latest first. */
+    /** The lines of the learner's code that the steps name: that of the first step shown, and then the latest first. */
     public List<SourceLine> lines() {
         List<Row> rows = new ArrayList<>(diagram.rows());
         Collections.reverse(rows);
-        rows.sort(Comparator.comparing(row -> !row.isCause()));
+        rows.add(0, diagram.rows().get(firstShown));
         return rows.stream().flatMap(row -> row.source().stream()).distinct().toList();
     }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +30,7 @@ final class StepColumns {
     private static final int MAX_LINES_OF_A_STEP = 3;
 
     private final List<Step> steps;
+    private final Optional<Step> highlighted;
     private final ShortNames names;
     private final Map<Step, List<String>> cutBodies = new HashMap<>();
     private final boolean hasSeveralFiles;
@@ -38,6 +40,7 @@ final class StepColumns {
 
     StepColumns(Counterexample example, int rows) {
         this.steps = example.shortenedTo(rows).steps();
+        this.highlighted = example.highlighted();
         this.names = new ShortNames(steps.stream().flatMap(step -> Stream.of(step.text(), step.reply())));
         this.hasSeveralFiles = steps.stream()
                         .flatMap(step -> step.source().stream())
@@ -85,7 +88,7 @@ final class StepColumns {
                                     .filter(note -> !note.isEmpty())
                                     .map(note -> cut("     ^ " + names.apply(note), WIDTH)))
                     .flatMap(texts -> texts)
-                    .forEach(text -> lines.add(new Line(step.kind(), step.role(), text.stripTrailing())));
+                    .forEach(text -> lines.add(new Line(step.kind(), role(step), text.stripTrailing())));
         }
         return lines;
     }
@@ -102,8 +105,13 @@ final class StepColumns {
                         .toList();
     }
 
+    /** Without a known cause, the request at which the fault came is shown in its place. */
+    private Role role(Step step) {
+        return highlighted.equals(Optional.of(step)) ? Role.CAUSE : step.role();
+    }
+
     private String lead(Step step) {
-        boolean isCause = step.role() == Role.CAUSE;
+        boolean isCause = role(step) == Role.CAUSE;
         String worker = workerWidth == 0 ? "" : padded(worker(step), workerWidth);
         return switch (step.kind()) {
             case REQUEST -> padded((isCause ? ">%2d" : "%3d").formatted(step.number()), NUMBER_WIDTH) + worker;

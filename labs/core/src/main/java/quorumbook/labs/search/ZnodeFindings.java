@@ -1,0 +1,105 @@
+package quorumbook.labs.search;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Waited;
+import quorumbook.labs.search.Counterexample.Step;
+import quorumbook.labs.search.Findings.Cause;
+import quorumbook.labs.text.Texts;
+
+/** Finds the request that left a wrong znode, value or watch. */
+record ZnodeFindings(List<Step> steps, FailureValues values, Event failure) {
+    private static final Pattern SEQUENCE_NUMBER = Pattern.compile("\\d{10}$");
+    private static final Pattern WRITTEN_DATA = Pattern.compile("\"(.+)\" v(-?\\d+)");
+
+    Optional<Cause> cause() {
+        return IntStream.range(0, steps.size())
+                .mapToObj(index -> mistakeAt(index).map(note -> new Cause(index, note)))
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    private Optional<String> mistakeAt(int index) {
+        if (!(steps.get(index).event() instanceof Event.Requested request)) {
+            return Optional.empty();
+        }
+        return switch (request.operation()) {
+            case "create" -> secondCreate(index, request);
+            case "exists" -> watchOfADeletedZnode(index, request);
+            case "setData" -> writeAfterAnOutdatedRead(index, request);
+            default -> Optional.empty();
+        };
+    }
+
+    /** The worker is an argument of the note for the sake of headlines. */
+    private Optional<String> secondCreate(int index, Event.Requested create) {
+        int first =
+                lastBefore(index, create.worker(), each -> each.operation().equals("create") && isNamed(each.reply()));
+        boolean replyWasLost = first >= 0
+                && steps.get(first + 1).event() instanceof Event.Intervened lab
+                && lab.cause() == Event.Intervention.DISCONNECTION;
+        return replyWasLost && isNamed(create.reply())
+                ? Optional.of(Texts.of(
+                        "request {0} was applied, so this creates a second znode",
+                        steps.get(first).number(), create.worker()))
+                : Optional.empty();
+    }
+
+    /** Nobody creates a sequential znode of the same name again. */
+    private Optional<String> watchOfADeletedZnode(int index, Event.Requested exists) {
+        boolean waitsForIt = exists.watch()
+                && Waited.timeoutOf(failure).isPresent()
+                && lastBefore(steps.size(), exists.worker(), any -> true) == index;
+        return waitsForIt && exists.reply().equals("NoNode") && isNamed(exists.path())
+                ? Optional.of(Texts.of("the znode is already gone, so this watch never fires"))
+                : Optional.empty();
+    }
+
+    private Optional<String> writeAfterAnOutdatedRead(int index, Event.Requested write) {
+        Matcher data = WRITTEN_DATA.matcher(write.details());
+        int read = lastBefore(
+                index,
+                write.worker(),
+                each -> each.operation().equals("getData") && each.path().equals(write.path()));
+        if (!write.ok() || read < 0 || !data.matches() || !values.isSurplus(data.group(1))) {
+            return Optional.empty();
+        }
+        if (steps.subList(read, index).stream().noneMatch(step -> mayChangeZnodeOf(write, step))
+                || steps.get(read).reply().endsWith(" v" + data.group(2))) {
+            return Optional.empty();
+        }
+        int number = steps.get(read).number();
+        return Optional.of(
+                data.group(2).equals("-1")
+                        ? Texts.of("version -1 overwrites any change since request {0}", number)
+                        : Texts.of("this version is newer than the data that request {0} read", number));
+    }
+
+    private static boolean mayChangeZnodeOf(Event.Requested write, Step step) {
+        return step.event() instanceof Event.Requested other
+                ? Dependencies.isWrite(step)
+                        && other.path().equals(write.path())
+                        && !other.worker().equals(write.worker())
+                : step.event() instanceof Event.Intervened lab && lab.cause() == Event.Intervention.DISTURBANCE;
+    }
+
+    /** A failure may abbreviate a sequential znode to its number. */
+    private boolean isNamed(String znode) {
+        Matcher number = SEQUENCE_NUMBER.matcher(znode);
+        return number.find() && values.actual().contains(number.group());
+    }
+
+    /** The index of the worker's last such request; else -1. */
+    private int lastBefore(int end, String worker, Predicate<Event.Requested> test) {
+        return IntStream.range(0, end)
+                .filter(index -> steps.get(index).event() instanceof Event.Requested request
+                        && request.worker().equals(worker)
+                        && test.test(request))
+                .reduce(-1, Math::max);
+    }
+}
