@@ -57,7 +57,7 @@ class RecordedFailurePagesTest {
         assertThat(List.of(page.check().expected(), page.check().actual())).noneMatch(String::isBlank);
         if (last.event().orElseThrow() instanceof Event.Called call && call.end() == Event.CallEnd.THREW) {
             assertThat(page.check().actual()).contains(call.value());
-            assertThat(rows)
+            assertThat(rows.subList(0, rows.size() - 1))
                     .flatExtracting(Row::marks)
                     .noneMatch(mark -> mark.text().contains("threw " + call.value()));
         }

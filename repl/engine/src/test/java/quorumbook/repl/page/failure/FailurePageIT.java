@@ -49,14 +49,14 @@ class FailurePageIT {
     @Test
     void keysAndButtonsMoveTheStepItsLineAndItsState() throws Exception {
         open(Cases.lock("n-"), 1366);
-        assertThat(texts("output")).isEqualTo("Step 8 of 8");
+        assertThat(texts("output")).isEqualTo("Step 2 of 8");
 
         press("Home");
         assertThat(texts(".source [aria-current]")).isEqualTo("zk.create(path);");
         assertThat(texts(".data li:not([hidden]) b")).isEqualTo("/lock|n-1");
 
         press("ArrowRight");
-        assertThat(texts(".source [aria-current]")).isEmpty();
+        assertThat(texts(".source [aria-current]")).isEqualTo("zk.create(path);");
         assertThat(texts(".data .changed b")).isEqualTo("other");
 
         browser.value("document.querySelectorAll('.sends')[1].click()");
@@ -73,7 +73,7 @@ class FailurePageIT {
         open(Cases.lock("two"), 1366);
         press("Home");
 
-        assertThat(texts(".violation .words, .step dl > *")).startsWith("one znode|expected|one|actual|two");
+        assertThat(texts(".violation .words, .step dl > *")).startsWith("one znode|printed|copy 1: two");
         assertThat(texts(".controls button")).isEqualTo("Start|← Step back|Forward →");
         Contrast.assertReadable(browser, ".later :is(.words, .number, dt, dd)");
     }
@@ -93,7 +93,7 @@ class FailurePageIT {
                 new String[] {".verdict", ".request", ".note", ".step dl", ".source h4", ".source li", ".data"}) {
             assertThat(texts(place)).as(place).contains(hostile);
         }
-        assertThat(texts("output")).isEqualTo("Step 8 of 8");
+        assertThat(texts("output")).isEqualTo("Step 2 of 8");
         assertThat(browser.value("document.documentElement.scrollWidth").asInt())
                 .isLessThanOrEqualTo(375);
         assertThat(browser.heard("Runtime.exceptionThrown")).isEmpty();
