@@ -89,9 +89,11 @@ class RecordedFailurePagesTest {
                 && read.ok()
                 && read.path().lastIndexOf('/') == 0
                 && read.reply().endsWith("]")) {
+            String[] names =
+                    read.reply().substring(1, read.reply().length() - 1).split(", ");
             assertThat(Stream.of(step, step - 1, step - 2).map(near -> children(page, near)))
                     .as("step %d", step + 1)
-                    .contains(read.reply());
+                    .contains(Stream.of(names).sorted().toList().toString());
         }
     }
 
