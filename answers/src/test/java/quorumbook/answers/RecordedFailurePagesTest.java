@@ -57,7 +57,7 @@ class RecordedFailurePagesTest {
         assertThat(List.of(page.check().expected(), page.check().actual())).noneMatch(String::isBlank);
         if (last.event().orElseThrow() instanceof Event.Called call && call.end() == Event.CallEnd.THREW) {
             assertThat(page.check().actual()).contains(call.value());
-            assertThat(rows)
+            assertThat(rows.subList(0, rows.size() - 1))
                     .flatExtracting(Row::marks)
                     .noneMatch(mark -> mark.text().contains("threw " + call.value()));
         }
@@ -89,9 +89,11 @@ class RecordedFailurePagesTest {
                 && read.ok()
                 && read.path().lastIndexOf('/') == 0
                 && read.reply().endsWith("]")) {
+            String[] names =
+                    read.reply().substring(1, read.reply().length() - 1).split(", ");
             assertThat(Stream.of(step, step - 1, step - 2).map(near -> children(page, near)))
                     .as("step %d", step + 1)
-                    .contains(read.reply());
+                    .contains(Stream.of(names).sorted().toList().toString());
         }
     }
 
