@@ -1,5 +1,7 @@
 package quorumbook.answers;
 
+import quorumbook.repl.attempt.CheckProgress;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -38,8 +40,8 @@ class OneScreenTest {
         for (Answer answer : Answers.sample()) {
             if (answer.caughtBy().isPresent()) {
                 Report report = withFileNames(answer);
-                Page measured = Measurements.of(answer.lab(), report);
-                Page page = measured.then(ScreenVerdict.of(report, any -> List.of(100), measured));
+                Page above = new CheckProgress().next(report, CheckProgress.LastCase.UNKNOWN).then(Measurements.of(answer.lab(), report));
+                Page page = above.then(ScreenVerdict.of(report, any -> List.of(100), above));
                 failures++;
                 if (new PageWriter(Look.plain()).rows(page, 80).size() + ROWS_AROUND > ROWS) {
                     tooLong.add(answer.id());

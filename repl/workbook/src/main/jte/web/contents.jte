@@ -7,5 +7,5 @@
         <p>${course.followsCorePath() ? Texts.of("You are following the core path, whose lessons are in bold.") : Texts.of("The lessons in bold are the core path, a short way through the course.")}</p>
         <button type="button" class="button" data-line="${course.followsCorePath() ? "/core off" : "/core"}">${course.followsCorePath() ? Texts.of("Take every lesson") : Texts.of("Follow the core path")}</button>
     @endif
-    @template.book.contents(course.contents())
+    @template.book.contents(course.contents(), true)
 </div>

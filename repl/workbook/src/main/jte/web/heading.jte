@@ -5,7 +5,7 @@
      data-language="${Translator.current().language()}" data-place="${page.lesson().place()}" data-suggested="${page.view()}" data-servers="${page.hasServers()}"
      data-program="${page.editor().file()}" data-edit-request="${page.editor().request()}" data-edit-line="${page.editor().line()}"
      data-lesson="${page.course().contents().open().toString()}" data-part="${page.lesson().step() + 1}" data-playground="${page.isPlayground()}"
-     data-turn="${page.prompt().turn()}" data-busy="${page.prompt().activity().isPresent()}" data-reads-lines="${page.prompt().readsLines()}">
+     data-turn="${page.prompt().turn()}" data-busy="${page.prompt().activity().isPresent()}" data-quiz="${page.prompt().isInQuiz()}" data-reads-lines="${page.prompt().readsLines()}">
     <h1>${page.title()}</h1>
     <a id="save-case" href="failure.html" download hidden="${page.failure().isEmpty()}">${Texts.of("Save as a file")}</a>
     <button type="button" class="link" data-line="/back" hidden="${!page.isPlayground()}">${Texts.of("Return to the lesson")}</button>

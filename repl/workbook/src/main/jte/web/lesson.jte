@@ -22,7 +22,7 @@
         <strong class="ink-good" hidden="${!page.course().isSolved()}">✓ <span>${Texts.of("Solved")}</span></strong>
         <button type="button" class="button" data-line="/quiz" data-view="prompt" hidden="${!page.course().hasQuiz()}">${Texts.of("Test yourself")}</button>
         <button type="button" class="button" data-line="/compare" data-view="prompt" hidden="${!page.course().isSolved()}">${Texts.of("Compare solutions")}</button>
-        <button type="button" class="button" data-dialog="hand-in" hidden="${!page.course().isSolved()}">${Texts.of("Hand in to my class")}</button>
+        <button type="button" class="button" data-dialog="hand-in" hidden="${!page.course().isSolved() || !page.course().isInClass()}">${Texts.of("Hand in to my class")}</button>
     </div>
     <div id="steps" class="toolbar">
         <button type="button" class="button" data-line="/back" disabled="${lesson.step() == 0 && page.course().contents().open().equals(page.course().contents().syllabus().first())}">${Texts.of("← Previous")}</button>

@@ -30,7 +30,7 @@
                         </button>
                     </li>
                 @else
-                    <li class="note">${Texts.of("Nothing has happened yet. Click a server to stop or start it.")}</li>
+                    <li class="note">${Texts.of("Nothing has happened yet.")}</li>
                 @endfor
             </ol>
         </section>

@@ -5,10 +5,10 @@
 @import quorumbook.repl.workbook.web.PromptView
 @import quorumbook.repl.workbook.web.Transcript
 @param quorumbook.repl.workbook.web.PageView page
-!{PromptView prompt = page.prompt(); var result = page.check().flatMap(CheckPanel::result);}
+!{PromptView prompt = page.prompt(); var result = page.check().filter(check -> !check.isOlder()).flatMap(CheckPanel::result); var listed = page.check().flatMap(CheckPanel::listed);}
 <div id="console-title" class="toolbar">
     <h2>${Texts.of("Prompt")}</h2>
-    <div id="check" class="toolbar" hidden="${page.check().isEmpty()}" data-early="${!page.hasReadTask() && result.isEmpty()}">
+    <div id="check" class="toolbar" hidden="${page.check().isEmpty()}" data-early="${!page.hasReadTask() && result.isEmpty() && listed.isEmpty()}">
         <button type="button" class="button" data-line="/check" aria-keyshortcuts="Control+Enter">${Texts.of("Check")} <kbd>Ctrl-Enter</kbd></button>
         <button type="button" class="button" data-line="/check extended" title="${Texts.of("Also tries the faults that this task spares you")}" hidden="${page.check().filter(CheckPanel::hasExtended).isEmpty()}">${Texts.of("Extended check")}</button>
         <button type="button" class="button" data-line="/hint">${Texts.of("Hint")}</button>
@@ -18,12 +18,14 @@
     <button id="enlarge" type="button" class="link" data-view="prompt">${Texts.of("Enlarge")}</button>
     <button id="shrink" type="button" class="link" data-view="${page.view()}" hidden="${page.view().equals("prompt")}">${Texts.of("Shrink")}</button>
 </div>
+<div id="checks" tabindex="0" role="group" aria-label="${Texts.of("Your last check")}" hidden="${listed.isEmpty()}">
+    @if(listed.isPresent())@template.web.check(page.check().get(), listed.get())@endif
+</div>
 <div id="transcript" class="content" role="log" data-reads-lines="${prompt.readsLines()}" tabindex="0" aria-label="${Texts.of("Your inputs and their output")}">
     <details id="earlier-inputs" hidden="${prompt.earlierEntries().isEmpty()}">
         <summary>${Texts.of("Earlier inputs")}</summary>
         @template.web.entries(page, true)
     </details>
-    <p id="no-inputs" class="note">${Texts.of("What you type below appears here, with its output.")}</p>
     @template.web.entries(page, false)
     <ul id="progress" class="claims">
         @for(String claim : page.check().map(CheckPanel::passed).orElse(List.of()))

@@ -290,7 +290,13 @@ public final class AttemptSession {
         checking.forgetReport();
     }
 
-    public Optional<Report> latestReport() {
+    /** Says how the report differs from the one before. The {@link #lastResult} also has the news that the search has shown. */
+public Page compare(Report report, CheckProgress.LastCase lastCase, Page news) { return checking.compare(report, lastCase, news); }
+
+/** It stays after {@link #forgetReport}, to be shown as an older result. */
+public Optional<ComparedReport> lastResult() { return checking.lastResult(); }
+
+public Optional<Report> latestReport() {
         return checking.latestReport();
     }
 

@@ -21,7 +21,8 @@ final class Checking {
     private final SessionHost host;
     private final SessionListener listener;
     private volatile Optional<Report> latestReport = Optional.empty();
-    private volatile List<SourceFile> source = List.of();
+    private volatile Optional<ComparedReport> lastResult = Optional.empty();
+private volatile List<SourceFile> source = List.of();
     private Optional<LastTrial> lastTrial = Optional.empty();
 
     Checking(SessionHost host, SessionListener listener) {
@@ -81,7 +82,14 @@ final class Checking {
         return latestReport;
     }
 
-    void forgetReport() {
+    Page compare(Report report, CheckProgress.LastCase lastCase, Page news) {
+Page progress = host.progress(report.lab()).next(report, lastCase);
+lastResult = Optional.of(new ComparedReport(report, news.then(progress)));
+return progress; }
+
+Optional<ComparedReport> lastResult() { return lastResult; }
+
+void forgetReport() {
         latestReport = Optional.empty();
     }
 

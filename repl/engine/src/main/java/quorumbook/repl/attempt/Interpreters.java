@@ -1,5 +1,7 @@
 package quorumbook.repl.attempt;
 
+import quorumbook.repl.course.PracticeCluster;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -226,6 +228,7 @@ public final class Interpreters implements AutoCloseable {
         // An earlier attempt's are not this one's.
         takeUnenforcedLimits();
         connected = Optional.of(attempt);
+output.hideConnectionEvents(attempt.lab().id().equals(PracticeCluster.WELCOME));
         attempt.bench()
                 .lend(programs.of(
                         attempt.given().values(),

@@ -18,6 +18,7 @@ final class ScreenOutput implements Output {
     // Guarded by this.
     private final StringBuilder errors = new StringBuilder();
     private volatile List<String> lastStackTrace = List.of();
+private volatile boolean hidesConnectionEvents;
 
     ScreenOutput(Screen screen) {
         this.screen = screen;
@@ -80,6 +81,9 @@ final class ScreenOutput implements Output {
 
     @Override
     public void event(String sentence) {
-        screen.happened(Page.of(Span.strong(sentence)));
+        if (!hidesConnectionEvents || !sentence.matches("WATCHER::.*type:None.*")) { screen.happened(Page.of(Span.strong(sentence))); }
     }
+
+    /** ZooKeeper's shell reports each change of its connection, in terms that the first lesson has not taught. */
+void hideConnectionEvents(boolean hides) { hidesConnectionEvents = hides; }
 }

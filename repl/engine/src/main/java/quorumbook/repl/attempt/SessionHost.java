@@ -34,7 +34,8 @@ public final class SessionHost implements AutoCloseable {
     private final Screen screen;
     private final AnswerWords answerWords;
     private final Map<LabId, Optional<FailedCase>> failedCases = new ConcurrentHashMap<>();
-    private final ExecutorService preparing =
+    private final Map<LabId, CheckProgress> progress = new ConcurrentHashMap<>();
+private final ExecutorService preparing =
             Executors.newSingleThreadExecutor(DaemonThreads.factory("quorumbook-preparing"));
     private volatile Optional<Active> active = Optional.empty();
     private volatile Optional<Clusters> clusters = Optional.empty();
@@ -79,7 +80,9 @@ public final class SessionHost implements AutoCloseable {
         failedCases.put(exercise, failure);
     }
 
-    AnswerWords answerWords() {
+    CheckProgress progress(LabId exercise) { return progress.computeIfAbsent(exercise, any -> new CheckProgress()); }
+
+AnswerWords answerWords() {
         return answerWords;
     }
 

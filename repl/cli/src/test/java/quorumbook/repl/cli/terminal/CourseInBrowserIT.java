@@ -85,7 +85,8 @@ class CourseInBrowserIT implements PageActions {
         awaitText("#main", "Check again");
         clickOn("#result [data-frame]");
         await("document.body.dataset.mode === 'frozen'");
-        clickOn("#tabs [data-view=lesson]");
+        browser.value("history.back()");
+await("document.body.dataset.view === 'lesson'");
         takeOffer();
         await("document.body.dataset.mode === 'live'");
         clickOn("#result .suggestion");
@@ -102,9 +103,12 @@ class CourseInBrowserIT implements PageActions {
         run(() -> clickOn("[data-line='/quiz']"));
         run(() -> clickOn(".options button:enabled"));
         awaitText("#question", "Press Enter");
-        run(() -> clickOn("#enter"));
-        awaitText("#transcript", "Question 2 of");
-        enter("q");
+        await(element(".options [data-chosen]") + " && " + element(".options [data-right]"));
+run(() -> clickOn("#main"));
+awaitText("#transcript", "Question 2 of");
+clickOn("[data-line='/compare']");
+awaitText("#transcript", "Another solution");
+await("!('busy' in heading.dataset)");
         enter("/submit " + folder.resolve("out"));
         assertThat(folder.resolve("out/zookeeper/tree.jsh")).content().containsOnlyOnce("zk deleteall $root/$old");
 

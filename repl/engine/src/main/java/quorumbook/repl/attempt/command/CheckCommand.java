@@ -35,14 +35,15 @@ public final class CheckCommand implements CommandHandler<AttemptSession> {
                 session::setLastFailedCase);
         session.attempt().bench().followSearches(session.screen().isAttended() ? feedback : SearchListener.NONE);
         Report report = session.check();
-        Page measured = Measurements.of(session.lab(), report);
-        Page page = measured.then(
+        Page progress = session.compare(report, feedback.lastCase(), news.done());
+Page above = (session.screen().isAttended() ? progress : Page.empty()).then(Measurements.of(session.lab(), report));
+Page page = above.then(
                 details || !session.screen().isAttended()
                         ? Verdicts.page(report, moments(session, report))
                         : ScreenVerdict.of(
                                 report,
                                 moments(session, report),
-                                news.page(measured).done()));
+                                news.page(above).done()));
         return report.outcome() == Verdict.Outcome.PASS ? Reply.done(page.then(debrief(session))) : Reply.failed(page);
     }
 

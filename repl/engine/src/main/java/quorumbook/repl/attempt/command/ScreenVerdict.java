@@ -148,7 +148,7 @@ public final class ScreenVerdict {
         Verdicts.reasons(page, Verdicts.seeAtPrompt(judged, shown, moments.apply(judged)), shown);
     }
 
-    /** The other failures by their headlines, and the number of passes. */
+    /** The other failures by their headlines. */
     private Page closing(Judged failed) {
         Page.Writing page = Page.writing();
         report.judged().stream()
@@ -162,25 +162,8 @@ public final class ScreenVerdict {
                         Span.plain(" helps."),
                         Span.plain(" "),
                         Span.code("/check details"),
-                        Span.plain(progress(failed)))
+                        Span.plain(Message.of(" shows more.")))
                 .done();
     }
 
-    /** The case that failed last time runs first. If it fails again, a count would look as if the program had got worse. */
-    private String progress(Judged failed) {
-        long passed = report.judged().stream()
-                .filter(each -> each.verdict() instanceof Verdict.Pass)
-                .count();
-        if (passed == 0 || report.extended().isPresent()) {
-            return Message.of(" shows more.");
-        }
-        boolean skippedEarlierChecks = report.judged().stream()
-                .takeWhile(each -> !each.equals(failed))
-                .anyMatch(each -> each.verdict() instanceof Verdict.Skipped);
-        return skippedEarlierChecks
-                ? Message.of(" shows more. Not all checks were run.")
-                : Message.of(
-                        " shows more. Checks passed: {0} of {1}.",
-                        passed, report.judged().size());
-    }
 }

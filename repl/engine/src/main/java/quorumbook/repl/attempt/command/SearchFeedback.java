@@ -1,5 +1,7 @@
 package quorumbook.repl.attempt.command;
 
+import quorumbook.repl.attempt.CheckProgress;
+
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -19,6 +21,7 @@ public final class SearchFeedback implements SearchListener {
     private final Consumer<String> passedClaims;
     private final Optional<FailedCase> lastFailure;
     private final Consumer<Optional<FailedCase>> memory;
+private volatile CheckProgress.LastCase lastCase = CheckProgress.LastCase.UNKNOWN;
 
     /**
      * @param output shows a page that stays above the verdict
@@ -46,14 +49,20 @@ public final class SearchFeedback implements SearchListener {
     @Override
     public void remember(Optional<FailedCase> failure) {
         memory.accept(failure);
-    }
+if (failure.isEmpty() || lastFailure.isEmpty() || lastCase == CheckProgress.LastCase.PASSES) { return; }
+if (failure.equals(lastFailure)) { lastCase = CheckProgress.LastCase.FAILS_AGAIN; }
+else if (!failure.get().symptom().equals(lastFailure.get().symptom())) { lastCase = CheckProgress.LastCase.OTHER_FAILURE; }
+}
+
+CheckProgress.LastCase lastCase() { return lastCase; }
 
     @Override
     public void lastFailurePasses(boolean faultHappened) {
-        output.accept(Page.of(
+        lastCase = CheckProgress.LastCase.PASSES;
+output.accept(Page.of(
                 faultHappened
-                        ? Span.good("The case that failed last time passes now. Checking all cases.")
-                        : Span.plain("Your code no longer sends the request at which it failed. Checking all cases.")));
+                        ? Span.good("The case that failed last time passes now.")
+                        : Span.plain("Your code no longer sends the request at which it failed.")));
     }
 
     @Override

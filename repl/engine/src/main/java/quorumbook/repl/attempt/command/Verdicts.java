@@ -27,7 +27,10 @@ import quorumbook.repl.page.timeline.FailureDetails;
 
 /** How a report looks: each claim with its verdict; what failed with expected, actual and the command that shows it. */
 public final class Verdicts {
-    private static final int INDENT = 12;
+    /** The live page leaves it out, because it has a button for that. */
+public static final Span NEXT = Span.plain(" Type /next to continue.");
+
+private static final int INDENT = 12;
     private static final String TIMELINE = "/timeline";
 
     private Verdicts() {}
@@ -230,7 +233,7 @@ public final class Verdicts {
     static Page closing(Report report) {
         switch (report.outcome()) {
             case PASS:
-                return Page.of(outcome(report), Span.plain(" Type /next to continue."));
+                return Page.of(outcome(report), NEXT);
             case FAIL:
                 return Page.of(outcome(report), Span.plain(" "), Span.code("/hint"), Span.plain(" helps."));
             default:

@@ -83,7 +83,10 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
             Page offer = FailureOffer.make(workbook, BrowserLauncher.hasDesktop());
             return new Reply(reply.page().then(offer), reply.turn(), reply.scripts());
         }
-        return Reply.done(reply.page()
+        if (workbook.screen().isInPage()) {
+// The page has buttons for what follows a pass.
+return Reply.done(reply.page()); }
+return Reply.done(reply.page()
                 .then(Page.of(Span.faint(
                         workbook.lesson().content().questions().isEmpty()
                                 ? "/compare shows other solutions."

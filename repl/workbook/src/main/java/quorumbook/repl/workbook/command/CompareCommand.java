@@ -74,17 +74,7 @@ final class CompareCommand implements CommandHandler<Workbook> {
                 .orElse(0L);
         RecordedAnswers answers = RecordedAnswers.of(book, id);
         Page.Writing page = Page.writing();
-        if (lab.programs() > 0) {
-            Optional<History> model =
-                    answers.named(OtherSolution.modelName(lab, seed)).flatMap(RecordedAnswers::history);
-            page.page(
-                            history.map(own -> survived(ProgramComparison.of(own, model)))
-                                    .orElseGet(
-                                            () -> Page.of(
-                                                    Span.faint(
-                                                            "No history of your pass is stored. After another /check, this shows what your program survived."))))
-                    .gap();
-        }
+        
         Optional<String> own = solution.map(text -> passedVersion(workbook, lab, text));
         page.line(Span.title("Your solution"));
         own.ifPresentOrElse(
@@ -96,8 +86,13 @@ final class CompareCommand implements CommandHandler<Workbook> {
                 lab,
                 book.syllabus().showsAnswers() ? answers.right() : List.of(),
                 seed);
-        return page.page(others(others, own, limit, book.syllabus().shortName(id)))
-                .done();
+        page.page(others(others, own, limit, book.syllabus().shortName(id)));
+if (lab.programs() > 0) {
+Optional<History> model = answers.named(OtherSolution.modelName(lab, seed)).flatMap(RecordedAnswers::history);
+Page missing = Page.of(Span.faint("No history of your pass is stored. After another /check, this shows what your program survived."));
+page.gap().page(history.map(passed -> survived(ProgramComparison.of(passed, model))).orElse(missing));
+}
+return page.done();
     }
 
     /** A stored solution may have every input of the attempt, because a grader repeats them all. */

@@ -1,5 +1,7 @@
 package quorumbook.repl.workbook.command;
 
+import quorumbook.labs.text.Texts;
+
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
@@ -63,10 +65,10 @@ final class GotoCommand implements CommandHandler<Workbook> {
                         search.find(text).hits().stream().map(LessonSearch.Hit::lesson))
                 .distinct()
                 .limit(OFFERED)
-                .map(id -> "/goto " + syllabus.shortName(id))
+                .map(id -> Texts.of("/goto {0}", syllabus.shortName(id)))
                 .toList();
         return commands.isEmpty()
                 ? Message.of("/lessons lists all lessons.")
-                : Message.of("Try {0}. /lessons lists all lessons.", String.join(", ", commands));
+                : Message.of("Try {0}. /lessons lists all lessons.", Texts.join(", ", commands));
     }
 }

@@ -1,5 +1,7 @@
 package quorumbook.repl.workbook.web;
 
+import quorumbook.repl.attempt.ComparedReport;
+
 import java.util.List;
 import java.util.Optional;
 import quorumbook.repl.attempt.AttemptSession;
@@ -8,31 +10,31 @@ import quorumbook.repl.attempt.AttemptSession;
  * The check that is running, or else the last one.
  *
  * @param passed the claims that the running check has passed so far
- * @param result empty while a check runs, and if there is no report
+ * @param result empty until the first check has ended
+ * @param isOlder whether another check has begun since, or the program no longer compiles
  * @param entry the id of the transcript's entry that has the result
  */
 public record CheckPanel(
         List<String> passed,
         Optional<CheckView> result,
-        long entry,
+        boolean isOlder, long entry,
         boolean hasExtended,
         Optional<String> repairAdvice) {
     static CheckPanel of(WorkbookMonitor monitor, AttemptSession session, PagePrompt prompt, List<Frame> frames) {
         Optional<String> withCase =
                 monitor.failure().map(shown -> shown.page().check().headline());
-        return new CheckPanel(
-                monitor.passedClaims(),
-                session.latestReport()
-                        .filter(any -> !monitor.isChecking())
-                        .map(report -> CheckView.of(report, frames, monitor.lastCheckEnd(), withCase)),
-                session.latestReport().map(prompt::entryOf).orElse(-1L),
+        Optional<ComparedReport> last = session.lastResult();
+return new CheckPanel(monitor.passedClaims(),
+last.map(result -> CheckView.of(result, frames, monitor.lastCheckEnd(), withCase)),
+monitor.isChecking() || !session.latestReport().equals(last.map(ComparedReport::report)),
+last.map(ComparedReport::report).map(prompt::entryOf).orElse(-1L),
                 session.lab().extendedCheck().isPresent(),
                 monitor.workbook().lesson().repairAdvice());
     }
 
-    /** Whether the claims stand in place of that entry's output. The output of a pass also has what the experiment has measured. */
-    public boolean replaces(Transcript.Entry candidate) {
-        return candidate.id() == entry
-                && result.filter(check -> !check.outcome().equals("pass")).isPresent();
-    }
+    /** A pass stays in the transcript, where it also has what the experiment has measured. */
+public Optional<CheckView> listed() { return result.filter(check -> !check.outcome().equals("pass")); }
+
+/** Whether the list of checks stands in place of that entry's output. */
+public boolean replaces(Transcript.Entry candidate) { return candidate.id() == entry && listed().isPresent(); }
 }

@@ -1,5 +1,9 @@
 package quorumbook.repl.workbook.web;
 
+import quorumbook.repl.page.Part;
+import quorumbook.repl.attempt.ComparedReport;
+import java.util.stream.Stream;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,7 +21,7 @@ import quorumbook.repl.page.Span;
 import quorumbook.repl.page.timeline.FailureDetails;
 
 /** The last check, with a link from each failed claim to its frame. */
-public record CheckView(String outcome, String summary, List<Claim> claims) {
+public record CheckView(String outcome, String summary, List<Span> progress, List<Claim> claims) {
     /**
      * @param details label and text, such as "expected" and what was expected
      * @param frame where it failed, if that frame is kept
@@ -35,7 +39,8 @@ public record CheckView(String outcome, String summary, List<Claim> claims) {
      * @param ended when the check ended, for a failure that names no event
      * @param withCase the headline of the check whose failing case the page has
      */
-    static CheckView of(Report report, List<Frame> frames, Optional<Instant> ended, Optional<String> withCase) {
+    static CheckView of(ComparedReport result, List<Frame> frames, Optional<Instant> ended, Optional<String> withCase) {
+Report report = result.report();
         String summary = switch (report.outcome()) {
             case PASS ->
                 report.extended().isPresent() ? "Solved, and the extended check has passed too" : Texts.of("Solved");
@@ -47,7 +52,8 @@ public record CheckView(String outcome, String summary, List<Claim> claims) {
                 .sorted(Comparator.comparing(each -> each.verdict().outcome() != report.outcome()))
                 .map(each -> claim(report, each, frameOf(report, each, frames, ended), withCase))
                 .toList();
-        return new CheckView(report.outcome().name().toLowerCase(Locale.ROOT), summary, claims);
+        List<Span> progress = result.progress().parts().stream().flatMap(part -> part instanceof Part.Line line ? line.spans().stream() : Stream.<Span>empty()).toList();
+return new CheckView(report.outcome().name().toLowerCase(Locale.ROOT), summary, progress, claims);
     }
 
     private static Claim claim(Report report, Report.Judged judged, OptionalLong frame, Optional<String> withCase) {

@@ -1,5 +1,8 @@
 package quorumbook.repl.workbook.web;
 
+import java.util.Optional;
+import java.util.Collections;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -15,7 +18,7 @@ final class CommandOutput {
     /** Nobody can read a flood, and a browser that draws all of it has no time for a click on Stop. */
     private static final int LINES_OF_FLOOD = 40;
 
-    private final Deque<OutputLine> lines = new ArrayDeque<>();
+    private final List<OutputLine> lines = new ArrayList<>();
     private final Harmless harmless = new Harmless(Look.Colours.OFF);
     private final StringBuilder unfinished = new StringBuilder();
     private Ink ink = Ink.PLAIN;
@@ -25,8 +28,10 @@ final class CommandOutput {
         if (!unfinished.isEmpty()) {
             print(ink, "\n");
         }
-        keep(line);
-    }
+        if (line instanceof OutputLine.Options answered && answered.choice().isPresent()) {
+OutputLine asked = new OutputLine.Options(answered.html(), Optional.empty());
+Collections.replaceAll(lines, asked, answered);
+} else { keep(line); } }
 
     void print(Ink ink, String text) {
         this.ink = ink;
@@ -48,7 +53,7 @@ final class CommandOutput {
     /** Returns how many lines are left. */
     int cutTo(int maxLines) {
         while (lines.size() > maxLines) {
-            lines.remove();
+            lines.remove(0);
             isCut = true;
         }
         return lines.size();

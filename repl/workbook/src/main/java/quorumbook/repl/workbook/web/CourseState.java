@@ -28,7 +28,7 @@ public record CourseState(
         int exercises,
         boolean followsCorePath,
         boolean isSolved,
-        boolean hasQuiz) {
+        boolean hasQuiz, boolean isInClass) {
     static CourseState of(Workbook workbook, Conversation conversation, LessonLinks links) {
         Standing standing = workbook.standing();
         Map<LessonId, Span> marks = new HashMap<>();
@@ -53,12 +53,12 @@ public record CourseState(
                 followsCorePath,
                 standing.isSolved(open),
                 workbook.quizzes().isUnlocked(open)
-                        && !workbook.quizzes().of(open).isEmpty());
+                        && !workbook.quizzes().of(open).isEmpty(), workbook.classroom().isInClass());
     }
 
     /** After a failure, the terminal offers to open the failing case or the editor. The page already shows both. */
     private static String inPage(String offered, OpenLesson lesson) {
-        boolean hasBegun = lesson.session().latestReport().isPresent()
+        boolean hasBegun = lesson.session().lastResult().isPresent()
                 || lesson.program().filter(LearnerProgram::hasOwnCode).isPresent();
         boolean isShown = offered.equals("/web") || (offered.equals("/edit") && hasBegun);
         return isShown ? lesson.offer().checkCommand() : offered;

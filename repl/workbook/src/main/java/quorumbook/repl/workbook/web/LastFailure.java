@@ -1,5 +1,7 @@
 package quorumbook.repl.workbook.web;
 
+import quorumbook.repl.attempt.ComparedReport;
+
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -42,8 +44,7 @@ public final class LastFailure {
 
     @SuppressWarnings("ReferenceEquality")
     synchronized Optional<Shown> of(AttemptSession session) {
-        return session.latestReport()
-                .filter(latest -> latest == report)
+        return session.latestReport().or(() -> session.lastResult().map(ComparedReport::report)).filter(latest -> latest == report)
                 .flatMap(latest -> page)
                 .map(built -> new Shown(id, built));
     }

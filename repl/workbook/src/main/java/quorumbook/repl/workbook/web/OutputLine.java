@@ -1,5 +1,7 @@
 package quorumbook.repl.workbook.web;
 
+import quorumbook.repl.page.Part;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -15,13 +17,13 @@ public sealed interface OutputLine {
     record Text(List<Piece> pieces, int indent, boolean isAligned, Optional<String> download) implements OutputLine {
         private static final Pattern COLUMN_GAP = Pattern.compile("\\S(?:\t| {2,}+(?=\\S))");
 
-        /** Whether a tool printed it in columns. A topic's line with its settings is no such row, and its end matters most. */
+        /** Whether a tool printed it in columns. A line that describes a topic or a partition is no such row, and its end matters most. */
         public boolean isTableRow() {
             if (!isAligned || indent > 0 || pieces.size() != 1) {
                 return false;
             }
             String text = pieces.get(0).text();
-            return COLUMN_GAP.matcher(text).results().count() >= 2 && !text.contains("Configs:");
+            return COLUMN_GAP.matcher(text).results().count() >= 2 && !text.contains("Topic: ");
         }
     }
 
@@ -31,8 +33,18 @@ public sealed interface OutputLine {
     /** @param html already escaped */
     record Prose(String html) implements OutputLine {}
 
-    /** @param html of each option, already escaped */
-    record Options(List<String> html) implements OutputLine {}
+/** @param html already escaped and coloured */
+record Code(String html) implements OutputLine {}
+
+    /**
+ * @param html of each option, already escaped
+ * @param choice empty until the question is answered
+ */
+record Options(List<String> html, Optional<Part.Choice> choice) implements OutputLine {
+public boolean isChosen(int index) { return choice.filter(made -> made.chosen() == index).isPresent(); }
+
+public boolean isRight(int index) { return choice.filter(made -> made.right() == index).isPresent(); }
+}
 
     /** A row of one cell spans all columns. */
     record Table(List<List<List<Piece>>> rows) implements OutputLine {}

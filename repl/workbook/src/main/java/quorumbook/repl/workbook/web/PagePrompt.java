@@ -92,8 +92,9 @@ final class PagePrompt {
             transcript.beginSection();
         }
 
-        if (!lesson.session().latestReport().equals(reportBefore)) {
-            checked = new Checked(entry, lesson.session().latestReport());
+        Optional<Report> report = lesson.session().latestReport();
+if (report.isPresent() && !report.equals(reportBefore)) {
+checked = new Checked(entry, report);
             transcript.closeLastEntry();
         }
         boolean wasRestarted =

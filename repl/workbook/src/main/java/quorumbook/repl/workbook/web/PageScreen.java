@@ -1,5 +1,8 @@
 package quorumbook.repl.workbook.web;
 
+import quorumbook.repl.page.Tone;
+import quorumbook.repl.attempt.command.Verdicts;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -8,6 +11,7 @@ import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.MirroredScreen;
 import quorumbook.repl.page.Page;
+import quorumbook.repl.input.Language;
 import quorumbook.repl.page.Part;
 import quorumbook.repl.page.RemoteCommands;
 import quorumbook.repl.page.Screen;
@@ -52,9 +56,7 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
 
     @Override
     public void happened(Page page) {
-        if (!WelcomeInPage.hides(workbook.location(), page)) {
-            transcript.add(lines(page.parts()));
-        }
+        transcript.add(lines(page.parts()));
     }
 
     @Override
@@ -68,7 +70,7 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
 
     private Stream<OutputLine> lines(Part part) {
         if (part instanceof Part.Line line) {
-            List<Piece> pieces = line.spans().stream()
+            List<Piece> pieces = line.spans().stream().filter(span -> !span.equals(Verdicts.NEXT))
                     .flatMap(span -> Piece.of(span).stream())
                     .toList();
             return Stream.of(new OutputLine.Text(
@@ -79,10 +81,12 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
                     new OutputLine.Prose(markdown().html(Translator.current().value(markdown.source()))));
         }
         if (part instanceof Part.Options options) {
-            return Stream.of(new OutputLine.Options(
-                    options.texts().stream().map(markdown()::inline).toList()));
-        }
-        if (part instanceof Part.Folded folded) {
+            return Stream.of(cards(options, Optional.empty())); }
+if (part instanceof Part.Choice choice) { return Stream.of(cards(choice.options(), Optional.of(choice))); }
+        if (part instanceof Part.Verbatim code && code.tone() == Tone.CODE) {
+String text = Translator.current().value(code.text()).stripTrailing();
+return Stream.of(new OutputLine.Code(Markdown.code(Language.of(text) == Language.JAVA ? "java" : "command", text))); }
+if (part instanceof Part.Folded folded) {
             return Stream.of(new OutputLine.Folded(folded.title(), folded.text()));
         }
         if (part instanceof Part.Table table) {
@@ -101,7 +105,9 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
                         .map(pieces -> new OutputLine.Text(pieces, 0, true, Optional.empty()));
     }
 
-    private Markdown markdown() {
+    private OutputLine cards(Part.Options options, Optional<Part.Choice> choice) { return new OutputLine.Options(options.texts().stream().map(markdown()::inline).toList(), choice); }
+
+private Markdown markdown() {
         return html.markdown(workbook.lesson().id());
     }
 
@@ -124,7 +130,8 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
 
     @Override
     public void answered(String prompt, String answer) {
-        transcript.print(Ink.FAINT, prompt + answer + "\n");
+        // The cards of a quiz show its answers.
+if (!transcript.isInQuiz()) { transcript.print(Ink.FAINT, prompt + answer + "\n"); }
     }
 
     @Override

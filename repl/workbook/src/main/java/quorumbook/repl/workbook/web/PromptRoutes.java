@@ -81,7 +81,9 @@ final class PromptRoutes {
         if (text.isBlank()) {
             throw new Refusal(HttpStatus.BAD_REQUEST, "Nothing was run, because the text is empty.");
         }
-        if ((!isTyped && isBusy()) || !commands.awaitIdle(HANDOVER)) {
+        boolean leavesQuiz = screen.transcript().isInQuiz();
+if (leavesQuiz) { commands.answer(RemoteCommands.END, HANDOVER); }
+if ((!isTyped && !leavesQuiz && isBusy()) || !commands.awaitIdle(HANDOVER)) {
             throw notRun(text);
         }
         String place = Requests.parameter(request, "place");

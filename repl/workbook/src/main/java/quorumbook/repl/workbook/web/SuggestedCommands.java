@@ -14,7 +14,7 @@ import quorumbook.repl.workbook.html.Markdown;
  */
 final class SuggestedCommands {
     private static final Pattern IN_TEMPLATE = Pattern.compile(
-            "(?<![^\\s(])/[a-z]+(?![\\w/-])(?: (?:\\{\\d}|--[a-z-]+|(?:details|extended|previous|restart|stop|off|all)\\b))*");
+            "(?<![^\\s(])/[a-z]+(?![\\w/-])(?: (?:\\{\\d}|--[a-z-]+|(?:details|extended|previous|restart|stop|off|all|\\d+)\\b))*");
 
     private SuggestedCommands() {}
 

@@ -110,7 +110,7 @@ public final class Transcript {
     synchronized void show(List<OutputLine> lines) {
         add(lines);
         Optional<OutputLine> options =
-                lines.stream().filter(OutputLine.Options.class::isInstance).findFirst();
+                lines.stream().filter(line -> line instanceof OutputLine.Options shown && shown.choice().isEmpty()).findFirst();
         activity = new Activity(activity.phase(), activity.readsLines(), false, options);
     }
 
@@ -143,7 +143,11 @@ public final class Transcript {
         activity = new Activity(activity.phase(), true, forYesOrNo, activity.options());
     }
 
-    /** Empty while no input runs. */
+    synchronized boolean isInQuiz() {
+Recorded last = recorded.getLast();
+return last.state == State.RUNNING && last.output.lines(true).stream().anyMatch(OutputLine.Options.class::isInstance); }
+
+/** Empty while no input runs. */
     synchronized Optional<Activity> activity() {
         return Optional.of(activity).filter(any -> recorded.getLast().state == State.RUNNING);
     }

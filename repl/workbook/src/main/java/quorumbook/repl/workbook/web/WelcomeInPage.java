@@ -17,7 +17,7 @@ final class WelcomeInPage {
     private static final Map<Pattern, String> PARAGRAPHS = Map.of(
             Pattern.compile("press\\sEnter"),
             "The blue button below this text always takes the next step. Click it to run this example, which stores the value `paid` under the name `/order`:",
-            Pattern.compile("`WATCHER`"),
+            Pattern.compile("`/cluster`"),
             "The panel *ZooKeeper* marks the new leader with a star.",
             Pattern.compile("`/next`"),
             "*Contents*, at the top, lists all lessons with your progress.",
@@ -45,9 +45,4 @@ final class WelcomeInPage {
                 Paragraphs.ofMarkdown(markdown, paragraph -> replacements.getOrDefault(paragraph, paragraph));
     }
 
-    /** ZooKeeper's shell reports each change of its connection, in terms that later lessons teach. */
-    static boolean hides(LabId location, Page notice) {
-        return location.equals(PracticeCluster.WELCOME)
-                && notice.plainText().strip().matches("WATCHER::.*type:None.*");
-    }
 }

@@ -1,7 +1,7 @@
 // @ts-check
 // Keeps the address and the open lesson equal. A link, a bookmark, Back and Forward all only change the address.
 
-import { byId, onUpdate, workbook } from './page.js';
+import { byId, isBusy, onUpdate, workbook } from './page.js';
 import { send, signal } from './send.js';
 
 const LESSON = /^#([\w-]+\/[\w-]+)(?:\/(\d{1,4}))?$/;
@@ -42,7 +42,7 @@ function approach(hash) {
 }
 
 async function synchronize() {
-  if ('busy' in workbook || sentIn === workbook.turn) return;
+  if (isBusy() || sentIn === workbook.turn) return;
   const command = approach(wanted);
   wanted = '';
   if (command) {
@@ -51,13 +51,13 @@ async function synchronize() {
   }
   sentIn = undefined;
   if (!hasEntry && lessonIn(location.hash) !== lessonIn(shown())) history.pushState(null, '', shown());
-  else if (location.hash !== shown()) history.replaceState(null, '', shown());
+  else if (location.hash !== shown()) history.replaceState(history.state, '', shown());
   hasEntry = false;
 }
 
-/** A quiz or a consumer would keep the prompt busy for ever. */
+/** A consumer would keep the prompt busy for ever. */
 function offerToStop() {
-  if (!('busy' in workbook) || sentIn !== undefined || !approach(wanted)) return;
+  if (!isBusy() || sentIn !== undefined || !approach(wanted)) return;
   if (confirm(byId('message').dataset.textLeave)) {
     signal('stop');
   } else {
@@ -67,8 +67,10 @@ function offerToStop() {
 }
 
 // It comes before any update can see the new address, which hashchange does not.
-addEventListener('popstate', () => {
-  wanted = location.hash;
+addEventListener('popstate', ({ state }) => {
+  const isOtherTab = state?.view && lessonIn(location.hash) === lessonIn(shown());
+  if (isOtherTab) byId('tabs').dispatchEvent(new CustomEvent('returned', { detail: state.view }));
+  wanted = isOtherTab ? '' : location.hash;
   hasEntry = true;
   for (const dialog of document.querySelectorAll('dialog')) dialog.close();
   clearTimeout(busyTimer);

@@ -18,6 +18,11 @@ class Divider {
     /** How many columns or rows come before it. */
     this.after = Number(element.dataset.after);
     element.addEventListener('pointerdown', event => element.setPointerCapture(event.pointerId));
+    // WebKit would select the text that a drag passes over.
+    element.addEventListener('mousedown', event => {
+      event.preventDefault();
+      element.focus();
+    });
     element.addEventListener('pointermove', event => this.drag(event));
     element.addEventListener('keydown', event => this.press(event));
     element.addEventListener('dblclick', () => this.choose(''));

@@ -2,6 +2,7 @@
 // The workbook says what the main button runs. Before that, the button leads through what the reader has not seen yet.
 
 import { byId, hasChanged, onUpdate, workbook } from './page.js';
+import { send } from './send.js';
 
 /** So many pixels of a block may be out of sight. */
 const TOLERANCE = 12;
@@ -20,13 +21,15 @@ const finished = new WeakSet();
 /**
  * Nothing if the block is in sight. Of one that is higher than the panel, the end counts.
  * @param {Element} block
+ * @param {Element} [start] is not scrolled out of sight
  * @returns {Step | undefined}
  */
-function scrollTowards(block) {
+function scrollTowards(block, start) {
   const text = /** @type {Element} */ (block.closest('.content'));
   const panel = text.getBoundingClientRect();
   const { top, bottom } = block.getBoundingClientRect();
-  const below = bottom - panel.bottom;
+  const untilStart = start ? start.getBoundingClientRect().top - panel.top - 2 * MARGIN : Infinity;
+  const below = Math.min(bottom - panel.bottom, untilStart);
   const above = Math.min(panel.top - top, -below - MARGIN);
   /** @param {number} by */
   const scroll = by => () => text.scrollBy({ top: by, behavior: matchMedia('(prefers-reduced-motion)').matches ? 'auto' : 'smooth' });
@@ -54,8 +57,15 @@ function stepOfFigure(part) {
   return undefined;
 }
 
+function goOnWithQuiz() {
+  const card = byId('transcript').querySelector('.options button:enabled');
+  if (card instanceof HTMLElement) card.focus();
+  else send('', 'answer');
+}
+
 /** @returns {Step | undefined} */
 function nextStep() {
+  if ('quiz' in workbook) return { label: 'offer', take: goOnWithQuiz };
   const { slot, line } = byId('main').dataset;
   const part = byId(workbook.place ?? '');
   if (!part?.lastElementChild || line === '/restore') return undefined;
@@ -67,9 +77,11 @@ function nextStep() {
   const block = slot ? byId(slot) : null;
   if (block instanceof HTMLFormElement && block.matches(':valid')) return scrollTowards(block) ?? { label: 'answer', take: () => block.requestSubmit() };
   if (block) return scrollTowards(block.querySelector('.input') ?? block);
-  const rest = scrollTowards(part.lastElementChild);
+  const task = line === '/edit' || line === '/check' ? [...part.querySelectorAll('h2')].at(-1) : undefined;
+  const rest = scrollTowards(part.lastElementChild, task);
   hasSeenEnd ||= rest?.label !== 'down';
-  return isWorking || hasSeenEnd ? undefined : rest;
+  // Predictions and examples may come before the task of a program that is not begun.
+  return (isWorking && line !== '/edit') || hasSeenEnd ? undefined : rest;
 }
 
 function showLabel() {

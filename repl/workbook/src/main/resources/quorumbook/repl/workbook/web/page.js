@@ -10,6 +10,9 @@ export const workbook = byId('heading').dataset;
 /** @param {string | undefined} text is shown for a few seconds */
 export const say = text => document.dispatchEvent(new CustomEvent('say', { detail: text }));
 
+/** A quiz does not count, because any other input ends it. */
+export const isBusy = () => 'busy' in workbook && !('quiz' in workbook);
+
 export const isConnected = () => ['live', 'frozen'].includes(document.body.dataset.mode ?? '');
 
 const TIMEOUT_MILLIS = 15_000;

@@ -1,7 +1,7 @@
 // @ts-check
 // Sends text to the workbook's prompt, which decides what it means.
 
-import { byId, request, say, workbook } from './page.js';
+import { byId, isBusy, request, say, workbook } from './page.js';
 import { isSaved, synchronize } from './program.js';
 
 /**
@@ -26,8 +26,8 @@ export async function send(text, kind, { slot = '', turn = workbook.turn ?? '' }
 
 /** While the page shows an input as running, its buttons still offer that input, even if the workbook has just finished it. */
 export function refusesClick() {
-  if ('busy' in workbook) say(byId('message').dataset.textBusy);
-  return 'busy' in workbook;
+  if (isBusy()) say(byId('message').dataset.textBusy);
+  return isBusy();
 }
 
 /** @param {string} path "stop" or "end-input" */

@@ -20,6 +20,20 @@ function show(view) {
   byId('failure').querySelector('.controls input')?.dispatchEvent(new Event('input', { bubbles: true }));
 }
 
+/** @param {string} view one that the learner has chosen, so the browser's Back returns from it */
+function visit(view) {
+  if (view === document.body.dataset.view) return;
+  history.replaceState({ view: document.body.dataset.view }, '');
+  history.pushState({ view }, '');
+  show(view);
+}
+
+byId('tabs').addEventListener('returned', event => {
+  const view = /** @type {CustomEvent<string>} */ (event).detail;
+  const isGone = byId('tabs').querySelector(`[data-view="${view}"][hidden]`);
+  show(isGone ? workbook.suggested : view);
+});
+
 async function loadFailure() {
   const id = workbook.failure;
   const response = id ? await request('failure') : undefined;
@@ -92,8 +106,8 @@ function press(button) {
   else if (path) signal(path).then(focusInput);
   else if (dialog === 'glossary' && !byId('terms')) loadDialog(dialog, 'glossary');
   else if (dialog) openDialog(dialog);
-  else if (view) show(view);
-  else if (frame && !button.closest('#stage')) show('cluster');
+  else if (view) visit(view);
+  else if (frame && !button.closest('#stage')) visit('cluster');
 }
 
 document.addEventListener('click', ({ target }) => {

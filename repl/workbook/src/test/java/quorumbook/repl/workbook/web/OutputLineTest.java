@@ -12,7 +12,7 @@ class OutputLineTest {
 
     @Test
     void onlyLinesWithColumnsAreKeptFromWrapping() {
-        assertThat(isTableRow("\tTopic: a\tPartition: 0\tLeader: 1")).isTrue();
+        assertThat(isTableRow("\tTopic: a\tPartition: 0\tLeader: 1")).isFalse();
         assertThat(isTableRow("billing   0   5")).isTrue();
         assertThat(isTableRow("Topic: a\tPartitionCount: 3\tConfigs: min.insync.replicas=2"))
                 .isFalse();

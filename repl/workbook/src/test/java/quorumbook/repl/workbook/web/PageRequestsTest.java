@@ -178,16 +178,16 @@ class PageRequestsTest extends WorkbookWithPage {
     @Test
     void theNextLessonFoldsTheEarlierInputs() throws Exception {
         type("/help check");
-        assertThat(get(address).body()).containsSubsequence("no-inputs", "/help check");
+        assertThat(get(address).body()).containsSubsequence("earlier-inputs", "</details>", "/help check");
         type("/goto kafka/java-futures");
-        assertThat(get(address).body()).containsSubsequence("earlier-inputs", "/help check", "no-inputs");
+        assertThat(get(address).body()).containsSubsequence("earlier-inputs", "/help check", "</details>", "id=\"progress\"");
     }
 
     @Test
     void theFirstLessonSpeaksOfThePage() {
         assertThat(html("welcome/first-steps"))
                 .contains("The blue button", "with a star", "<em>Contents</em>", "<em>Cluster</em>", "type=\"radio\"")
-                .doesNotContain("press Enter", "WATCHER", "/web");
+                .doesNotContain("press Enter", "the role of each server", "/web");
     }
 
     @Test

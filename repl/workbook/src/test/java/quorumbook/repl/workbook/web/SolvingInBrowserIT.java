@@ -74,9 +74,16 @@ class SolvingInBrowserIT extends PageInBrowser {
         clickOn("[data-line='/hint']");
         assertThat(runClick()).isEqualTo("/hint");
         awaitText("#transcript", "hint 1 of");
+awaitText("#changes", "Checks passed:");
+
+write(READS_THEN_WATCHES.replace("String(value)", "String(valeu)"));
+press("Enter", CTRL);
+assertThat(dialogue.submit(takeClick())).isEqualTo(Turn.FAILED);
+awaitText("#transcript", "cannot be checked yet");
+await(element("#result[data-older] .fail") + " && " + element(".failure"));
 
         write(workbook.book().answer(lesson).orElseThrow());
-        await("!earlier.hidden");
+        await("!earlier.hidden && !problems.childElementCount");
         press("Escape");
         press("Tab");
         assertThat(browser.value("document.activeElement.dataset.line").asString())
@@ -84,6 +91,7 @@ class SolvingInBrowserIT extends PageInBrowser {
         press("Enter");
         assertThat(runClick()).isEqualTo("/check");
         awaitText(".outcome", "Solved");
+awaitText("#transcript", "Passes now:");
         await("!" + element(".failure, .step-line"));
         next();
         awaitText("#lesson", "In production");

@@ -1,0 +1,90 @@
+package quorumbook.repl.attempt;
+
+import java.util.HashMap;
+import java.util.List;
+import quorumbook.labs.Report;
+import quorumbook.labs.Check;
+import java.util.OptionalInt;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.page.Page;
+import java.util.Map;
+import quorumbook.repl.page.Span;
+import quorumbook.labs.Verdict;
+
+/** Compares each check of one exercise with the earlier ones. It says nothing of a check that was skipped or has no verdict. */
+public final class CheckProgress {
+    /** By the id of each check, whether it passed when it was last decided. */
+    private final Map<String, Boolean> hasPassed = new HashMap<>();
+
+    private OptionalInt passedBefore = OptionalInt.empty();
+    private long seed;
+
+    /** What a search has found out about the case that failed last time. */
+    public enum LastCase { UNKNOWN, PASSES, FAILS_AGAIN, OTHER_FAILURE }
+
+    /** Returns the lines that begin the result, and remembers it for the next one. */
+    public Page next(Report report, LastCase lastCase) {
+        if (report.seed() != seed) {
+            // Another seed is another task, such as the next cause of a drill.
+            seed = report.seed();
+            hasPassed.clear();
+            passedBefore = OptionalInt.empty();
+        }
+        List<Check> passed = checks(report, Verdict.Outcome.PASS);
+        List<Check> failed = checks(report, Verdict.Outcome.FAIL);
+        List<Check> repaired = passed.stream().filter(this::failedBefore).toList();
+        List<Check> broken = failed.stream().filter(check -> hasPassed.getOrDefault(check.id(), false)).toList();
+        boolean sameChecksFail = repaired.isEmpty() && !failed.isEmpty() && failed.stream().allMatch(this::failedBefore);
+        passed.forEach(check -> hasPassed.put(check.id(), true));
+        failed.forEach(check -> hasPassed.put(check.id(), false));
+
+        Page.Writing page = Page.writing();
+        if (!repaired.isEmpty()) {
+            page.indented(2, Span.good(Message.of("Passes now: {0}", claims(repaired))));
+        }
+        if (!broken.isEmpty()) {
+            page.indented(2, Span.bad(Message.of("No longer passes: {0}", claims(broken))));
+        }
+        if (lastCase == LastCase.FAILS_AGAIN) {
+            page.line(Span.warning("The case that failed last time still fails in the same way."));
+        } else if (lastCase == LastCase.OTHER_FAILURE && broken.isEmpty()) {
+            page.line(Span.plain("This failure differs from the last one."));
+        } else if (lastCase == LastCase.UNKNOWN && sameChecksFail) {
+            page.line(Span.plain("Each check that fails now has failed before."));
+        }
+        return page.line(Span.strong(counts(report.ordinary(), lastCase))).done();
+    }
+
+    private boolean failedBefore(Check check) {
+        return !hasPassed.getOrDefault(check.id(), true);
+    }
+
+    private String counts(Report report, LastCase lastCase) {
+        int all = report.judged().size();
+        int passed = checks(report, Verdict.Outcome.PASS).size();
+        int failed = checks(report, Verdict.Outcome.FAIL).size();
+        int skipped = checks(report, Verdict.Outcome.SKIPPED).size();
+        int before = passedBefore.orElse(passed);
+        // That case runs first and ends the trial, so a count of passes would look as if the program had got worse.
+        if (lastCase == LastCase.FAILS_AGAIN && passed < before && skipped > 0) {
+            return Message.of("That case ran first, so {0} of {1} checks were not run.", skipped, all);
+        }
+        boolean isComparable = checks(report, Verdict.Outcome.UNKNOWN).isEmpty();
+        if (isComparable) {
+            passedBefore = OptionalInt.of(passed);
+        }
+        String passes = isComparable && passed != before
+                ? Message.of("Checks passed: {0} of {1} (before: {2}).", passed, all, before)
+                : Message.of("Checks passed: {0} of {1}.", passed, all);
+        return failed > 1 ? Message.of("{0} Failed: {1}.", passes, failed) : passes;
+    }
+
+    private static String claims(List<Check> checks) {
+        String first = checks.get(0).claim();
+        return checks.size() == 1 ? first : Message.of("{0} (and {1} more)", first, checks.size() - 1);
+    }
+
+    private static List<Check> checks(Report report, Verdict.Outcome outcome) {
+        return report.judged().stream().filter(each -> each.verdict().outcome() == outcome).map(Report.Judged::check).toList();
+    }
+}
