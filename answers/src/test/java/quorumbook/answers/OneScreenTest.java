@@ -1,7 +1,5 @@
 package quorumbook.answers;
 
-import quorumbook.repl.attempt.CheckProgress;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,6 +15,7 @@ import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.HistoryFile;
 import quorumbook.labs.search.Counterexample;
+import quorumbook.repl.attempt.CheckProgress;
 import quorumbook.repl.attempt.command.Measurements;
 import quorumbook.repl.attempt.command.ScreenVerdict;
 import quorumbook.repl.attempt.command.Verdicts;
@@ -40,7 +39,9 @@ class OneScreenTest {
         for (Answer answer : Answers.sample()) {
             if (answer.caughtBy().isPresent()) {
                 Report report = withFileNames(answer);
-                Page above = new CheckProgress().next(report, CheckProgress.LastCase.UNKNOWN).then(Measurements.of(answer.lab(), report));
+                Page above = new CheckProgress()
+                        .next(report, CheckProgress.LastCase.UNKNOWN)
+                        .then(Measurements.of(answer.lab(), report));
                 Page page = above.then(ScreenVerdict.of(report, any -> List.of(100), above));
                 failures++;
                 if (new PageWriter(Look.plain()).rows(page, 80).size() + ROWS_AROUND > ROWS) {

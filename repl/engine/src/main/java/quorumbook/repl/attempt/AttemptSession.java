@@ -291,12 +291,16 @@ public final class AttemptSession {
     }
 
     /** Says how the report differs from the one before. The {@link #lastResult} also has the news that the search has shown. */
-public Page compare(Report report, CheckProgress.LastCase lastCase, Page news) { return checking.compare(report, lastCase, news); }
+    public Page compare(Report report, CheckProgress.LastCase lastCase, Page news) {
+        return checking.compare(report, lastCase, news);
+    }
 
-/** It stays after {@link #forgetReport}, to be shown as an older result. */
-public Optional<ComparedReport> lastResult() { return checking.lastResult(); }
+    /** It stays after {@link #forgetReport}, to be shown as an older result. */
+    public Optional<ComparedReport> lastResult() {
+        return checking.lastResult();
+    }
 
-public Optional<Report> latestReport() {
+    public Optional<Report> latestReport() {
         return checking.latestReport();
     }
 

@@ -2,14 +2,14 @@ package quorumbook.repl.attempt;
 
 import java.util.HashMap;
 import java.util.List;
-import quorumbook.labs.Report;
-import quorumbook.labs.Check;
+import java.util.Map;
 import java.util.OptionalInt;
+import quorumbook.labs.Check;
+import quorumbook.labs.Report;
+import quorumbook.labs.Verdict;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.page.Page;
-import java.util.Map;
 import quorumbook.repl.page.Span;
-import quorumbook.labs.Verdict;
 
 /** Compares each check of one exercise with the earlier ones. It says nothing of a check that was skipped or has no verdict. */
 public final class CheckProgress {
@@ -20,7 +20,12 @@ public final class CheckProgress {
     private long seed;
 
     /** What a search has found out about the case that failed last time. */
-    public enum LastCase { UNKNOWN, PASSES, FAILS_AGAIN, OTHER_FAILURE }
+    public enum LastCase {
+        UNKNOWN,
+        PASSES,
+        FAILS_AGAIN,
+        OTHER_FAILURE
+    }
 
     /** Returns the lines that begin the result, and remembers it for the next one. */
     public Page next(Report report, LastCase lastCase) {
@@ -33,8 +38,11 @@ public final class CheckProgress {
         List<Check> passed = checks(report, Verdict.Outcome.PASS);
         List<Check> failed = checks(report, Verdict.Outcome.FAIL);
         List<Check> repaired = passed.stream().filter(this::failedBefore).toList();
-        List<Check> broken = failed.stream().filter(check -> hasPassed.getOrDefault(check.id(), false)).toList();
-        boolean sameChecksFail = repaired.isEmpty() && !failed.isEmpty() && failed.stream().allMatch(this::failedBefore);
+        List<Check> broken = failed.stream()
+                .filter(check -> hasPassed.getOrDefault(check.id(), false))
+                .toList();
+        boolean sameChecksFail =
+                repaired.isEmpty() && !failed.isEmpty() && failed.stream().allMatch(this::failedBefore);
         passed.forEach(check -> hasPassed.put(check.id(), true));
         failed.forEach(check -> hasPassed.put(check.id(), false));
 
@@ -46,7 +54,7 @@ public final class CheckProgress {
             page.indented(2, Span.bad(Message.of("No longer passes: {0}", claims(broken))));
         }
         if (lastCase == LastCase.FAILS_AGAIN) {
-            page.line(Span.warning("The case that failed last time still fails in the same way."));
+            page.line(Span.warning("The case that failed last time still fails."));
         } else if (lastCase == LastCase.OTHER_FAILURE && broken.isEmpty()) {
             page.line(Span.plain("This failure differs from the last one."));
         } else if (lastCase == LastCase.UNKNOWN && sameChecksFail) {
@@ -85,6 +93,9 @@ public final class CheckProgress {
     }
 
     private static List<Check> checks(Report report, Verdict.Outcome outcome) {
-        return report.judged().stream().filter(each -> each.verdict().outcome() == outcome).map(Report.Judged::check).toList();
+        return report.judged().stream()
+                .filter(each -> each.verdict().outcome() == outcome)
+                .map(Report.Judged::check)
+                .toList();
     }
 }

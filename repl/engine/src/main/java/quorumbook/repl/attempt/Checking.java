@@ -22,7 +22,7 @@ final class Checking {
     private final SessionListener listener;
     private volatile Optional<Report> latestReport = Optional.empty();
     private volatile Optional<ComparedReport> lastResult = Optional.empty();
-private volatile List<SourceFile> source = List.of();
+    private volatile List<SourceFile> source = List.of();
     private Optional<LastTrial> lastTrial = Optional.empty();
 
     Checking(SessionHost host, SessionListener listener) {
@@ -83,13 +83,16 @@ private volatile List<SourceFile> source = List.of();
     }
 
     Page compare(Report report, CheckProgress.LastCase lastCase, Page news) {
-Page progress = host.progress(report.lab()).next(report, lastCase);
-lastResult = Optional.of(new ComparedReport(report, news.then(progress)));
-return progress; }
+        Page progress = host.progress(report.lab()).next(report, lastCase);
+        lastResult = Optional.of(new ComparedReport(report, news.then(progress)));
+        return progress;
+    }
 
-Optional<ComparedReport> lastResult() { return lastResult; }
+    Optional<ComparedReport> lastResult() {
+        return lastResult;
+    }
 
-void forgetReport() {
+    void forgetReport() {
         latestReport = Optional.empty();
     }
 

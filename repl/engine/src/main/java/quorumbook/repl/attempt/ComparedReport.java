@@ -1,7 +1,7 @@
 package quorumbook.repl.attempt;
 
-import quorumbook.repl.page.Page;
 import quorumbook.labs.Report;
+import quorumbook.repl.page.Page;
 
 /** A report, and the lines that say how it differs from the check before. */
 public record ComparedReport(Report report, Page progress) {}

@@ -1,7 +1,5 @@
 package quorumbook.repl.attempt;
 
-import quorumbook.repl.course.PracticeCluster;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -18,6 +16,7 @@ import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.kit.RequiredMethods;
 import quorumbook.labs.sandbox.ResourceLimit;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.course.PracticeCluster;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.Output;
 import quorumbook.repl.engine.launch.ProcessLauncher;
@@ -228,7 +227,7 @@ public final class Interpreters implements AutoCloseable {
         // An earlier attempt's are not this one's.
         takeUnenforcedLimits();
         connected = Optional.of(attempt);
-output.hideConnectionEvents(attempt.lab().id().equals(PracticeCluster.WELCOME));
+        output.hideConnectionEvents(attempt.lab().id().equals(PracticeCluster.WELCOME));
         attempt.bench()
                 .lend(programs.of(
                         attempt.given().values(),

@@ -18,7 +18,7 @@ final class ScreenOutput implements Output {
     // Guarded by this.
     private final StringBuilder errors = new StringBuilder();
     private volatile List<String> lastStackTrace = List.of();
-private volatile boolean hidesConnectionEvents;
+    private volatile boolean hidesConnectionEvents;
 
     ScreenOutput(Screen screen) {
         this.screen = screen;
@@ -81,9 +81,13 @@ private volatile boolean hidesConnectionEvents;
 
     @Override
     public void event(String sentence) {
-        if (!hidesConnectionEvents || !sentence.matches("WATCHER::.*type:None.*")) { screen.happened(Page.of(Span.strong(sentence))); }
+        if (!hidesConnectionEvents || !sentence.matches("WATCHER::.*type:None.*")) {
+            screen.happened(Page.of(Span.strong(sentence)));
+        }
     }
 
     /** ZooKeeper's shell reports each change of its connection, in terms that the first lesson has not taught. */
-void hideConnectionEvents(boolean hides) { hidesConnectionEvents = hides; }
+    void hideConnectionEvents(boolean hides) {
+        hidesConnectionEvents = hides;
+    }
 }

@@ -35,7 +35,7 @@ public final class SessionHost implements AutoCloseable {
     private final AnswerWords answerWords;
     private final Map<LabId, Optional<FailedCase>> failedCases = new ConcurrentHashMap<>();
     private final Map<LabId, CheckProgress> progress = new ConcurrentHashMap<>();
-private final ExecutorService preparing =
+    private final ExecutorService preparing =
             Executors.newSingleThreadExecutor(DaemonThreads.factory("quorumbook-preparing"));
     private volatile Optional<Active> active = Optional.empty();
     private volatile Optional<Clusters> clusters = Optional.empty();
@@ -80,9 +80,11 @@ private final ExecutorService preparing =
         failedCases.put(exercise, failure);
     }
 
-    CheckProgress progress(LabId exercise) { return progress.computeIfAbsent(exercise, any -> new CheckProgress()); }
+    CheckProgress progress(LabId exercise) {
+        return progress.computeIfAbsent(exercise, any -> new CheckProgress());
+    }
 
-AnswerWords answerWords() {
+    AnswerWords answerWords() {
         return answerWords;
     }
 

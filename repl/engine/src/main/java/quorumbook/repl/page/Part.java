@@ -34,9 +34,9 @@ public sealed interface Part {
     }
 
     /** The indexes of the chosen and the right option, which the live page marks. A terminal shows an empty line. */
-record Choice(Options options, int chosen, int right) implements Part {}
+    record Choice(Options options, int chosen, int right) implements Part {}
 
-/** Text whose line breaks and spaces stay as they are (a program's output, a picture of a cluster). */
+    /** Text whose line breaks and spaces stay as they are (a program's output, a picture of a cluster). */
     record Verbatim(Tone tone, String text) implements Part {}
 
     /**

@@ -122,9 +122,10 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
     @Override
     public void stream(Stream stream, String text) {
         String shown = Translator.current().value(text);
-// A program's output stays as it is, so that it can be copied. Our own sentences break between words.
-boolean isOurSentence = stream == Stream.ERR && Texts.sourceOf(text).isPresent() && shown.matches("\\S.*\n");
-outlet.stream(stream, isOurSentence ? writer.text(Page.of(Span.plain(shown.strip())), columns()) : shown, columns());
+        // A program's output stays as it is, so that it can be copied. Our own sentences break between words.
+        boolean isOurSentence = stream == Stream.ERR && Texts.sourceOf(text).isPresent() && shown.matches("\\S.*\n");
+        outlet.stream(
+                stream, isOurSentence ? writer.text(Page.of(Span.plain(shown.strip())), columns()) : shown, columns());
     }
 
     @Override

@@ -86,7 +86,7 @@ class CourseInBrowserIT implements PageActions {
         clickOn("#result [data-frame]");
         await("document.body.dataset.mode === 'frozen'");
         browser.value("history.back()");
-await("document.body.dataset.view === 'lesson'");
+        await("document.body.dataset.view === 'lesson'");
         takeOffer();
         await("document.body.dataset.mode === 'live'");
         clickOn("#result .suggestion");
@@ -104,11 +104,11 @@ await("document.body.dataset.view === 'lesson'");
         run(() -> clickOn(".options button:enabled"));
         awaitText("#question", "Press Enter");
         await(element(".options [data-chosen]") + " && " + element(".options [data-right]"));
-run(() -> clickOn("#main"));
-awaitText("#transcript", "Question 2 of");
-clickOn("[data-line='/compare']");
-awaitText("#transcript", "Another solution");
-await("!('busy' in heading.dataset)");
+        run(() -> clickOn("#main"));
+        awaitText("#transcript", "Question 2 of");
+        clickOn("[data-line='/compare']");
+        awaitText("#transcript", "Another solution");
+        await("!('busy' in heading.dataset)");
         enter("/submit " + folder.resolve("out"));
         assertThat(folder.resolve("out/zookeeper/tree.jsh")).content().containsOnlyOnce("zk deleteall $root/$old");
 

@@ -36,8 +36,9 @@ public final class CheckCommand implements CommandHandler<AttemptSession> {
         session.attempt().bench().followSearches(session.screen().isAttended() ? feedback : SearchListener.NONE);
         Report report = session.check();
         Page progress = session.compare(report, feedback.lastCase(), news.done());
-Page above = (session.screen().isAttended() ? progress : Page.empty()).then(Measurements.of(session.lab(), report));
-Page page = above.then(
+        Page above =
+                (session.screen().isAttended() ? progress : Page.empty()).then(Measurements.of(session.lab(), report));
+        Page page = above.then(
                 details || !session.screen().isAttended()
                         ? Verdicts.page(report, moments(session, report))
                         : ScreenVerdict.of(

@@ -83,7 +83,9 @@ record NodeCommand(Command command) implements CommandHandler<AttemptSession> {
 
     private static void note(Proof proof, Attempt attempt, Page.Writing page) {
         attempt.done(proof);
-List<String> evidence = proof.evidence().stream().filter(each -> !isAboutClosedPort(each)).toList();
+        List<String> evidence = proof.evidence().stream()
+                .filter(each -> !isAboutClosedPort(each))
+                .toList();
         page.indented(
                 2,
                 Span.strong(Message.of("{0} {1}", proof.node(), Message.of(proof.verb()))),
@@ -91,5 +93,9 @@ List<String> evidence = proof.evidence().stream().filter(each -> !isAboutClosedP
     }
 
     /** The history keeps that evidence, but a learner would take it for an error. */
-private static boolean isAboutClosedPort(String evidence) { return Texts.sourceOf(evidence).filter(source -> source.template().equals("{0} refuses")).isPresent(); }
+    private static boolean isAboutClosedPort(String evidence) {
+        return Texts.sourceOf(evidence)
+                .filter(source -> source.template().equals("{0} refuses"))
+                .isPresent();
+    }
 }

@@ -165,5 +165,4 @@ public final class ScreenVerdict {
                         Span.plain(Message.of(" shows more.")))
                 .done();
     }
-
 }

@@ -1,7 +1,5 @@
 package quorumbook.repl.attempt.command;
 
-import quorumbook.repl.attempt.CheckProgress;
-
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -11,6 +9,7 @@ import quorumbook.labs.Verdict;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.search.Counterexample;
 import quorumbook.labs.search.FailedCase;
+import quorumbook.repl.attempt.CheckProgress;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
@@ -21,7 +20,7 @@ public final class SearchFeedback implements SearchListener {
     private final Consumer<String> passedClaims;
     private final Optional<FailedCase> lastFailure;
     private final Consumer<Optional<FailedCase>> memory;
-private volatile CheckProgress.LastCase lastCase = CheckProgress.LastCase.UNKNOWN;
+    private volatile CheckProgress.LastCase lastCase = CheckProgress.LastCase.UNKNOWN;
 
     /**
      * @param output shows a page that stays above the verdict
@@ -49,17 +48,24 @@ private volatile CheckProgress.LastCase lastCase = CheckProgress.LastCase.UNKNOW
     @Override
     public void remember(Optional<FailedCase> failure) {
         memory.accept(failure);
-if (failure.isEmpty() || lastFailure.isEmpty() || lastCase == CheckProgress.LastCase.PASSES) { return; }
-if (failure.equals(lastFailure)) { lastCase = CheckProgress.LastCase.FAILS_AGAIN; }
-else if (!failure.get().symptom().equals(lastFailure.get().symptom())) { lastCase = CheckProgress.LastCase.OTHER_FAILURE; }
-}
+        if (failure.isEmpty() || lastFailure.isEmpty() || lastCase == CheckProgress.LastCase.PASSES) {
+            return;
+        }
+        if (failure.equals(lastFailure)) {
+            lastCase = CheckProgress.LastCase.FAILS_AGAIN;
+        } else if (!failure.get().symptom().equals(lastFailure.get().symptom())) {
+            lastCase = CheckProgress.LastCase.OTHER_FAILURE;
+        }
+    }
 
-CheckProgress.LastCase lastCase() { return lastCase; }
+    CheckProgress.LastCase lastCase() {
+        return lastCase;
+    }
 
     @Override
     public void lastFailurePasses(boolean faultHappened) {
         lastCase = CheckProgress.LastCase.PASSES;
-output.accept(Page.of(
+        output.accept(Page.of(
                 faultHappened
                         ? Span.good("The case that failed last time passes now.")
                         : Span.plain("Your code no longer sends the request at which it failed.")));

@@ -28,9 +28,9 @@ import quorumbook.repl.page.timeline.FailureDetails;
 /** How a report looks: each claim with its verdict; what failed with expected, actual and the command that shows it. */
 public final class Verdicts {
     /** The live page leaves it out, because it has a button for that. */
-public static final Span NEXT = Span.plain(" Type /next to continue.");
+    public static final Span NEXT = Span.plain(" Type /next to continue.");
 
-private static final int INDENT = 12;
+    private static final int INDENT = 12;
     private static final String TIMELINE = "/timeline";
 
     private Verdicts() {}

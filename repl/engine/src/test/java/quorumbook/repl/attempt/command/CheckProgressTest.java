@@ -1,49 +1,65 @@
 package quorumbook.repl.attempt.command;
 
-import quorumbook.repl.attempt.CheckProgress;
-import quorumbook.labs.Verdict;
-import java.util.Map;
-import quorumbook.labs.history.History;
-import quorumbook.labs.Report;
-import org.junit.jupiter.api.Test;
-import quorumbook.labs.LabId;
-import quorumbook.labs.Check;
-import java.util.stream.IntStream;
-import quorumbook.labs.history.Given;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import quorumbook.labs.Check;
+import quorumbook.labs.LabId;
+import quorumbook.labs.Report;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.history.Given;
+import quorumbook.labs.history.History;
+import quorumbook.repl.attempt.CheckProgress;
 import quorumbook.repl.attempt.CheckProgress.LastCase;
 
 class CheckProgressTest {
-private static final Verdict PASS = Verdict.pass("");
-private static final Verdict FAIL = Verdict.fail("all", "half", "zk ls /");
-private static final Verdict SKIPPED = new Verdict.Skipped("not reached");
+    private static final Verdict PASS = Verdict.pass("");
+    private static final Verdict FAIL = Verdict.fail("all", "half", "zk ls /");
+    private static final Verdict SKIPPED = new Verdict.Skipped("not reached");
 
-private final CheckProgress progress = new CheckProgress();
-private long seed = 1;
+    private final CheckProgress progress = new CheckProgress();
+    private long seed = 1;
 
-@Test void aResultNamesWhatIsRepairedAndWhatIsBroken() {
-assertThat(check(LastCase.UNKNOWN, PASS, FAIL, FAIL)).containsExactly("Checks passed: 1 of 3. Failed: 2.");
-assertThat(check(LastCase.UNKNOWN, FAIL, PASS, PASS)).containsExactly("Passes now: claim 1 (and 1 more)", "No longer passes: claim 0", "Checks passed: 2 of 3 (before: 1).");
-}
+    @Test
+    void aResultNamesWhatIsRepairedAndWhatIsBroken() {
+        assertThat(check(LastCase.UNKNOWN, PASS, FAIL, FAIL)).containsExactly("Checks passed: 1 of 3. Failed: 2.");
+        assertThat(check(LastCase.UNKNOWN, FAIL, PASS, PASS))
+                .containsExactly(
+                        "Passes now: claim 1 (and 1 more)",
+                        "No longer passes: claim 0",
+                        "Checks passed: 2 of 3 (before: 1).");
+    }
 
-@Test void checksThatWereNotRunAreNeitherBrokenNorRepaired() {
-check(LastCase.UNKNOWN, PASS, FAIL, SKIPPED);
-assertThat(check(LastCase.FAILS_AGAIN, SKIPPED, FAIL, SKIPPED)).containsExactly("The case that failed last time still fails in the same way.", "That case ran first, so 2 of 3 checks were not run.");
-assertThat(check(LastCase.PASSES, PASS, PASS, FAIL)).containsExactly("Passes now: claim 1", "Checks passed: 2 of 3 (before: 1).");
-}
+    @Test
+    void checksThatWereNotRunAreNeitherBrokenNorRepaired() {
+        check(LastCase.UNKNOWN, PASS, FAIL, SKIPPED);
+        assertThat(check(LastCase.FAILS_AGAIN, SKIPPED, FAIL, SKIPPED))
+                .containsExactly(
+                        "The case that failed last time still fails.",
+                        "That case ran first, so 2 of 3 checks were not run.");
+        assertThat(check(LastCase.PASSES, PASS, PASS, FAIL))
+                .containsExactly("Passes now: claim 1", "Checks passed: 2 of 3 (before: 1).");
+    }
 
-@Test void aCheckWithoutAVerdictAndAnotherTaskAreNotCompared() {
-check(LastCase.UNKNOWN, PASS);
-assertThat(check(LastCase.UNKNOWN, Verdict.unknown("no answer", "/check"))).containsExactly("Checks passed: 0 of 1.");
-seed++;
-assertThat(check(LastCase.UNKNOWN, FAIL)).containsExactly("Checks passed: 0 of 1.");
-}
+    @Test
+    void aCheckWithoutAVerdictAndAnotherTaskAreNotCompared() {
+        check(LastCase.UNKNOWN, PASS);
+        assertThat(check(LastCase.UNKNOWN, Verdict.unknown("no answer", "/check")))
+                .containsExactly("Checks passed: 0 of 1.");
+        seed++;
+        assertThat(check(LastCase.UNKNOWN, FAIL)).containsExactly("Checks passed: 0 of 1.");
+    }
 
-private List<String> check(LastCase lastCase, Verdict... verdicts) {
-List<Report.Judged> judged = IntStream.range(0, verdicts.length).mapToObj(at -> new Report.Judged(Check.check("check-" + at, "claim " + at, history -> verdicts[at]), verdicts[at])).toList();
-Report report = new Report(LabId.of("zookeeper/tree"), seed, judged, new History(new Given(seed, Map.of()), List.of()));
-return progress.next(report, lastCase).plainText().lines().toList();
-}
+    private List<String> check(LastCase lastCase, Verdict... verdicts) {
+        List<Report.Judged> judged = IntStream.range(0, verdicts.length)
+                .mapToObj(at -> new Report.Judged(
+                        Check.check("check-" + at, "claim " + at, history -> verdicts[at]), verdicts[at]))
+                .toList();
+        Report report =
+                new Report(LabId.of("zookeeper/tree"), seed, judged, new History(new Given(seed, Map.of()), List.of()));
+        return progress.next(report, lastCase).plainText().lines().toList();
+    }
 }

@@ -63,9 +63,11 @@ public final class ClassroomLink implements AutoCloseable {
         }
     }
 
-    public boolean isInClass() { return active().isPresent(); }
+    public boolean isInClass() {
+        return active().isPresent();
+    }
 
-/** A sentence on the class that the learner is in. */
+    /** A sentence on the class that the learner is in. */
     public String status() {
         return active().map(connection -> Texts.of(
                         "You are in the class at {0} as {1}. {2}",

@@ -84,9 +84,10 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
             return new Reply(reply.page().then(offer), reply.turn(), reply.scripts());
         }
         if (workbook.screen().isInPage()) {
-// The page has buttons for what follows a pass.
-return Reply.done(reply.page()); }
-return Reply.done(reply.page()
+            // The page has buttons for what follows a pass.
+            return Reply.done(reply.page());
+        }
+        return Reply.done(reply.page()
                 .then(Page.of(Span.faint(
                         workbook.lesson().content().questions().isEmpty()
                                 ? "/compare shows other solutions."

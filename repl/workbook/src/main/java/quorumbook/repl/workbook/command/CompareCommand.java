@@ -74,7 +74,7 @@ final class CompareCommand implements CommandHandler<Workbook> {
                 .orElse(0L);
         RecordedAnswers answers = RecordedAnswers.of(book, id);
         Page.Writing page = Page.writing();
-        
+
         Optional<String> own = solution.map(text -> passedVersion(workbook, lab, text));
         page.line(Span.title("Your solution"));
         own.ifPresentOrElse(
@@ -87,12 +87,16 @@ final class CompareCommand implements CommandHandler<Workbook> {
                 book.syllabus().showsAnswers() ? answers.right() : List.of(),
                 seed);
         page.page(others(others, own, limit, book.syllabus().shortName(id)));
-if (lab.programs() > 0) {
-Optional<History> model = answers.named(OtherSolution.modelName(lab, seed)).flatMap(RecordedAnswers::history);
-Page missing = Page.of(Span.faint("No history of your pass is stored. After another /check, this shows what your program survived."));
-page.gap().page(history.map(passed -> survived(ProgramComparison.of(passed, model))).orElse(missing));
-}
-return page.done();
+        if (lab.programs() > 0) {
+            Optional<History> model =
+                    answers.named(OtherSolution.modelName(lab, seed)).flatMap(RecordedAnswers::history);
+            Page missing = Page.of(Span.faint(
+                    "No history of your pass is stored. After another /check, this shows what your program survived."));
+            page.gap()
+                    .page(history.map(passed -> survived(ProgramComparison.of(passed, model)))
+                            .orElse(missing));
+        }
+        return page.done();
     }
 
     /** A stored solution may have every input of the attempt, because a grader repeats them all. */

@@ -1,11 +1,10 @@
 package quorumbook.repl.workbook.command;
 
-import quorumbook.labs.text.Texts;
-
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.text.Texts;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Syllabus;
 import quorumbook.repl.attempt.command.CommandHandler;

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.Report;
 import quorumbook.labs.kit.Message;
@@ -110,24 +109,30 @@ final class QuizRound {
     }
 
     private static Page explanation(Question.Option chosen, List<Question.Option> shown) {
-Question.Option right = shown.stream().filter(Question.Option::isRight).findFirst().orElseThrow();
-Part.Options options = new Part.Options(shown.stream().map(Question.Option::text).toList());
-Page.Writing page = Page.writing()
-.page(new Page(List.of(new Part.Choice(options, shown.indexOf(chosen), shown.indexOf(right)))))
-.line(chosen.isRight() ? Span.good("✓ That is right.") : Span.bad("✗ That is not right."))
-.markdown(chosen.explanation());
-if (!chosen.isRight()) { page.line(Span.good(Message.of("The right answer is {0}.", Part.Options.label(shown.indexOf(right))))).markdown(right.explanation()); }
-return page.done(); }
+        Question.Option right =
+                shown.stream().filter(Question.Option::isRight).findFirst().orElseThrow();
+        Part.Options options =
+                new Part.Options(shown.stream().map(Question.Option::text).toList());
+        Page.Writing page = Page.writing()
+                .page(new Page(List.of(new Part.Choice(options, shown.indexOf(chosen), shown.indexOf(right)))))
+                .line(chosen.isRight() ? Span.good("✓ That is right.") : Span.bad("✗ That is not right."))
+                .markdown(chosen.explanation());
+        if (!chosen.isRight()) {
+            page.line(Span.good(Message.of("The right answer is {0}.", Part.Options.label(shown.indexOf(right)))))
+                    .markdown(right.explanation());
+        }
+        return page.done();
+    }
 
     /** Without the recordings, as in the student's edition, only the check is named. */
     private Page failure(LessonId lesson, Question.RecordedFailure claimed) {
         Optional<Report> recorded = recorded(lesson, claimed);
         if (recorded.isPresent()) {
-String title = Message.of("How a solution with the mistake in this question failed on real servers");
-Page run = Verdicts.claims(recorded.get());
-return workbook.screen().isInPage()
-? new Page(List.of(new Part.Folded(title, run.translatedText(), "")))
-: Page.writing().gap().line(Span.title(title)).page(run).done();
+            String title = Message.of("How a solution with the mistake in this question failed on real servers");
+            Page run = Verdicts.claims(recorded.get());
+            return workbook.screen().isInPage()
+                    ? new Page(List.of(new Part.Folded(title, run.translatedText(), "")))
+                    : Page.writing().gap().line(Span.title(title)).page(run).done();
         }
         return workbook.book().lab(lesson).stream()
                 .flatMap(lab -> lab.checksWithExtended().stream())

@@ -1,10 +1,9 @@
 package quorumbook.repl.workbook.web;
 
-import quorumbook.repl.attempt.ComparedReport;
-
 import java.util.List;
 import java.util.Optional;
 import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.ComparedReport;
 
 /**
  * The check that is running, or else the last one.
@@ -17,24 +16,30 @@ import quorumbook.repl.attempt.AttemptSession;
 public record CheckPanel(
         List<String> passed,
         Optional<CheckView> result,
-        boolean isOlder, long entry,
+        boolean isOlder,
+        long entry,
         boolean hasExtended,
         Optional<String> repairAdvice) {
     static CheckPanel of(WorkbookMonitor monitor, AttemptSession session, PagePrompt prompt, List<Frame> frames) {
         Optional<String> withCase =
                 monitor.failure().map(shown -> shown.page().check().headline());
         Optional<ComparedReport> last = session.lastResult();
-return new CheckPanel(monitor.passedClaims(),
-last.map(result -> CheckView.of(result, frames, monitor.lastCheckEnd(), withCase)),
-monitor.isChecking() || !session.latestReport().equals(last.map(ComparedReport::report)),
-last.map(ComparedReport::report).map(prompt::entryOf).orElse(-1L),
+        return new CheckPanel(
+                monitor.passedClaims(),
+                last.map(result -> CheckView.of(result, frames, monitor.lastCheckEnd(), withCase)),
+                monitor.isChecking() || !session.latestReport().equals(last.map(ComparedReport::report)),
+                last.map(ComparedReport::report).map(prompt::entryOf).orElse(-1L),
                 session.lab().extendedCheck().isPresent(),
                 monitor.workbook().lesson().repairAdvice());
     }
 
     /** A pass stays in the transcript, where it also has what the experiment has measured. */
-public Optional<CheckView> listed() { return result.filter(check -> !check.outcome().equals("pass")); }
+    public Optional<CheckView> listed() {
+        return result.filter(check -> !check.outcome().equals("pass"));
+    }
 
-/** Whether the list of checks stands in place of that entry's output. */
-public boolean replaces(Transcript.Entry candidate) { return candidate.id() == entry && listed().isPresent(); }
+    /** Whether the list of checks stands in place of that entry's output. */
+    public boolean replaces(Transcript.Entry candidate) {
+        return candidate.id() == entry && listed().isPresent();
+    }
 }

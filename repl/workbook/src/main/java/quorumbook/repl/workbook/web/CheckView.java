@@ -1,9 +1,5 @@
 package quorumbook.repl.workbook.web;
 
-import quorumbook.repl.page.Part;
-import quorumbook.repl.attempt.ComparedReport;
-import java.util.stream.Stream;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,11 +8,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.kit.Headline;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.attempt.ComparedReport;
+import quorumbook.repl.page.Part;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.timeline.FailureDetails;
 
@@ -40,7 +39,7 @@ public record CheckView(String outcome, String summary, List<Span> progress, Lis
      * @param withCase the headline of the check whose failing case the page has
      */
     static CheckView of(ComparedReport result, List<Frame> frames, Optional<Instant> ended, Optional<String> withCase) {
-Report report = result.report();
+        Report report = result.report();
         String summary = switch (report.outcome()) {
             case PASS ->
                 report.extended().isPresent() ? "Solved, and the extended check has passed too" : Texts.of("Solved");
@@ -52,8 +51,10 @@ Report report = result.report();
                 .sorted(Comparator.comparing(each -> each.verdict().outcome() != report.outcome()))
                 .map(each -> claim(report, each, frameOf(report, each, frames, ended), withCase))
                 .toList();
-        List<Span> progress = result.progress().parts().stream().flatMap(part -> part instanceof Part.Line line ? line.spans().stream() : Stream.<Span>empty()).toList();
-return new CheckView(report.outcome().name().toLowerCase(Locale.ROOT), summary, progress, claims);
+        List<Span> progress = result.progress().parts().stream()
+                .flatMap(part -> part instanceof Part.Line line ? line.spans().stream() : Stream.<Span>empty())
+                .toList();
+        return new CheckView(report.outcome().name().toLowerCase(Locale.ROOT), summary, progress, claims);
     }
 
     private static Claim claim(Report report, Report.Judged judged, OptionalLong frame, Optional<String> withCase) {

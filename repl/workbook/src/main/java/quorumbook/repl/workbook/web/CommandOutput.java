@@ -1,12 +1,9 @@
 package quorumbook.repl.workbook.web;
 
-import java.util.Optional;
-import java.util.Collections;
-
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import quorumbook.repl.page.look.Harmless;
 import quorumbook.repl.page.look.Ink;
 import quorumbook.repl.page.look.Look;
@@ -29,9 +26,12 @@ final class CommandOutput {
             print(ink, "\n");
         }
         if (line instanceof OutputLine.Options answered && answered.choice().isPresent()) {
-OutputLine asked = new OutputLine.Options(answered.html(), Optional.empty());
-Collections.replaceAll(lines, asked, answered);
-} else { keep(line); } }
+            OutputLine asked = new OutputLine.Options(answered.html(), Optional.empty());
+            Collections.replaceAll(lines, asked, answered);
+        } else {
+            keep(line);
+        }
+    }
 
     void print(Ink ink, String text) {
         this.ink = ink;

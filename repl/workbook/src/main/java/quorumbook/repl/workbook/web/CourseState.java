@@ -28,7 +28,8 @@ public record CourseState(
         int exercises,
         boolean followsCorePath,
         boolean isSolved,
-        boolean hasQuiz, boolean isInClass) {
+        boolean hasQuiz,
+        boolean isInClass) {
     static CourseState of(Workbook workbook, Conversation conversation, LessonLinks links) {
         Standing standing = workbook.standing();
         Map<LessonId, Span> marks = new HashMap<>();
@@ -53,7 +54,8 @@ public record CourseState(
                 followsCorePath,
                 standing.isSolved(open),
                 workbook.quizzes().isUnlocked(open)
-                        && !workbook.quizzes().of(open).isEmpty(), workbook.classroom().isInClass());
+                        && !workbook.quizzes().of(open).isEmpty(),
+                workbook.classroom().isInClass());
     }
 
     /** After a failure, the terminal offers to open the failing case or the editor. The page already shows both. */

@@ -1,13 +1,12 @@
 package quorumbook.repl.workbook.web;
 
-import quorumbook.repl.attempt.ComparedReport;
-
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.ComparedReport;
 import quorumbook.repl.page.failure.FailurePage;
 
 /** The page of the last check's failure, with the source as it was at that check. Thread-safe. */
@@ -44,7 +43,9 @@ public final class LastFailure {
 
     @SuppressWarnings("ReferenceEquality")
     synchronized Optional<Shown> of(AttemptSession session) {
-        return session.latestReport().or(() -> session.lastResult().map(ComparedReport::report)).filter(latest -> latest == report)
+        return session.latestReport()
+                .or(() -> session.lastResult().map(ComparedReport::report))
+                .filter(latest -> latest == report)
                 .flatMap(latest -> page)
                 .map(built -> new Shown(id, built));
     }

@@ -1,10 +1,9 @@
 package quorumbook.repl.workbook.web;
 
-import quorumbook.repl.page.Part;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import quorumbook.repl.page.Part;
 import quorumbook.repl.page.look.Ink;
 
 /** A piece of what a command has shown, already translated. */
@@ -33,18 +32,22 @@ public sealed interface OutputLine {
     /** @param html already escaped */
     record Prose(String html) implements OutputLine {}
 
-/** @param html already escaped and coloured */
-record Code(String html) implements OutputLine {}
+    /** @param html already escaped and coloured */
+    record Code(String html) implements OutputLine {}
 
     /**
- * @param html of each option, already escaped
- * @param choice empty until the question is answered
- */
-record Options(List<String> html, Optional<Part.Choice> choice) implements OutputLine {
-public boolean isChosen(int index) { return choice.filter(made -> made.chosen() == index).isPresent(); }
+     * @param html of each option, already escaped
+     * @param choice empty until the question is answered
+     */
+    record Options(List<String> html, Optional<Part.Choice> choice) implements OutputLine {
+        public boolean isChosen(int index) {
+            return choice.filter(made -> made.chosen() == index).isPresent();
+        }
 
-public boolean isRight(int index) { return choice.filter(made -> made.right() == index).isPresent(); }
-}
+        public boolean isRight(int index) {
+            return choice.filter(made -> made.right() == index).isPresent();
+        }
+    }
 
     /** A row of one cell spans all columns. */
     record Table(List<List<List<Piece>>> rows) implements OutputLine {}

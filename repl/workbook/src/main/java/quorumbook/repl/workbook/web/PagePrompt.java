@@ -93,8 +93,8 @@ final class PagePrompt {
         }
 
         Optional<Report> report = lesson.session().latestReport();
-if (report.isPresent() && !report.equals(reportBefore)) {
-checked = new Checked(entry, report);
+        if (report.isPresent() && !report.equals(reportBefore)) {
+            checked = new Checked(entry, report);
             transcript.closeLastEntry();
         }
         boolean wasRestarted =

@@ -1,21 +1,20 @@
 package quorumbook.repl.workbook.web;
 
-import quorumbook.repl.page.Tone;
-import quorumbook.repl.attempt.command.Verdicts;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import quorumbook.repl.attempt.command.Command;
+import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.input.Language;
 import quorumbook.repl.page.MirroredScreen;
 import quorumbook.repl.page.Page;
-import quorumbook.repl.input.Language;
 import quorumbook.repl.page.Part;
 import quorumbook.repl.page.RemoteCommands;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
+import quorumbook.repl.page.Tone;
 import quorumbook.repl.page.look.Ink;
 import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.PageWriter;
@@ -70,7 +69,8 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
 
     private Stream<OutputLine> lines(Part part) {
         if (part instanceof Part.Line line) {
-            List<Piece> pieces = line.spans().stream().filter(span -> !span.equals(Verdicts.NEXT))
+            List<Piece> pieces = line.spans().stream()
+                    .filter(span -> !span.equals(Verdicts.NEXT))
                     .flatMap(span -> Piece.of(span).stream())
                     .toList();
             return Stream.of(new OutputLine.Text(
@@ -81,12 +81,17 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
                     new OutputLine.Prose(markdown().html(Translator.current().value(markdown.source()))));
         }
         if (part instanceof Part.Options options) {
-            return Stream.of(cards(options, Optional.empty())); }
-if (part instanceof Part.Choice choice) { return Stream.of(cards(choice.options(), Optional.of(choice))); }
+            return Stream.of(cards(options, Optional.empty()));
+        }
+        if (part instanceof Part.Choice choice) {
+            return Stream.of(cards(choice.options(), Optional.of(choice)));
+        }
         if (part instanceof Part.Verbatim code && code.tone() == Tone.CODE) {
-String text = Translator.current().value(code.text()).stripTrailing();
-return Stream.of(new OutputLine.Code(Markdown.code(Language.of(text) == Language.JAVA ? "java" : "command", text))); }
-if (part instanceof Part.Folded folded) {
+            String text = Translator.current().value(code.text()).stripTrailing();
+            return Stream.of(
+                    new OutputLine.Code(Markdown.code(Language.of(text) == Language.JAVA ? "java" : "command", text)));
+        }
+        if (part instanceof Part.Folded folded) {
             return Stream.of(new OutputLine.Folded(folded.title(), folded.text()));
         }
         if (part instanceof Part.Table table) {
@@ -105,9 +110,12 @@ if (part instanceof Part.Folded folded) {
                         .map(pieces -> new OutputLine.Text(pieces, 0, true, Optional.empty()));
     }
 
-    private OutputLine cards(Part.Options options, Optional<Part.Choice> choice) { return new OutputLine.Options(options.texts().stream().map(markdown()::inline).toList(), choice); }
+    private OutputLine cards(Part.Options options, Optional<Part.Choice> choice) {
+        return new OutputLine.Options(
+                options.texts().stream().map(markdown()::inline).toList(), choice);
+    }
 
-private Markdown markdown() {
+    private Markdown markdown() {
         return html.markdown(workbook.lesson().id());
     }
 
@@ -131,7 +139,9 @@ private Markdown markdown() {
     @Override
     public void answered(String prompt, String answer) {
         // The cards of a quiz show its answers.
-if (!transcript.isInQuiz()) { transcript.print(Ink.FAINT, prompt + answer + "\n"); }
+        if (!transcript.isInQuiz()) {
+            transcript.print(Ink.FAINT, prompt + answer + "\n");
+        }
     }
 
     @Override

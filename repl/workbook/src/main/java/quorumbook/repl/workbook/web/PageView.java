@@ -88,7 +88,11 @@ public record PageView(
 
     /** The label of the main button, which does what Enter would do in the terminal. */
     public String mainLabel() {
-if (prompt.isInQuiz()) { return prompt.activity().flatMap(Transcript.Activity::options).isPresent() ? Texts.of("Answer the question") : Texts.of("Next question →"); }
+        if (prompt.isInQuiz()) {
+            return prompt.activity().flatMap(Transcript.Activity::options).isPresent()
+                    ? Texts.of("Answer the question")
+                    : Texts.of("Next question →");
+        }
         if (lesson.offered().isPresent()) {
             return lesson.offered().get().isExample() ? Texts.of("▶ Run the example") : Texts.of("Answer the question");
         }

@@ -82,8 +82,10 @@ final class PromptRoutes {
             throw new Refusal(HttpStatus.BAD_REQUEST, "Nothing was run, because the text is empty.");
         }
         boolean leavesQuiz = screen.transcript().isInQuiz();
-if (leavesQuiz) { commands.answer(RemoteCommands.END, HANDOVER); }
-if ((!isTyped && !leavesQuiz && isBusy()) || !commands.awaitIdle(HANDOVER)) {
+        if (leavesQuiz) {
+            commands.answer(RemoteCommands.END, HANDOVER);
+        }
+        if ((!isTyped && !leavesQuiz && isBusy()) || !commands.awaitIdle(HANDOVER)) {
             throw notRun(text);
         }
         String place = Requests.parameter(request, "place");

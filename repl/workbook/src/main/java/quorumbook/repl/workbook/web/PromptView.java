@@ -15,7 +15,8 @@ public record PromptView(
         long sectionStart,
         List<Transcript.Entry> entries,
         Optional<Transcript.Activity> activity,
-        Optional<String> question, boolean isInQuiz) {
+        Optional<String> question,
+        boolean isInQuiz) {
     static PromptView of(PageScreen screen, PagePrompt prompt) {
         // In this order, a new turn never seems to have ended before it has begun.
         long turn = prompt.turn();
@@ -27,7 +28,8 @@ public record PromptView(
                 screen.transcript().sectionStart(),
                 screen.transcript().entries(),
                 activity,
-                screen.commands().question(), screen.transcript().isInQuiz());
+                screen.commands().question(),
+                screen.transcript().isInQuiz());
     }
 
     /** Those of the open lesson. */

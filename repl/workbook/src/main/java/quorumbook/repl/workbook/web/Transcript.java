@@ -109,8 +109,10 @@ public final class Transcript {
 
     synchronized void show(List<OutputLine> lines) {
         add(lines);
-        Optional<OutputLine> options =
-                lines.stream().filter(line -> line instanceof OutputLine.Options shown && shown.choice().isEmpty()).findFirst();
+        Optional<OutputLine> options = lines.stream()
+                .filter(line -> line instanceof OutputLine.Options shown
+                        && shown.choice().isEmpty())
+                .findFirst();
         activity = new Activity(activity.phase(), activity.readsLines(), false, options);
     }
 
@@ -144,10 +146,12 @@ public final class Transcript {
     }
 
     synchronized boolean isInQuiz() {
-Recorded last = recorded.getLast();
-return last.state == State.RUNNING && last.output.lines(true).stream().anyMatch(OutputLine.Options.class::isInstance); }
+        Recorded last = recorded.getLast();
+        return last.state == State.RUNNING
+                && last.output.lines(true).stream().anyMatch(OutputLine.Options.class::isInstance);
+    }
 
-/** Empty while no input runs. */
+    /** Empty while no input runs. */
     synchronized Optional<Activity> activity() {
         return Optional.of(activity).filter(any -> recorded.getLast().state == State.RUNNING);
     }

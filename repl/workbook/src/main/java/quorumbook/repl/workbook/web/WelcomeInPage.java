@@ -4,12 +4,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import quorumbook.labs.LabId;
 import quorumbook.lessons.Lesson;
 import quorumbook.repl.course.PracticeCluster;
 import quorumbook.repl.i18n.Paragraphs;
 import quorumbook.repl.i18n.Translator;
-import quorumbook.repl.page.Page;
 
 /** The first lesson explains how to use the terminal. A reader of the page gets other paragraphs in those places. */
 final class WelcomeInPage {
@@ -44,5 +42,4 @@ final class WelcomeInPage {
         return markdown ->
                 Paragraphs.ofMarkdown(markdown, paragraph -> replacements.getOrDefault(paragraph, paragraph));
     }
-
 }

@@ -6,6 +6,9 @@ import { byId, hasChanged, onUpdate, say, workbook } from './page.js';
 const transcript = byId('transcript');
 /** Where this script last scrolled to. */
 let position = 0;
+/** A change of the prompt's height also moves the text, which must not count as the learner's scrolling. */
+let wasTouched = false;
+for (const name of ['wheel', 'pointerdown', 'keydown']) transcript.addEventListener(name, () => { wasTouched = true; }, { passive: true });
 /** Most commands answer with a text that is read from its beginning. Of a log, a pass or a program's output, the end matters. */
 let showsBeginning = false;
 
@@ -21,9 +24,10 @@ function mainEntry() {
 function scroll() {
   transcript.scrollTop = showsBeginning ? (mainEntry()?.offsetTop ?? 0) : transcript.scrollHeight;
   position = transcript.scrollTop;
+  wasTouched = false;
 }
 
-const isFollowing = () => Math.abs(transcript.scrollTop - position) < 2
+const isFollowing = () => !wasTouched || Math.abs(transcript.scrollTop - position) < 2
   || transcript.scrollHeight - transcript.scrollTop < 1.5 * transcript.clientHeight;
 
 const PADDING = 10;
@@ -31,7 +35,8 @@ let neededPixels = 0;
 
 /** The style sheets limit the height. It does not shrink while an input runs, so that the panels move only once. */
 function fit() {
-  const output = (mainEntry()?.offsetHeight ?? 0) + byId('progress').offsetHeight;
+  const shown = byId('earlier-inputs').hasAttribute('open') ? byId('earlier-inputs') : mainEntry();
+  const output = (shown?.offsetHeight ?? 0) + byId('progress').offsetHeight;
   const controls = byId('console').querySelectorAll(':scope > :not(#transcript, #checks), #result');
   const needed = [...controls].reduce((sum, each) => sum + each.getBoundingClientRect().height, output + PADDING);
   neededPixels = Math.max(needed, 'busy' in workbook ? neededPixels : 0);
@@ -72,4 +77,7 @@ new ResizeObserver(() => isFollowing() && scroll()).observe(transcript);
 // Fitting resizes the transcript again, which an observer must leave to the next frame.
 const sizes = new ResizeObserver(() => requestAnimationFrame(fit));
 for (const id of ['transcript', 'input-row']) sizes.observe(byId(id));
-byId('console').addEventListener('toggle', fit, { capture: true });
+byId('console').addEventListener('toggle', ({ target }) => {
+  fit();
+  if (target instanceof Element && target.matches('.folded[open]')) target.scrollIntoView({ block: 'nearest' });
+}, { capture: true });

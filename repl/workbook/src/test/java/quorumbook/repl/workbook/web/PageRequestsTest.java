@@ -180,7 +180,8 @@ class PageRequestsTest extends WorkbookWithPage {
         type("/help check");
         assertThat(get(address).body()).containsSubsequence("earlier-inputs", "</details>", "/help check");
         type("/goto kafka/java-futures");
-        assertThat(get(address).body()).containsSubsequence("earlier-inputs", "/help check", "</details>", "id=\"progress\"");
+        assertThat(get(address).body())
+                .containsSubsequence("earlier-inputs", "/help check", "</details>", "id=\"progress\"");
     }
 
     @Test

@@ -74,13 +74,13 @@ class SolvingInBrowserIT extends PageInBrowser {
         clickOn("[data-line='/hint']");
         assertThat(runClick()).isEqualTo("/hint");
         awaitText("#transcript", "hint 1 of");
-awaitText("#changes", "Checks passed:");
+        awaitText("#changes", "Checks passed:");
 
-write(READS_THEN_WATCHES.replace("String(value)", "String(valeu)"));
-press("Enter", CTRL);
-assertThat(dialogue.submit(takeClick())).isEqualTo(Turn.FAILED);
-awaitText("#transcript", "cannot be checked yet");
-await(element("#result[data-older] .fail") + " && " + element(".failure"));
+        write(READS_THEN_WATCHES.replace("String(value)", "String(valeu)"));
+        press("Enter", CTRL);
+        assertThat(dialogue.submit(takeClick())).isEqualTo(Turn.FAILED);
+        awaitText("#transcript", "cannot be checked yet");
+        await(element("#result[data-older] .fail") + " && " + element(".failure"));
 
         write(workbook.book().answer(lesson).orElseThrow());
         await("!earlier.hidden && !problems.childElementCount");
@@ -91,7 +91,7 @@ await(element("#result[data-older] .fail") + " && " + element(".failure"));
         press("Enter");
         assertThat(runClick()).isEqualTo("/check");
         awaitText(".outcome", "Solved");
-awaitText("#transcript", "Passes now:");
+        awaitText("#transcript", "Passes now:");
         await("!" + element(".failure, .step-line"));
         next();
         awaitText("#lesson", "In production");

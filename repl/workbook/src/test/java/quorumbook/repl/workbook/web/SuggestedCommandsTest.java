@@ -18,7 +18,9 @@ class SuggestedCommandsTest {
                 .containsExactly("/goto tree", "/check extended");
         assertThat(SuggestedCommands.in(Span.command(Texts.of("{0}  or  {1}", "zk ls -R /shop", "/timeline 3"))))
                 .containsExactly("zk ls -R /shop", "/timeline 3");
-assertThat(SuggestedCommands.in(Span.plain(Texts.of("/logs {0} 100 shows more lines.", "zk3")))).containsExactly("/logs zk3 100"); }
+        assertThat(SuggestedCommands.in(Span.plain(Texts.of("/logs {0} 100 shows more lines.", "zk3"))))
+                .containsExactly("/logs zk3 100");
+    }
 
     @Test
     void dataAndMessagesOfOthersSuggestNothing() {
