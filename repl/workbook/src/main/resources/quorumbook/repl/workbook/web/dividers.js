@@ -59,7 +59,9 @@ class Divider {
   /** @param {number} pixels */
   move(pixels) {
     const { sizes, after } = this;
-    const allowed = Math.max(SMALLEST_PIXELS - sizes[after - 1], Math.min(pixels, sizes[after] - SMALLEST_PIXELS));
+    // An empty prompt is already smaller than a divider may make it.
+    const spareBehind = Math.max(0, sizes[after] - SMALLEST_PIXELS);
+    const allowed = Math.max(SMALLEST_PIXELS - sizes[after - 1], Math.min(pixels, spareBehind));
     sizes[after - 1] += allowed;
     sizes[after] -= allowed;
     // As shares, so that they follow the window.

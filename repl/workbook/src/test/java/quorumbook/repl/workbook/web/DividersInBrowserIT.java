@@ -28,8 +28,8 @@ class DividersInBrowserIT extends PageInBrowser {
 
         int height = browser.value("cluster.offsetHeight").asInt();
         press("Tab");
-        press("ArrowDown");
-        awaitAbout("cluster.offsetHeight", height + 24);
+        press("ArrowUp");
+        awaitAbout("cluster.offsetHeight", height - 24);
         assertNoErrorsOrForeignRequests();
     }
 
