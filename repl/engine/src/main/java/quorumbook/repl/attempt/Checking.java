@@ -21,6 +21,7 @@ final class Checking {
     private final SessionHost host;
     private final SessionListener listener;
     private volatile Optional<Report> latestReport = Optional.empty();
+    private volatile Optional<ComparedReport> lastResult = Optional.empty();
     private volatile List<SourceFile> source = List.of();
     private Optional<LastTrial> lastTrial = Optional.empty();
 
@@ -79,6 +80,16 @@ final class Checking {
 
     Optional<Report> latestReport() {
         return latestReport;
+    }
+
+    Page compare(Report report, CheckProgress.LastCase lastCase, Page news) {
+        Page progress = host.progress(report.lab()).next(report, lastCase);
+        lastResult = Optional.of(new ComparedReport(report, news.then(progress)));
+        return progress;
+    }
+
+    Optional<ComparedReport> lastResult() {
+        return lastResult;
     }
 
     void forgetReport() {

@@ -34,6 +34,7 @@ public final class SessionHost implements AutoCloseable {
     private final Screen screen;
     private final AnswerWords answerWords;
     private final Map<LabId, Optional<FailedCase>> failedCases = new ConcurrentHashMap<>();
+    private final Map<LabId, CheckProgress> progress = new ConcurrentHashMap<>();
     private final ExecutorService preparing =
             Executors.newSingleThreadExecutor(DaemonThreads.factory("quorumbook-preparing"));
     private volatile Optional<Active> active = Optional.empty();
@@ -77,6 +78,10 @@ public final class SessionHost implements AutoCloseable {
 
     void setLastFailedCase(LabId exercise, Optional<FailedCase> failure) {
         failedCases.put(exercise, failure);
+    }
+
+    CheckProgress progress(LabId exercise) {
+        return progress.computeIfAbsent(exercise, any -> new CheckProgress());
     }
 
     AnswerWords answerWords() {

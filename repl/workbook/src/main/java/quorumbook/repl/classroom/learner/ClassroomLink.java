@@ -63,6 +63,10 @@ public final class ClassroomLink implements AutoCloseable {
         }
     }
 
+    public boolean isInClass() {
+        return active().isPresent();
+    }
+
     /** A sentence on the class that the learner is in. */
     public String status() {
         return active().map(connection -> Texts.of(

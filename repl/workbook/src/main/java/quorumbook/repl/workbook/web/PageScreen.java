@@ -5,13 +5,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import quorumbook.repl.attempt.command.Command;
+import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.input.Language;
 import quorumbook.repl.page.MirroredScreen;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Part;
 import quorumbook.repl.page.RemoteCommands;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
+import quorumbook.repl.page.Tone;
 import quorumbook.repl.page.look.Ink;
 import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.PageWriter;
@@ -52,9 +55,7 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
 
     @Override
     public void happened(Page page) {
-        if (!WelcomeInPage.hides(workbook.location(), page)) {
-            transcript.add(lines(page.parts()));
-        }
+        transcript.add(lines(page.parts()));
     }
 
     @Override
@@ -69,6 +70,7 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
     private Stream<OutputLine> lines(Part part) {
         if (part instanceof Part.Line line) {
             List<Piece> pieces = line.spans().stream()
+                    .filter(span -> !span.equals(Verdicts.NEXT))
                     .flatMap(span -> Piece.of(span).stream())
                     .toList();
             return Stream.of(new OutputLine.Text(
@@ -79,8 +81,15 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
                     new OutputLine.Prose(markdown().html(Translator.current().value(markdown.source()))));
         }
         if (part instanceof Part.Options options) {
-            return Stream.of(new OutputLine.Options(
-                    options.texts().stream().map(markdown()::inline).toList()));
+            return Stream.of(cards(options, Optional.empty()));
+        }
+        if (part instanceof Part.Choice choice) {
+            return Stream.of(cards(choice.options(), Optional.of(choice)));
+        }
+        if (part instanceof Part.Verbatim code && code.tone() == Tone.CODE) {
+            String text = Translator.current().value(code.text()).stripTrailing();
+            return Stream.of(
+                    new OutputLine.Code(Markdown.code(Language.of(text) == Language.JAVA ? "java" : "command", text)));
         }
         if (part instanceof Part.Folded folded) {
             return Stream.of(new OutputLine.Folded(folded.title(), folded.text()));
@@ -99,6 +108,11 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
                                 .map(run -> new Piece(run.ink(), run.text(), false))
                                 .toList())
                         .map(pieces -> new OutputLine.Text(pieces, 0, true, Optional.empty()));
+    }
+
+    private OutputLine cards(Part.Options options, Optional<Part.Choice> choice) {
+        return new OutputLine.Options(
+                options.texts().stream().map(markdown()::inline).toList(), choice);
     }
 
     private Markdown markdown() {
@@ -124,7 +138,10 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
 
     @Override
     public void answered(String prompt, String answer) {
-        transcript.print(Ink.FAINT, prompt + answer + "\n");
+        // The cards of a quiz show its answers.
+        if (!transcript.isInQuiz()) {
+            transcript.print(Ink.FAINT, prompt + answer + "\n");
+        }
     }
 
     @Override

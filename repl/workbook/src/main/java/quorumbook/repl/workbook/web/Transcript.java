@@ -109,8 +109,10 @@ public final class Transcript {
 
     synchronized void show(List<OutputLine> lines) {
         add(lines);
-        Optional<OutputLine> options =
-                lines.stream().filter(OutputLine.Options.class::isInstance).findFirst();
+        Optional<OutputLine> options = lines.stream()
+                .filter(line -> line instanceof OutputLine.Options shown
+                        && shown.choice().isEmpty())
+                .findFirst();
         activity = new Activity(activity.phase(), activity.readsLines(), false, options);
     }
 
@@ -141,6 +143,12 @@ public final class Transcript {
 
     synchronized void asking(boolean forYesOrNo) {
         activity = new Activity(activity.phase(), true, forYesOrNo, activity.options());
+    }
+
+    synchronized boolean isInQuiz() {
+        Recorded last = recorded.getLast();
+        return last.state == State.RUNNING
+                && last.output.lines(true).stream().anyMatch(OutputLine.Options.class::isInstance);
     }
 
     /** Empty while no input runs. */

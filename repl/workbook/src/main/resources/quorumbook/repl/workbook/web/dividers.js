@@ -18,6 +18,11 @@ class Divider {
     /** How many columns or rows come before it. */
     this.after = Number(element.dataset.after);
     element.addEventListener('pointerdown', event => element.setPointerCapture(event.pointerId));
+    // WebKit would select the text that a drag passes over.
+    element.addEventListener('mousedown', event => {
+      event.preventDefault();
+      element.focus();
+    });
     element.addEventListener('pointermove', event => this.drag(event));
     element.addEventListener('keydown', event => this.press(event));
     element.addEventListener('dblclick', () => this.choose(''));
@@ -54,7 +59,9 @@ class Divider {
   /** @param {number} pixels */
   move(pixels) {
     const { sizes, after } = this;
-    const allowed = Math.max(SMALLEST_PIXELS - sizes[after - 1], Math.min(pixels, sizes[after] - SMALLEST_PIXELS));
+    // An empty prompt is already smaller than a divider may make it.
+    const spareBehind = Math.max(0, sizes[after] - SMALLEST_PIXELS);
+    const allowed = Math.max(SMALLEST_PIXELS - sizes[after - 1], Math.min(pixels, spareBehind));
     sizes[after - 1] += allowed;
     sizes[after] -= allowed;
     // As shares, so that they follow the window.
