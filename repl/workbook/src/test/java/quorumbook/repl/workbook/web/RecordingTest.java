@@ -31,7 +31,9 @@ import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.ServerSight;
 import quorumbook.labs.observe.StoredTree;
 import quorumbook.labs.observe.Zxid;
+import quorumbook.repl.attempt.ComparedReport;
 import quorumbook.repl.net.http.Templates;
+import quorumbook.repl.page.Page;
 
 class RecordingTest {
     private static final Instant START = Instant.parse("2026-01-01T10:00:00Z");
@@ -252,11 +254,15 @@ class RecordingTest {
                         new Report.Judged(check, Verdict.fail("up", "down", "/cluster"))),
                 history);
 
-        assertThat(CheckView.of(report, recording.frames(), Optional.of(at(1_000)), Optional.empty())
+        assertThat(CheckView.of(
+                                new ComparedReport(report, Page.empty()),
+                                recording.frames(),
+                                Optional.of(at(1_000)),
+                                Optional.empty())
                         .claims())
                 .extracting(CheckView.Claim::frame)
                 .containsExactly(OptionalLong.of(2), OptionalLong.of(3));
-        assertThat(CheckView.of(report, List.of(), Optional.empty(), Optional.empty())
+        assertThat(CheckView.of(new ComparedReport(report, Page.empty()), List.of(), Optional.empty(), Optional.empty())
                         .claims())
                 .allMatch(claim -> claim.frame().isEmpty());
     }
