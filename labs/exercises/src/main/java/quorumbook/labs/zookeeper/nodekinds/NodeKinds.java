@@ -11,7 +11,9 @@ import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
+import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
 import quorumbook.labs.cluster.NodeId;
@@ -141,8 +143,11 @@ public final class NodeKinds extends Exercise {
             all.add(Op.delete(sequential ? path + Siblings.suffix(number) : path, -1));
         }
         bench.zooKeeper().multi(all);
-        bench.zooKeeper()
-                .addWatch(parent, event -> Znodes.recordChange(bench, event), AddWatchMode.PERSISTENT_RECURSIVE);
+        ZooKeeper client = bench.zooKeeper();
+        client.addWatch(parent, event -> Znodes.recordChange(bench, event), AddWatchMode.PERSISTENT_RECURSIVE);
+        // The next attempt takes over this client. The request is asynchronous, because the server may be down.
+        bench.runInBackground(() ->
+                client.removeAllWatches(parent, Watcher.WatcherType.Any, true, (code, path, context) -> {}, null));
     }
 
     @Override

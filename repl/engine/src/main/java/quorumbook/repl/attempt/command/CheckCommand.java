@@ -1,7 +1,9 @@
 package quorumbook.repl.attempt.command;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import quorumbook.labs.Report;
 import quorumbook.labs.SearchListener;
 import quorumbook.labs.Verdict;
@@ -9,6 +11,7 @@ import quorumbook.labs.kit.Drill;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Part;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.timeline.Moment;
 import quorumbook.repl.page.timeline.Timeline;
@@ -45,7 +48,22 @@ public final class CheckCommand implements CommandHandler<AttemptSession> {
                                 report,
                                 moments(session, report),
                                 news.page(above).done()));
-        return report.outcome() == Verdict.Outcome.PASS ? Reply.done(page.then(debrief(session))) : Reply.failed(page);
+        return report.outcome() == Verdict.Outcome.PASS
+                ? Reply.done(page.then(debrief(session)))
+                : Reply.failed(
+                        ResetReasons.of(session.attempt(), Optional.empty()).isPresent()
+                                ? withResetForHint(page)
+                                : page);
+    }
+
+    /** No hint can repair such an attempt. */
+    private static Page withResetForHint(Page verdict) {
+        UnaryOperator<Span> replace = span -> span.equals(Span.code("/hint")) ? Span.code("/reset") : span;
+        return new Page(verdict.parts().stream()
+                .map(part -> part instanceof Part.Line line
+                        ? new Part.Line(line.spans().stream().map(replace).toList(), line.indent(), line.file())
+                        : part)
+                .toList());
     }
 
     private static Page debrief(AttemptSession session) {

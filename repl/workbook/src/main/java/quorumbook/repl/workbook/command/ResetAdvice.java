@@ -4,13 +4,13 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import org.slf4j.LoggerFactory;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.Report;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.Settling;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.command.ResetReasons;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
@@ -46,23 +46,12 @@ final class ResetAdvice {
         Optional<Observation> settled = session.observation()
                 .filter(seen -> seen.at().isAfter(lastChange))
                 .filter(seen -> Settling.isOver(attempt.get().cluster().spec(), seen));
-        reason(attempt.get(), settled)
+        ResetReasons.of(attempt.get(), settled)
                 .filter(shown::add)
                 .ifPresent(reason -> session.screen()
                         .show(Page.of(
                                 Span.warning(Texts.of("{0} ", reason)),
                                 Span.code("/reset"),
                                 Span.plain(" starts the exercise again."))));
-    }
-
-    /** A mistake in the exercise's advice must not fail the learner's command. */
-    private static Optional<String> reason(Attempt attempt, Optional<Observation> settled) {
-        try {
-            return attempt.lab().reasonToReset(attempt.history(), settled);
-        } catch (RuntimeException e) {
-            LoggerFactory.getLogger(ResetAdvice.class)
-                    .warn("reasonToReset of {} failed", attempt.lab().id(), e);
-            return Optional.empty();
-        }
     }
 }

@@ -145,6 +145,7 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
                 choices,
                 session.lab().exampleAnswer(session.given(), question).orElse(""),
                 session.attemptNow()
+                        .filter(attempt -> attempt.wasAnsweredInTime(question))
                         .flatMap(attempt -> attempt.lockedIn(question))
                         .orElse("")));
     }

@@ -70,4 +70,20 @@ class FirstHourIT extends AtThePrompt {
         assertThat(outputOf("zk get $root/half")).contains("built");
         assertThat(outputOf("zk set $root/half $pearscount")).contains("no variable $pearscount", "$pearcount?");
     }
+
+    @Test
+    void theWatchOfAnExerciseEndsWithItsAttempt() {
+        dialogue.submitAll("/goto node-kinds\nzk ls /");
+        String watched = workbook.session().given().value("parent");
+        assertThat(watchedPaths()).contains(watched);
+
+        dialogue.submitAll("/goto tree\nzk ls /");
+        assertThat(watchedPaths()).doesNotContain(watched);
+    }
+
+    private String watchedPaths() {
+        int before = screen.text().length();
+        dialogue.submitAll("zk wchp");
+        return screen.text().substring(before);
+    }
 }

@@ -42,6 +42,9 @@ class MissingPredictionIT extends AtThePrompt {
         dialogue.submitAll("/start zk1\n/start zk2\n/predict after-1 none\n/predict");
 
         assertThat(attended.text()).contains("zk2 started", "does not count").doesNotContain("Locked in");
+
+        dialogue.submitAll("/check");
+        assertThat(attended.text()).contains("/reset helps").doesNotContain("/hint helps");
     }
 
     @Test
