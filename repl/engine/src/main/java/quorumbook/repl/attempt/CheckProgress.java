@@ -55,6 +55,8 @@ public final class CheckProgress {
         }
         if (lastCase == LastCase.FAILS_AGAIN) {
             page.line(Span.warning("The case that failed last time still fails."));
+        } else if (lastCase == LastCase.PASSES && !broken.isEmpty()) {
+            page.line(Span.plain("Your edit may have uncovered a mistake that the last one was hiding."));
         } else if (lastCase == LastCase.OTHER_FAILURE && broken.isEmpty()) {
             page.line(Span.plain("This failure differs from the last one."));
         } else if (lastCase == LastCase.UNKNOWN && sameChecksFail) {
