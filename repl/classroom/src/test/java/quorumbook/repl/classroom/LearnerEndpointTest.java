@@ -81,6 +81,17 @@ class LearnerEndpointTest {
     }
 
     @Test
+    void theTeacherIsToldOfQuestionsAndOfStoredHandIns() throws Exception {
+        ClassroomClient ana = teacher.join("Ana");
+        ana.raiseHand(new HelpRequest("Why?", List.of()));
+        ana.handIn("zookeeper/tree", "zk ls /");
+        assertThatThrownBy(() -> ana.handIn("zookeeper/none", "zk ls /")).isInstanceOf(RefusedException.class);
+
+        assertThat(teacher.news)
+                .containsExactly("Ana asks for help. See your page.", "Ana has handed in zookeeper/tree.");
+    }
+
+    @Test
     void aClientWithAnotherPinSendsNothing() throws Exception {
         ClassroomClient client =
                 client(new Pin("0".repeat(20)), teacher.invitation().joinCode());

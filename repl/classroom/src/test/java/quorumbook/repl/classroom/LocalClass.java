@@ -39,6 +39,7 @@ public final class LocalClass implements AutoCloseable {
     private static final Map<String, byte[]> KEY_FILES = new ConcurrentHashMap<>();
 
     public final Fixtures.ManualClock clock = new Fixtures.ManualClock();
+    public final List<String> news = new CopyOnWriteArrayList<>();
     public final List<String> warnings = new CopyOnWriteArrayList<>();
     private final Path folder;
     private final Curriculum course;
@@ -69,6 +70,7 @@ public final class LocalClass implements AutoCloseable {
                         quickToOpen(folder.resolve("private/server.p12"), password.toCharArray()));
             }
         }
+        news.clear();
         warnings.clear();
     }
 
@@ -92,7 +94,7 @@ public final class LocalClass implements AutoCloseable {
 
     private ClassroomServer start(Optional<Integer> port) throws IOException, InterruptedException {
         ListenOptions listen = new ListenOptions(InetAddress.getByName("127.0.0.1"), port, Optional.empty());
-        return new ClassroomServer(folder, course, term, listen, clock, warnings::add);
+        return new ClassroomServer(folder, course, term, listen, clock, warnings::add, news::add);
     }
 
     /**

@@ -7,6 +7,8 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -85,6 +87,8 @@ final class ClassroomCli implements Callable<Integer> {
         Curriculum curriculum = Curriculum.of(book);
         TermFiles files = Usage.checked(spec, () -> new TermFiles(roster, term, book));
         Screen screen = PlainScreen.ofStandardStreams();
+        // A paused terminal must not hold up a hand-in.
+        ExecutorService printer = Executors.newSingleThreadExecutor();
         try {
             if (!ClassFolder.isUsable(folder)) {
                 throw Usage.wrong(
@@ -96,7 +100,8 @@ final class ClassroomCli implements Callable<Integer> {
                     files,
                     options,
                     InstantSource.system(),
-                    warning -> screen.show(Page.of(Span.warning(warning))))) {
+                    warning -> screen.show(Page.of(Span.warning(warning))),
+                    news -> printer.execute(() -> screen.show(Page.of(Span.plain(news)))))) {
                 screen.stream(Screen.Stream.OUT, instructions(server, options));
                 // Everything acknowledged is on the disk already, so a signal needs no handler.
                 new CountDownLatch(1).await();
@@ -109,6 +114,8 @@ final class ClassroomCli implements Callable<Integer> {
                     : e.getMessage();
             screen.stream(Screen.Stream.ERR, Texts.of("The class in {0} cannot start: {1}.\n", folder, reason));
             return Quorumbook.TROUBLE;
+        } finally {
+            printer.shutdown();
         }
     }
 

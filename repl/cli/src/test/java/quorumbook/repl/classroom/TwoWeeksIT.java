@@ -51,7 +51,8 @@ class TwoWeeksIT {
                             new ListenOptions(InetAddress.getByName("127.0.0.1"), Optional.empty(), Optional.empty()),
                             InstantSource.offset(
                                     InstantSource.system(), Duration.ofDays(8).plusHours(12)),
-                            warning -> {});
+                            warning -> {},
+                            news -> {});
                     WorkbookWindow ana = WorkbookWindow.open(folder.resolve("ana-2"))) {
                 weekTwo(teacher, ana, ben);
                 gradeAndRelease(ana, ben);

@@ -41,6 +41,7 @@ public final class ClassroomServer implements Closeable {
      * Opens the class in {@code root}, or creates it there.
      *
      * @param warnings gets sentences for the teacher, also later and from other threads
+     * @param news gets a sentence for each question and hand-in, on the thread of its request
      * @throws IOException with a message that can follow "The class cannot start:"
      */
     public ClassroomServer(
@@ -49,7 +50,8 @@ public final class ClassroomServer implements Closeable {
             TermFiles term,
             ListenOptions listen,
             InstantSource clock,
-            Consumer<String> warnings)
+            Consumer<String> warnings,
+            Consumer<String> news)
             throws IOException, InterruptedException {
         try {
             ClassFolder folder = ClassFolder.open(root);
@@ -84,7 +86,8 @@ public final class ClassroomServer implements Closeable {
                     term,
                     announcements,
                     new AccessControl(room, settings.joinCode(), clock),
-                    storageWarning(root, clock, warnings));
+                    storageWarning(root, clock, warnings),
+                    news);
             WebServer learners = WebServer.start(config -> {
                 Connectors.tls(config, learnerSocket, identity.serverContext());
                 endpoint.install(config);

@@ -31,13 +31,15 @@ import quorumbook.repl.classroom.room.TermFiles;
  * The routes that workbooks call. None of them returns anything of another learner.
  *
  * @param storageFailures is told when a change could not be written
+ * @param news gets a sentence for each question and hand-in, once it is stored
  */
 record LearnerEndpoint(
         Room room,
         TermFiles term,
         Announcements announcements,
         AccessControl access,
-        Consumer<Exception> storageFailures) {
+        Consumer<Exception> storageFailures,
+        Consumer<String> news) {
     /** A refused request holds a thread no longer than a workbook waits for its response. */
     private static final Duration LONGEST_DISCARD = Duration.ofSeconds(15);
 
@@ -52,22 +54,31 @@ record LearnerEndpoint(
         config.routes.delete(Endpoints.MEMBERSHIP, request -> room.leave(sender(request)));
         config.routes.post(
                 Endpoints.PROGRESS, request -> room.report(sender(request), read(request, ProgressUpdate.class)));
-        config.routes.put(
-                Endpoints.HAND,
-                request ->
-                        room.raiseHand(sender(request), read(request, HelpRequest.class, Limits.HELP_REQUEST_BYTES)));
+        config.routes.put(Endpoints.HAND, this::raiseHand);
         config.routes.delete(
                 Endpoints.HAND,
                 request -> room.lowerHand(room.rowOf(sender(request)).id()));
-        config.routes.put(
-                Endpoints.SUBMISSIONS + "<exercise>",
-                request -> room.handIn(
-                        sender(request), request.pathParam("exercise"), body(request, Limits.SUBMISSION_BYTES)));
+        config.routes.put(Endpoints.SUBMISSIONS + "<exercise>", this::handIn);
         config.routes.get(Endpoints.FEEDBACK, request -> respond(request, room.feedback(sender(request))));
         config.routes.get(Endpoints.INBOX, this::poll);
         config.routes.exception(RefusedException.class, (refusal, request) -> refuse(request, refusal));
         config.routes.exception(IOException.class, this::notStored);
         config.routes.exception(InvalidPathException.class, this::notStored);
+    }
+
+    /** The question stays on the teacher's page, because the terminal with the invitation may be on a projector. */
+    private void raiseHand(Context request) throws IOException {
+        Member member = sender(request);
+        room.raiseHand(member, read(request, HelpRequest.class, Limits.HELP_REQUEST_BYTES));
+        news.accept(
+                Texts.of("{0} asks for help. See your page.", room.rowOf(member).name()));
+    }
+
+    private void handIn(Context request) throws IOException {
+        Member member = sender(request);
+        String exercise = request.pathParam("exercise");
+        room.handIn(member, exercise, body(request, Limits.SUBMISSION_BYTES));
+        news.accept(Texts.of("{0} has handed in {1}.", room.rowOf(member).name(), exercise));
     }
 
     private Welcome welcome(Member member) {
