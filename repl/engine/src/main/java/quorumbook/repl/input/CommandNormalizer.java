@@ -181,8 +181,12 @@ final class CommandNormalizer {
     private void removeComment(int after) {
         for (int index = after + 1; index < words.size(); index++) {
             if (startsComment(word(index)) && isComment(index)) {
+                // As in "zk create /orders Order #1". A plain comment needs no remark.
+                boolean mayBeMeantAsData = !word(index).matches("#+|//");
+                if (mayBeMeantAsData) {
+                    corrections.accept(Correction.COMMENTS);
+                }
                 words.subList(index, words.size()).clear();
-                corrections.accept(Correction.COMMENTS);
             }
         }
     }

@@ -10,7 +10,7 @@ public enum Correction {
     PROMPTS("pasted prompts", "they are ignored"),
     MARKDOWN("Markdown fences or backticks around code", "they are ignored"),
     OUTPUT("lines that look like the output of a command", "they are not run"),
-    COMMENTS("comments on command lines", "they are ignored"),
+    COMMENTS("words in a command that begin with # or //", "they are read as comments"),
     SEMICOLONS("commands that end in a semicolon", "the semicolon is ignored"),
     WRAPPED("commands that continue on the next line without a backslash", "the lines are joined");
 

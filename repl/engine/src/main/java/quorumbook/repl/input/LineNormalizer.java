@@ -182,7 +182,6 @@ final class LineNormalizer {
         Language language = Language.of(plain);
         boolean isTool = language == Language.ZK || language == Language.KAFKA;
         if (!java.isInBrackets() && plain.stripLeading().startsWith("#")) {
-            note(Correction.COMMENTS);
             return "";
         }
         if (language == Language.JAVA || (java.isInBrackets() && !isTool)) {

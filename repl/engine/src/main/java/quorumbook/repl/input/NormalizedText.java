@@ -9,7 +9,7 @@ import java.util.TreeMap;
  * Text without what a word processor or a copy from a terminal has added to it. Quoted values, Java literals and comments, text
  * blocks and here-documents keep their contents.
  *
- * @param firstLines each kind of change that was made, with the first line in which it was, counted from 1
+ * @param firstLines each kind of change that deserves a remark, with the first line in which it was, counted from 1
  * @param commandEnds for the index of the first line of each command whose lines were joined, the index after its last
  */
 public record NormalizedText(String text, Map<Correction, Integer> firstLines, Map<Integer, Integer> commandEnds) {

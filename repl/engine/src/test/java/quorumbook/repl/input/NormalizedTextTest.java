@@ -20,6 +20,26 @@ class NormalizedTextTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '~', textBlock = """
+            zk create /a b  # it's b                ~ zk create /a b
+            zk create /a # the parent               ~ zk create /a
+            zk create -e /a // the parent           ~ zk create -e /a
+            zk set /a #1 # first                    ~ zk set /a #1
+            zk set /a "b # c" // d                  ~ zk set /a "b # c"
+            zk ls / // all                          ~ zk ls /
+            create /a b // c                        ~ create /a b
+            zk ls /¶# it's done {                   ~ zk ls /
+            kafka-topics --list // all              ~ kafka-topics --list
+            kafka-x <<END # a¶“b”_# c;¶END          ~ kafka-x <<END¶“b”_# c;¶END
+            """)
+    void removesAPlainCommentWithoutARemark(String row, String expected) {
+        NormalizedText normalized = NormalizedText.of(text(row));
+
+        assertThat(lines(normalized.text())).isEqualTo(lines(text(expected)));
+        assertThat(normalized.firstLines()).isEmpty();
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '~', quoteCharacter = '`', textBlock = """
             zk set /a “b c”                         ~ zk set /a "b c"
             zk set /a „it’s_b“;                     ~ zk set /a "it’s_b"
@@ -30,14 +50,8 @@ class NormalizedTextTest {
             zk create /a　b                         ~ zk create /a b
             zk set /a_b_-v_1                        ~ zk set /a b -v 1
             /predict_lost_5                         ~ /predict lost 5
-            zk create /a b  # it's b                ~ zk create /a b
             zk create /a b; //the b                 ~ zk create /a b
-            zk create /a # the parent               ~ zk create /a
-            zk create -e /a // the parent           ~ zk create -e /a
-            zk set /a #1 # first                    ~ zk set /a #1
-            zk set /a "b # c" // d                  ~ zk set /a "b # c"
-            zk ls / // all                          ~ zk ls /
-            create /a b // c                        ~ create /a b
+            zk create /a Order #1                   ~ zk create /a Order
             zk ls /;                                ~ zk ls /
             f（"苹果，梨：" + a。b【2】，5）； // ，             ~ f("苹果，梨：" + a.b[2],5); // ，
             List《String》 名１ ＝ f(a – 1)              ~ List<String> 名１ = f(a - 1)
@@ -57,11 +71,8 @@ class NormalizedTextTest {
             3f2a:/opt/kafka$ kafka-x --list         ~ kafka-x --list
             /opt/kafka/bin $ ./kafka-x.sh           ~ ./kafka-x.sh
             I have no name!@3f2a:/$ kafka-x.sh      ~ kafka-x.sh
-            zk ls /¶# it's done {                   ~ zk ls /
-            kafka-topics --list // all              ~ kafka-topics --list
             kafka-topics \\¶  --topic_“b” // c      ~ kafka-topics \\¶  --topic "b"
             kafka-x --config a=“b c”                ~ kafka-x --config a="b c"
-            kafka-x <<END # a¶“b”_# c;¶END          ~ kafka-x <<END¶“b”_# c;¶END
             f(“a_b”,_‘c’, "“d”") // “e”             ~ f("a_b", 'c', "“d”") // “e”
             f(“http://a”, “b”)                      ~ f("http://a", "b")
             s = “””¶“a”_b¶“””;                      ~ s = \"""¶“a”_b¶\""";
