@@ -1,5 +1,4 @@
 @import gg.jte.support.ForSupport
-@import quorumbook.labs.kit.Headline
 @import quorumbook.labs.text.Texts
 @import quorumbook.repl.attempt.command.PromptAdvice
 @import quorumbook.repl.grading.report.ExercisePart
@@ -10,16 +9,17 @@
 @import quorumbook.repl.grading.result.Outcome
 @param ExercisePart part
 @param CheckResult check
-!{var example = part.example(check);}
-<li class="${Standing.of(check.verdict()).look()}">
-    <p class="claim">@template.report.badge(Standing.of(check.verdict())) <span class="words">${Plain.cut(check.verdict() == Outcome.FAIL ? part.headline(check).text() : Texts.of(check.claim()))}</span> <code>${check.id()}</code> <span class="about">${part.scored().points().sentenceFor(check.id()).orElse("")}</span></p>
+!{var standing = Standing.of(check.verdict());}
+!{boolean failed = check.verdict() == Outcome.FAIL;}
+<li class="${standing.look()}">
+    <p class="claim">
+        @if(failed && part.earnsPoints(check))<span class="badge partial">${Texts.of("partly right")}</span>@else@template.report.badge(standing)@endif
+        <span class="words">${Plain.cut(failed ? part.headline(check).text() : Texts.of(check.claim()))}</span>
+        <span class="about">${part.scored().points().sentenceFor(check.id()).orElse("")}</span>
+    </p>
     <dl>
-        @if(check.verdict() == Outcome.FAIL)
-            !{var moments = part.brokenAt(check);}
+        @if(failed)
             !{var hint = Plain.cut(PromptAdvice.hint(check.hint().orElse("")).strip());}
-            @if(!part.headline(check).equals(Headline.neutral(check.claim())))
-                @template.report.row(Texts.of("requirement"), Texts.of(check.claim()))
-            @endif
             @if(part.headline(check).showsExpected())
                 @template.report.row("expected", check.expected())
             @endif
@@ -28,17 +28,6 @@
             @for(var detail : part.details(check))
                 <div><dt>${detail.label()}</dt><dd>${detail.text()}</dd></div>
             @endfor
-            @if(!PromptAdvice.see(check.see()).isBlank())
-                <div class="see"><dt>${Texts.of("see")}</dt><dd><code>${Plain.cut(check.see().strip())}</code></dd></div>
-            @endif
-            @if(!moments.isEmpty())
-                <div class="where"><dt>${Texts.of("where")}</dt><dd>@for(var each : ForSupport.of(moments))${each.isFirst() ? "" : ", "}<a href="#${part.anchor(each.get())}">${Texts.of("moment {0}", each.get())}</a>@endfor</dd></div>
-            @endif
-            !{var link = part.failureLink(check).orElse("");}
-            @if(!link.isEmpty())
-                <%-- Browsers open a data address only as a download. --%>
-                <div class="where"><dt></dt><dd><a href="${link}" download="${link.startsWith("data:") ? check.id() + ".html" : null}">${Texts.of("Step through the failing case")}</a></dd></div>
-            @endif
             @if(!hint.isEmpty())
                 <div class="hint"><dt>${Texts.of("hint")}</dt><dd>@for(var span : HintWords.of(hint))@if(span.isCode())<code>${span.text()}</code>@else${span.text()}@endif@endfor</dd></div>
             @endif
@@ -50,5 +39,24 @@
         @endif
         @template.report.row(Texts.of("points"), part.scored().whyThesePoints(check.id()).orElse(""))
     </dl>
-    @if(!example.isEmpty())<pre tabindex="0" role="region" aria-label="${Texts.of("The failing case")}">${example}</pre>@endif
+    @if(part.failingCases().containsKey(check))
+        <button type="button" popovertarget="${part.caseId(check)}">${Texts.of("Step through the failing case")}</button>
+    @endif
+    @if(failed)
+        !{var moments = part.brokenAt(check);}
+        !{var example = part.example(check);}
+        <details>
+            <summary>${Texts.of("More about this check")}</summary>
+            <dl>
+                <div><dt>${Texts.of("requirement")}</dt><dd>${Plain.cut(Texts.of(check.claim()))} <code>${check.id()}</code></dd></div>
+                @if(!PromptAdvice.see(check.see()).isBlank())
+                    <div><dt>${Texts.of("see")}</dt><dd><code>${Plain.cut(check.see().strip())}</code></dd></div>
+                @endif
+                @if(!moments.isEmpty())
+                    <div><dt>${Texts.of("where")}</dt><dd>@for(var each : ForSupport.of(moments))${each.isFirst() ? "" : ", "}<a href="#${part.anchor(each.get())}">${Texts.of("moment {0}", each.get())}</a>@endfor</dd></div>
+                @endif
+            </dl>
+            @if(!example.isEmpty())<pre tabindex="0" role="region" aria-label="${Texts.of("The failing case")}">${example}</pre>@endif
+        </details>
+    @endif
 </li>

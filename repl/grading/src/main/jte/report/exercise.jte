@@ -1,57 +1,61 @@
 @import quorumbook.labs.text.Texts
 @import quorumbook.repl.grading.report.ExercisePart
-@import quorumbook.repl.grading.report.Gradebook
 @import quorumbook.repl.grading.report.Plain
-@import quorumbook.repl.grading.report.Standing
 @import quorumbook.repl.grading.result.AttemptResult
 @import quorumbook.repl.grading.result.Outcome
-@import quorumbook.repl.grading.rubric.Score
-@param Gradebook.Exercise exercise
+@import quorumbook.repl.net.http.Templates
 @param ExercisePart part
 !{var scored = part.scored();}
 !{var result = scored.result();}
-<section class="card" aria-labelledby="${exercise.anchor()}">
-    <h2 id="${exercise.anchor()}">@template.report.badge(Standing.of(result.verdict())) ${Plain.cut(Texts.of(exercise.title()), 200)} <code>${exercise.id()}</code></h2>
-    <p class="score">${Score.of(scored).sentence()}</p>
-    <p class="about">${part.about()}</p>
+!{var passed = part.checks(Outcome.PASS);}
+!{var findings = part.checks(Outcome.FAIL, Outcome.UNKNOWN, Outcome.SKIPPED);}
+<section class="card" aria-labelledby="${part.exercise().anchor()}">
+    <header>
+        <h2 id="${part.exercise().anchor()}">${part.title()} <code>${result.exercise()}</code></h2>
+        <p class="score">${part.score().sentence()}</p>
+    </header>
+    @template.report.comment(scored.adjustment().comment())
     @for(var note : scored.adjustment().notes())
-        <p class="remark limit">${note.toString()}</p>
+        <p class="remark">${note.toString()}</p>
     @endfor
-    @if(!scored.adjustment().comment().isEmpty())
-        <p class="remark limit"><b>${Texts.of("Your teacher:")}</b> <bdi>${scored.adjustment().comment()}</bdi></p>
-    @endif
     @if(scored.points().capped().isPresent())
-        <p class="remark limit">${scored.points().capped().get()}</p>
+        <p class="remark">${scored.points().capped().get()}</p>
     @endif
     @if(result.verdict() == Outcome.UNKNOWN && scored.isForAPerson())
-        <p class="remark unknown">${Texts.of("We could not tell, and that is not the learner's fault. It is for a person to look at; nothing is charged.")}</p>
+        <p class="remark unknown">${Texts.of("The grader could not judge all of this work. That is not your fault, and your teacher decides the open points.")}</p>
     @endif
     @if(result.trouble().isPresent())
         <p class="remark ${result.blame() == AttemptResult.Blame.LEARNER ? "skipped" : "unknown"}">${Plain.cut(Texts.of(part.trouble().get()))}</p>
     @endif
     @for(var limit : part.limits())
-        <p class="remark limit">${Plain.cut(limit)}</p>
+        <p class="remark">${Plain.cut(limit)}</p>
     @endfor
     @if(!result.checks().isEmpty() && result.declared() > result.checks().size())
         <p class="remark unknown">${Texts.of("{0} of {1} checks said nothing.", result.declared() - result.checks().size(), result.declared())}</p>
     @endif
-    @if(part.submission().isPresent())
-        <div class="beside"><div>@template.report.checks(part)</div>@template.report.code(part.submission().get())</div>
-    @else
-        @template.report.checks(part)
-    @endif
-    @if(part.isDrawn() && part.moments().stream().allMatch(moment -> moment.broken().isEmpty()))
-        <details>@template.report.timeline(part.drawing())</details>
-    @elseif(part.isDrawn())
-        <details open="open">@template.report.timeline(part.drawing())</details>
-    @elseif(!part.moments().isEmpty())
-        <p class="about">${Texts.of("The attempt has {0} moments, too many to be drawn here. Its receipt has them all.", part.moments().size())}</p>
-    @endif
-    !{var printed = part.workerOutput();}
-    @if(!printed.isEmpty())
-        <details><summary>${Texts.of("What the program printed and threw")}</summary><pre tabindex="0" role="region" aria-label="${Texts.of("What the program printed and threw")}">${printed}</pre></details>
-    @endif
-    @if(!part.output().isEmpty())
-        <details><summary>${Texts.of("What the learner saw")}</summary><pre tabindex="0" role="region" aria-label="${Texts.of("What the learner saw")}">${part.output()}</pre></details>
-    @endif
+    @template.report.foldable(folded = part.isFlawless(), summary = Texts.of("All checks passed. Show them and your code"), body = @`
+        <div class="beside">
+            <div>
+                @if(!findings.isEmpty())
+                    <h3>${part.checksCostPoints() ? Texts.of("What cost points") : Texts.of("What the checks found")}</h3>
+                    <ol class="checks">@for(var check : findings)@template.report.check(part, check)@endfor</ol>
+                @endif
+                @if(!passed.isEmpty())
+                    @template.report.foldable(folded = !part.isFlawless(), summary = Texts.of("Passed checks: {0} of {1}", passed.size(), result.checks().size()), body = @`
+                        <ol class="checks">@for(var check : passed)@template.report.check(part, check)@endfor</ol>
+                    `)
+                @endif
+            </div>
+            @if(part.submission().isPresent())
+                <div><h3>${Texts.of("Your code")}</h3>@template.report.code(part.submission().get())</div>
+            @endif
+        </div>
+        @if(!result.submitted().isEmpty())@template.report.run(part)@endif
+    `)
 </section>
+@for(var failing : part.failingCases().entrySet())
+    <div class="failing-case" id="${part.caseId(failing.getKey())}" popover="auto" role="dialog" aria-label="${Texts.of("The failing case")}">
+        <button type="button" popovertarget="${part.caseId(failing.getKey())}" autofocus="${true}">${Texts.of("Back to the feedback")}</button>
+        ${Templates.include("failure/view.jte", failing.getValue())}
+    </div>
+@endfor

@@ -4,19 +4,25 @@
 @import quorumbook.repl.grading.report.Document
 @import quorumbook.repl.grading.result.Engine
 @import quorumbook.repl.i18n.Translator
+@import quorumbook.repl.page.failure.FailurePage
 @param String title
 @param List<Engine> engines
 @param Content body
-<%-- The pages are well-formed XML too. --%>
+@param boolean hasFailingCases = false
+<%-- Without failing cases, the pages are well-formed XML too. --%>
 <!DOCTYPE html>
 <html lang="${Translator.current().language()}">
 <head>
     <meta charset="utf-8"/>
-    <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'"/>
+    <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; @if(hasFailingCases)script-src 'sha256-${FailurePage.scriptHash()}'; @endif base-uri 'none'; form-action 'none'"/>
     <meta name="viewport" content="width=device-width, initial-scale=1"/>
     <meta name="referrer" content="no-referrer"/>
     <title>${title}</title>
     <style>$unsafe{Document.style()}</style>
+    @if(hasFailingCases)
+        <style>$unsafe{FailurePage.resource("failure.css")}</style>
+        <script type="module">$unsafe{FailurePage.resource("failure.js")}</script>
+    @endif
 </head>
 <body>
 ${body}

@@ -52,7 +52,7 @@ record VerdictReview(SubmissionMark mark, String remark, Sentence note) {
         return Optional.of(new VerdictReview(
                 SubmissionMark.NO_DRAW,
                 Message.of(
-                        "{0}: the work of {1} lacks the line that names its draw, and was judged with other values than they saw. Ask for the file that /submit writes, which may earn more.",
+                        "{0}: the work of {1} lacks the first line that /submit writes, and was judged with other names and values than they saw. Ask for the whole file, which may earn more.",
                         exercise, result.learner()),
                 Sentence.of(
                         "The file lacks its first line, \"{0}\". So it was judged with other names and values than you saw. Hand in the file as /submit writes it.",

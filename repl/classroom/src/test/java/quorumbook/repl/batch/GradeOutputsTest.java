@@ -136,7 +136,7 @@ class GradeOutputsTest {
                 .doesNotContain("zookeeper/lock");
         assertThat(out.resolve("learners/zoe.html"))
                 .content(StandardCharsets.UTF_8)
-                .contains("10.00 of 10.00 points", "zk create /shop", "/answer was opened (self-reported");
+                .contains("10.00 of 10.00 points", "zk create /shop", "/answer was opened");
         assertThat(Files.readAllLines(out.resolve("moodle/gradebook.csv")))
                 .containsExactly("Username,Full name,zookeeper/tree", "zoe,Zoé O'Neil,10.00", "wei,张伟,");
         assertThat(out.resolve("receipts").toFile().list()).containsExactly("zoe");

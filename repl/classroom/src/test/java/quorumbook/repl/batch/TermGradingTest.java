@@ -140,7 +140,7 @@ class TermGradingTest {
         handIn("21002", 5);
         grade();
 
-        assertThat(scores.findings()).singleElement().asString().contains("lacks the line that names its draw");
+        assertThat(scores.findings()).singleElement().asString().contains("lacks the first line that /submit writes");
         assertThat(notes(ana)).contains("// zookeeper/tree, answered for draw NUMBER");
     }
 
@@ -212,6 +212,15 @@ class TermGradingTest {
                 .extracting(DueDate::due)
                 .containsExactly(DUE.plus(Duration.ofDays(2)));
         assertThat(grade()).containsExactly("10", "6");
+    }
+
+    @Test
+    void anOverrideWithTheSamePointsConfirmsThem() throws Exception {
+        handIn("Ana Ruiz", 2);
+        grade();
+        override("21001,tree,4.0,");
+        grade();
+        assertThat(out.resolve("learners/ana-ruiz.html")).content(UTF_8).contains("has confirmed these points");
     }
 
     @Test

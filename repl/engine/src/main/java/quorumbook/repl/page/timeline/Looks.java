@@ -44,6 +44,13 @@ final class Looks {
                 : data(event);
     }
 
+    static boolean isInternalNote(Event event) {
+        return event instanceof Event.Noted noted
+                && !noted.name().equals(Timeline.TYPED)
+                && !ExtendedCheck.BEGUN.matches(noted)
+                && !ScoringRun.BEGUN.matches(noted);
+    }
+
     private static Mark note(Event.Noted noted, Given given) {
         if (noted.name().equals(Timeline.TYPED)) {
             return Mark.of(

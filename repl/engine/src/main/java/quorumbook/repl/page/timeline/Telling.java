@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.cluster.Verb;
@@ -50,10 +51,11 @@ final class Telling {
         this.clients = new Clients(history.events(), stretches);
     }
 
-    void tell() {
+    void tellExcept(Predicate<Event> isOptional) {
         for (int index = 0; index < history.events().size(); index++) {
             Event event = history.events().get(index);
-            if (clients.isToldAtItsEnd(index)) {
+            boolean isLeftOut = isOptional.test(event) && broken(List.of(event)).isEmpty();
+            if (isLeftOut || clients.isToldAtItsEnd(index)) {
                 continue;
             }
             tell(event);

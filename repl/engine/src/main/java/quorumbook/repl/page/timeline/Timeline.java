@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
@@ -27,6 +28,15 @@ public record Timeline(List<Lane> lanes, List<Moment> moments, List<Stretch> str
 
     /** Of a history whose events may stand in any order, and of the claims that did not hold. */
     public static Timeline of(History history, List<Break> breaks) {
+        return of(history, breaks, event -> false);
+    }
+
+    /** Leaves out what an exercise has noted for its own checks, unless a broken claim refers to it. */
+    public static Timeline withoutInternalNotes(History history, List<Break> breaks) {
+        return of(history, breaks, Looks::isInternalNote);
+    }
+
+    private static Timeline of(History history, List<Break> breaks, Predicate<Event> isOptional) {
         List<Event.Output> output = history.all(Event.Output.class);
         List<Event> events = Stream.concat(
                         history.events().stream()
@@ -36,7 +46,7 @@ public record Timeline(List<Lane> lanes, List<Moment> moments, List<Stretch> str
                 .sorted(Comparator.comparing(Event::at))
                 .toList();
         Telling telling = new Telling(new History(history.given(), events), breaks);
-        telling.tell();
+        telling.tellExcept(isOptional);
         List<Moment> moments = telling.moments();
         List<Lane> lanes = Stream.concat(
                         moments.stream()

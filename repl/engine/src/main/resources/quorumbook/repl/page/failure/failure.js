@@ -81,5 +81,7 @@ document.addEventListener('keydown', event => {
   }
 });
 
+// A view in a closed popover could not scroll to its first step.
+document.addEventListener('toggle', ({ target }) => target.popover && all(target, '.failure').forEach(start), true);
 document.addEventListener('failure-added', ({ target }) => start(target));
 all(document, '.failure').forEach(start);

@@ -10,7 +10,7 @@ import quorumbook.repl.net.http.Templates;
 import quorumbook.repl.page.timeline.HtmlTimeline;
 import quorumbook.repl.page.timeline.Markup;
 
-/** What every page is: one file, its style in it, no script and nothing fetched. */
+/** What every page is: one file, with its style in it and nothing fetched. */
 public final class Document {
     private Document() {}
 

@@ -1,16 +1,19 @@
 package quorumbook.repl.grading.report;
 
-import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.kit.Headline;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
+import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.rubric.Adjustment;
+import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.page.failure.FailurePage;
 import quorumbook.repl.page.timeline.Break;
@@ -21,7 +24,7 @@ import quorumbook.repl.page.timeline.Moment;
 import quorumbook.repl.page.timeline.OutputText;
 import quorumbook.repl.page.timeline.Timeline;
 
-/** One exercise of one learner: the verdict, what stood in the way, each claim, the course of it, and what was printed. */
+/** One exercise of one learner: its points, its checks with their failing cases, and the details of the run. */
 public final class ExercisePart {
     /** A timeline with more moments tells operations that went well together. */
     private static final int MANY_MOMENTS = 200;
@@ -35,27 +38,60 @@ public final class ExercisePart {
     private final Scored scored;
     private final AttemptResult result;
     private final Stored stored;
-    private final String prefix;
-    private final Function<FailurePage, String> linkTo;
+    private final Gradebook.Exercise exercise;
+    private final List<CheckResult> checks;
+    private final Map<CheckResult, FailurePage> failingCases = new LinkedHashMap<>();
     private final Optional<Timeline> timeline;
 
-    /** @param prefix what the ids of its timeline begin with */
-    ExercisePart(Scored scored, Stored stored, String prefix, Function<FailurePage, String> linkTo) {
-        this.linkTo = linkTo;
+    ExercisePart(Gradebook.Exercise exercise, Scored scored, Stored stored) {
+        this.exercise = exercise;
         this.scored = scored;
         this.result = scored.result();
         this.stored = stored;
-        this.prefix = prefix;
+        this.checks = result.checks().stream()
+                .map(check -> Stored.withTemplates(check, stored.translatable()))
+                .toList();
         this.timeline = stored.history().map(this::timeline).filter(each -> !each.isEmpty());
+        for (CheckResult check : checks(Outcome.FAIL)) {
+            stored.failurePage(exercise.id(), check).ifPresent(page -> failingCases.put(check, page));
+        }
+    }
+
+    public Gradebook.Exercise exercise() {
+        return exercise;
+    }
+
+    public String title() {
+        return Plain.cut(Texts.of(exercise.title()), 200);
     }
 
     public Scored scored() {
         return scored;
     }
 
-    public List<CheckResult> checks() {
-        return result.checks().stream()
-                .map(check -> Stored.withTemplates(check, stored.translatable()))
+    public Score score() {
+        return Score.of(scored);
+    }
+
+    /** A teacher's comment or points may be about the code, which must then be visible. */
+    public boolean isFlawless() {
+        return result.verdict() == Outcome.PASS && scored.adjustment().source().isEmpty();
+    }
+
+    public boolean checksCostPoints() {
+        boolean checksDecide = !scored.isForAPerson() && !scored.is(Adjustment.Flag.OVERRIDDEN);
+        return checksDecide && score().earned().compareTo(score().max()) < 0;
+    }
+
+    /** Of a failed check, before a cap, a late penalty or the teacher changes the points. */
+    public boolean earnsPoints(CheckResult check) {
+        return check.partial().filter(share -> share.right() > 0).isPresent();
+    }
+
+    /** In the order of these verdicts. */
+    public List<CheckResult> checks(Outcome... verdicts) {
+        return Stream.of(verdicts)
+                .flatMap(verdict -> checks.stream().filter(check -> check.verdict() == verdict))
                 .toList();
     }
 
@@ -86,9 +122,12 @@ public final class ExercisePart {
                 .orElse("");
     }
 
-    /** The address of the check's failing case as a page to step through, if it has one. */
-    public Optional<String> failureLink(CheckResult check) {
-        return stored.failurePage(result.exercise(), check).map(linkTo);
+    public Map<CheckResult, FailurePage> failingCases() {
+        return failingCases;
+    }
+
+    public String caseId(CheckResult check) {
+        return exercise.anchor() + "-case-" + checks.indexOf(check);
     }
 
     /** The exceptions and last printed lines of a failed check. */
@@ -105,30 +144,21 @@ public final class ExercisePart {
     }
 
     public String about() {
-        String submitted = result.submitted().isEmpty()
-                ? ""
-                : Texts.of(
-                        "Submission {0}, judged in {1}. ",
-                        Plain.cut(result.submitted(), 12)
-                                .substring(0, Math.min(12, result.submitted().length())),
-                        seconds(result.took()));
+        String digest =
+                result.submitted().substring(0, Math.min(12, result.submitted().length()));
         return Texts.of(
                 result.again()
-                        ? "{0}Seed {1}, attempt {2}. This is the second run: nobody could tell after the first."
-                        : "{0}Seed {1}, attempt {2}.",
-                submitted,
+                        ? "Submission {0}, seed {1}, attempt {2}. This is the second run, because the first had no verdict."
+                        : "Submission {0}, seed {1}, attempt {2}.",
+                digest,
                 result.seed(),
                 result.attempt());
     }
 
-    private static String seconds(Duration time) {
-        return String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1000.0);
-    }
-
     private Timeline timeline(History history) {
-        return Timeline.of(
+        return Timeline.withoutInternalNotes(
                         history,
-                        checks().stream()
+                        checks.stream()
                                 .map(check -> new Break(check.claim(), events(check, history)))
                                 .filter(each -> !each.events().isEmpty())
                                 .toList())
@@ -156,7 +186,7 @@ public final class ExercisePart {
     }
 
     public String anchor(int moment) {
-        return prefix + "p" + moment;
+        return exercise.anchor() + "-p" + moment;
     }
 
     public List<Moment> moments() {
@@ -168,7 +198,8 @@ public final class ExercisePart {
     }
 
     public HtmlTimeline drawing() {
-        return new HtmlTimeline(timeline.orElseThrow(), prefix, Texts.of("The attempt at {0}", result.exercise()));
+        return new HtmlTimeline(
+                timeline.orElseThrow(), exercise.anchor() + "-", Texts.of("The attempt at {0}", result.exercise()));
     }
 
     public String output() {

@@ -1,24 +1,24 @@
 package quorumbook.repl.grading.report;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
-import quorumbook.repl.grading.rubric.Scored;
-import quorumbook.repl.page.failure.FailurePage;
 
-/** The results of one learner. The learner may read this page, so it names no known wrong answer. */
-public record LearnerPage(
-        Gradebook book,
-        String learner,
-        Function<AttemptResult, Stored> stored,
-        Optional<String> classPage,
-        Function<FailurePage, String> linkTo) {
-    public ExercisePart part(Gradebook.Exercise exercise) {
-        Scored scored = book.scored(learner, exercise).orElseThrow();
-        return new ExercisePart(
-                scored, stored.apply(scored.result()), "t" + (book.exercises().indexOf(exercise) + 1) + "-", linkTo);
+/** One learner's feedback. It is handed out alone, so it links to no other file, and names no other learner or known wrong answer. */
+public record LearnerPage(Gradebook book, String learner, List<ExercisePart> parts) {
+    static String render(Gradebook book, String learner, Function<AttemptResult, Stored> stored) {
+        List<ExercisePart> parts = new ArrayList<>();
+        for (Gradebook.Exercise exercise : book.exercises()) {
+            book.scored(learner, exercise)
+                    .ifPresent(scored -> parts.add(new ExercisePart(exercise, scored, stored.apply(scored.result()))));
+        }
+        return Document.render("report/learner.jte", new LearnerPage(book, learner, parts));
+    }
+
+    public boolean hasFailingCases() {
+        return parts.stream().anyMatch(part -> !part.failingCases().isEmpty());
     }
 
     public List<Engine> engines() {

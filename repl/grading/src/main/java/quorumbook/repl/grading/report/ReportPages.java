@@ -1,12 +1,9 @@
 package quorumbook.repl.grading.report;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +11,6 @@ import java.util.function.Function;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.rubric.Scored;
-import quorumbook.repl.page.failure.FailurePage;
 
 /** Writes the report of a class: {@code index.html}, and a page for each learner in {@code learners}. */
 public final class ReportPages {
@@ -49,21 +45,8 @@ public final class ReportPages {
             return receipt;
         };
         for (String learner : book.learners()) {
-            Map<String, FailurePage> cases = new LinkedHashMap<>();
-            Function<FailurePage, String> linkTo = failure -> {
-                String name = "cases/" + book.file(learner).replace(".html", "-" + (cases.size() + 1) + ".html");
-                cases.put(name, failure);
-                return name;
-            };
-            String page = Document.render(
-                    "report/learner.jte",
-                    new LearnerPage(book, learner, collecting, Optional.of("../" + INDEX), linkTo));
+            String page = LearnerPage.render(book, learner, collecting);
             files.add(AtomicFiles.write(out.resolve(LEARNERS).resolve(book.file(learner)), page));
-            for (Map.Entry<String, FailurePage> each : cases.entrySet()) {
-                files.add(AtomicFiles.write(
-                        out.resolve(LEARNERS).resolve(each.getKey()),
-                        each.getValue().document()));
-            }
         }
         files.add(
                 0,
@@ -73,17 +56,9 @@ public final class ReportPages {
         return files;
     }
 
-    /** One learner's page with only these results, to be handed out. It is one file, so its links hold the failing cases themselves. */
+    /** One learner's page with only these results, to be handed out. */
     public static String handOut(List<Scored> results, ClassInfo info, Function<AttemptResult, Stored> stored) {
-        return Document.render(
-                "report/learner.jte",
-                new LearnerPage(
-                        new Gradebook(results, info),
-                        results.get(0).result().learner(),
-                        stored,
-                        Optional.empty(),
-                        failure -> "data:text/html;base64,"
-                                + Base64.getEncoder()
-                                        .encodeToString(failure.document().getBytes(StandardCharsets.UTF_8))));
+        return LearnerPage.render(
+                new Gradebook(results, info), results.get(0).result().learner(), stored);
     }
 }

@@ -12,7 +12,9 @@ public enum SubmissionMark {
     INCOMPLETE("bare file", "it was not written by /submit, and lacks predictions or helpers"),
     LOST_PASS("passed at prompt", "the file says that it passed /check at the prompt, and it fails here"),
     OTHER_VERDICT("differs from prompt", "the file says that some checks had another verdict at the prompt"),
-    NO_DRAW("no draw", "it lacks the line that names its draw, and was judged with other values"),
+    NO_DRAW(
+            "other values",
+            "it lacks the first line that /submit writes, and was judged with other names and values than the learner saw"),
     NOT_COMPILED("compile error", "the program is written, but the grader cannot compile or call a part of it"),
     ONE_CAUSE("one cause", "its checks all fail for the same reason, so one slip may have cost them all"),
     FEW_POINTS("few points", "it has the learner's own work, but earned less than a third of the points");

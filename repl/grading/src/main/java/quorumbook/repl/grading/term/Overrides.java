@@ -1,6 +1,7 @@
 package quorumbook.repl.grading.term;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -98,14 +99,7 @@ public final class Overrides {
         Adjustment adjustment =
                 scored.adjustment().withOverride(line.comment(), line.file().getFileName() + ":" + line.number());
         if (line.points().isPresent()) {
-            String points = Score.plain(line.points().get());
-            adjustment = adjustment.with(
-                    scored.isForAPerson()
-                            ? Sentence.of("The teacher has set the points to {0}; they were open.", points)
-                            : Sentence.of(
-                                    "The teacher has set the points to {0}, in place of {1}.",
-                                    points, Score.plain(scored.points().earned())),
-                    Adjustment.Flag.OVERRIDDEN);
+            adjustment = adjustment.with(note(scored, line.points().get()), Adjustment.Flag.OVERRIDDEN);
         }
         List<String> basis = seen.getOrDefault(line.digest(), List.of());
         if (latest.stream().map(AttemptResult::submitted).anyMatch(text -> !text.isEmpty() && !basis.contains(text))) {
@@ -114,5 +108,16 @@ public final class Overrides {
         }
         return new Scored(
                 scored.result(), line.points().map(scored.points()::setTo).orElse(scored.points()), adjustment);
+    }
+
+    private static Sentence note(Scored scored, BigDecimal set) {
+        String points = Score.plain(set);
+        String earned = Score.plain(scored.points().earned());
+        if (scored.isForAPerson()) {
+            return Sentence.of("The teacher has set the points to {0}; they were open.", points);
+        }
+        return points.equals(earned)
+                ? Sentence.of("The teacher has confirmed these points.")
+                : Sentence.of("The teacher has set the points to {0}, in place of {1}.", points, earned);
     }
 }

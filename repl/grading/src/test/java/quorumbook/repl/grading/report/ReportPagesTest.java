@@ -98,7 +98,7 @@ class ReportPagesTest {
         assertThat(text(files.get(0)))
                 .contains("For a person to look at", "Points are open in 2 cases")
                 .contains("the server was gone", "1 of 3 checks said something");
-        assertThat(text(files.get(1))).contains("It is for a person to look at; nothing is charged.");
+        assertThat(text(files.get(1))).contains("That is not your fault, and your teacher decides the open points.");
     }
 
     @Test
@@ -125,7 +125,7 @@ class ReportPagesTest {
         for (Path file : files) {
             assertThat(elements(parsed(file), "*").map(Element::getTagName)).doesNotContain("script", "img", "iframe");
         }
-        assertThat(text(files.get(1))).contains("Submitted code", "does not say whether /answer was opened");
+        assertThat(text(files.get(1))).contains("Your code");
     }
 
     @Test
@@ -156,7 +156,7 @@ class ReportPagesTest {
                 .contains("The tree", TREE, "the second breaks", "the-second-breaks")
                 .contains("expected 49 crates", "actual 48 crates", "see zk ls /", "hint look at zk ls <b> again")
                 .contains("seen it was seen", "skipped judged once 'the-second-breaks' holds")
-                .contains("limit: processes", "Created /shop", "Seed 4711");
+                .contains("limit: processes", "Created /shop", "seed 4711");
     }
 
     @Test
@@ -248,8 +248,8 @@ class ReportPagesTest {
             assertThat(page.getElementsByTagName("iframe").getLength()).isZero();
             assertThat(page.getElementsByTagName("style").getLength()).isEqualTo(1);
             assertThat(attributes(page, "a", "href"))
-                    .allSatisfy(href -> assertThat(href)
-                            .matches("(\\.\\./index\\.html|learners/[\\p{L}\\p{M}\\p{N}-]+\\.html)?(#[A-Za-z0-9-]+)?"));
+                    .allSatisfy(href ->
+                            assertThat(href).matches("(learners/[\\p{L}\\p{M}\\p{N}-]+\\.html)?(#[A-Za-z0-9-]+)?"));
             assertThat(names(page)).noneMatch(name -> name.startsWith("on"));
         }
     }
