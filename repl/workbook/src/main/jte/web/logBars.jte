@@ -2,6 +2,7 @@
 @import quorumbook.repl.workbook.web.TopicsView
 @param TopicsView.Block block
 @param quorumbook.repl.workbook.web.Age groupAge
+@if(block.grid().isPresent())@template.web.logGrid(block.grid().get())@endif
 @for(TopicsView.Bar bar : block.bars())
     <div class="replica ${bar.style()}">
         <code title="${bar.name()}"><bdi>${bar.name()}</bdi></code>
@@ -10,4 +11,4 @@
         <small>${bar.numbers()}</small>
     </div>
 @endfor
-<p class="note">${Texts.of("Solid: up to the high watermark (HW), or a group's committed offset. Striped: up to the log end, or a group's lag. Groups:")} @template.web.age(groupAge)</p>
+@if(!block.bars().isEmpty())<p class="note">${Texts.of("Solid: up to the high watermark (HW), or a group's committed offset. Striped: up to the log end, or a group's lag. Groups:")} @template.web.age(groupAge)</p>@endif

@@ -6,16 +6,17 @@
     <div class="title"><h2>${Texts.of("Partitions")}</h2>@template.web.age(topics.age())</div>
     <p id="partition-summary">@for(var sentence : topics.table().summary())<span class="${sentence.style()}">${sentence.text()}</span> @endfor</p>
     <div class="content" tabindex="0" role="group" aria-label="${Texts.of("Replicas and consumer groups")}">
-        @if(topics.blocks().size() == 1)
-            !{TopicsView.Block block = topics.blocks().get(0); IsrMargin margin = topics.table().rows().get(0).margin();}
-            <div class="partition">
+        @for(int index = 0; index < topics.blocks().size(); index++)@if(topics.isFeatured(topics.blocks().get(index)))
+            !{TopicsView.Block block = topics.blocks().get(index); IsrMargin margin = topics.table().rows().get(index).margin();}
+            <div id="featured" class="partition">
                 <h3>
                     <code>${block.name()}</code> <small>${block.leader()}</small> <span class="tag ${block.degraded() ? "degraded" : ""}">${block.isr()}</span>
                     @if(margin.minimum().isPresent())<small>min.insync.replicas=${margin.minimum().get()}</small>@endif
                 </h3>
                 @template.web.logBars(block, topics.groupAge())
             </div>
-        @elseif(!topics.blocks().isEmpty())
+        @endif@endfor
+        @if(topics.blocks().size() > 1)
             @template.web.partitionTable(topics)
         @endif
         @if(!topics.note().isEmpty())

@@ -1,6 +1,7 @@
 package quorumbook.labs.cluster;
 
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -132,6 +133,11 @@ public interface Cluster extends Rival.Running {
      * @param path relative to the data folder, with forward slashes
      */
     Optional<byte[]> dataFile(NodeId node, String path);
+
+    /** The beginning of a data file that may be too large for the heap. */
+    default Optional<byte[]> dataFileStart(NodeId node, String path, int maxBytes) {
+        return dataFile(node, path).map(all -> Arrays.copyOf(all, Math.min(all.length, maxBytes)));
+    }
 
     /**
      * The size in bytes of each {@link #dataFile} below a folder, by its path in that folder. The node need not run.

@@ -1,5 +1,6 @@
 package quorumbook.labs.observe;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -22,9 +23,12 @@ import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.Node;
 import org.jspecify.annotations.Nullable;
 import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.KafkaOnZooKeeper;
+import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.io.DaemonThreads;
+import quorumbook.labs.io.Unexpected;
 
 /**
  * Asks the brokers who is registered and who is the active controller, through one admin client that outlives its
@@ -98,7 +102,26 @@ final class KafkaSight implements AutoCloseable {
     }
 
     private Answer fresh() {
-        return System.nanoTime() - last.nanos() > REMEMBERED.toNanos() ? Answer.NONE : last;
+        return System.nanoTime() - last.nanos() > REMEMBERED.toNanos() ? withoutAdminClient() : last;
+    }
+
+    /** The admin client may be waiting for a paused broker, while the others work. */
+    private Answer withoutAdminClient() {
+        if (!cluster.conditions().containsValue(Condition.PAUSED)) {
+            return Answer.NONE;
+        }
+        Set<Integer> answering = new HashSet<>();
+        for (NodeSpec node : cluster.spec().nodes()) {
+            if (node.id().kind() == NodeId.Kind.KAFKA && cluster.condition(node.id()) == Condition.RUNNING) {
+                try {
+                    BrokerMetadata.of(cluster.client(node.id()), Duration.ofMillis(500));
+                    answering.add(node.serverId());
+                } catch (IOException e) {
+                    Unexpected.logFailedPoll("a broker does not answer", e);
+                }
+            }
+        }
+        return new Answer(0, 0, answering, Set.of(), OptionalInt.empty());
     }
 
     private Admin client() {

@@ -3,6 +3,8 @@ package quorumbook.labs.observe;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -10,7 +12,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicDescription;
+import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.Endpoint;
+import quorumbook.labs.cluster.NodeId;
 
 /** Looks at the partitions of every topic that a person has made: leader and ISR by the controller, offsets by each broker. */
 public final class PartitionLook {
@@ -58,5 +63,21 @@ public final class PartitionLook {
         Map<String, TopicDescription> topics =
                 admin.describeTopics(names).allTopicNames().get(patience.toMillis(), TimeUnit.MILLISECONDS);
         return BrokerMetadata.from(topics.values()).withOffsets(brokers, patience, fetchAt);
+    }
+
+    /** Isolated brokers come last, because their metadata is outdated. */
+    public static Map<Integer, Endpoint> runningBrokers(Cluster cluster, Observation observation) {
+        // The observation comes from an admin client. While that waits for a paused broker, all of them look silent.
+        boolean anyPaused = observation.servers().stream().anyMatch(sight -> sight.condition() == Condition.PAUSED);
+        Map<Integer, Endpoint> brokers = new LinkedHashMap<>();
+        observation.servers().stream()
+                .filter(sight -> sight.node().kind() == NodeId.Kind.KAFKA)
+                .filter(sight -> sight.role() != Role.DOWN && cluster.condition(sight.node()) != Condition.PAUSED)
+                // A broker that is starting accepts connections and does not answer. An isolated one still answers.
+                .filter(sight -> sight.role() != Role.SILENT || sight.condition() == Condition.ISOLATED || anyPaused)
+                .sorted(Comparator.comparing(sight -> sight.condition() == Condition.ISOLATED))
+                .map(ServerSight::node)
+                .forEach(node -> brokers.put(cluster.spec().node(node).serverId(), cluster.client(node)));
+        return brokers;
     }
 }

@@ -2,10 +2,27 @@ package quorumbook.labs.observe;
 
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 
 /** One partition with its leader's {@code node.id}, if it has one, and its replicas in the order of their assignment. */
 public record PartitionSight(String topic, int partition, OptionalInt leader, List<ReplicaSight> replicas) {
     public PartitionSight {
         replicas = List.copyOf(replicas);
+    }
+
+    /** As in {@code orders-0}. */
+    public String name() {
+        return topic + "-" + partition;
+    }
+
+    public boolean isLedBy(ReplicaSight replica) {
+        return leader.equals(OptionalInt.of(replica.broker()));
+    }
+
+    public PartitionSight withoutOffsets() {
+        List<ReplicaSight> silent = replicas.stream()
+                .map(each -> new ReplicaSight(each.broker(), each.inSync(), OptionalLong.empty(), OptionalLong.empty()))
+                .toList();
+        return new PartitionSight(topic, partition, leader, silent);
     }
 }

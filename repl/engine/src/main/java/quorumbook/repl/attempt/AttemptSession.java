@@ -49,6 +49,7 @@ public final class AttemptSession {
     private final TypedLines typed = new TypedLines();
     private final UntypedChanges changes = new UntypedChanges(typed);
     private final CleanUpWait cleanUp = new CleanUpWait();
+    private final SessionReplicas replicas = new SessionReplicas(this);
     private volatile boolean started;
     private volatile boolean serversDeferred;
     private volatile Optional<String> infrastructureFailure = Optional.empty();
@@ -308,7 +309,7 @@ public final class AttemptSession {
     public History historyForDisplay() throws InterruptedException {
         Attempt attempt = attempt();
         noteZooKeeperSessions();
-        return chronicle.with(attempt, latestReport().map(Report::history));
+        return chronicle.with(attempt, latestReport().map(Report::history), replicas.events());
     }
 
     /** Adds an input to those that a saved submission repeats. */
@@ -321,8 +322,13 @@ public final class AttemptSession {
         if (isAtRest()) {
             typed.note(new Fact.AfterRest());
         }
+        replicas.beforeInput();
         chronicle.typed(input.strip());
         listener.inputRecorded();
+    }
+
+    public SessionReplicas replicas() {
+        return replicas;
     }
 
     public TypedLines typed() {
@@ -341,6 +347,7 @@ public final class AttemptSession {
             typed.noteAddresses(attempt.cluster());
             if (typed.isRunning()) {
                 changes.afterLine(attempt);
+                replicas.afterInput();
             }
         });
         typed.inputEnded();

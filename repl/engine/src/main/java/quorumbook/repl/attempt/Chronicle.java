@@ -47,8 +47,8 @@ final class Chronicle {
     }
 
     /** The attempt's history with all that is known beside it, in no order, nothing twice. */
-    History with(Attempt attempt, Optional<History> checked) {
-        Set<Event> all = new LinkedHashSet<>();
+    History with(Attempt attempt, Optional<History> checked, List<Event> discards) {
+        Set<Event> all = new LinkedHashSet<>(discards);
         Instant from;
         synchronized (this) {
             all.addAll(events);

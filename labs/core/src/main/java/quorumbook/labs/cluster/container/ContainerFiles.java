@@ -38,8 +38,8 @@ record ContainerFiles(ContainerNode node) implements FileDriver {
     }
 
     @Override
-    public Optional<byte[]> read(String path) {
-        return node.contents().file(data() + "/" + path);
+    public Optional<byte[]> read(String path, int maxBytes) {
+        return node.contents().file(data() + "/" + path, maxBytes);
     }
 
     @Override

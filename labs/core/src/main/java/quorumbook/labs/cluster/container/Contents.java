@@ -22,7 +22,11 @@ record Contents(Engine engine, String container, String called) {
 
     /** A file by its absolute path; empty if there is none. */
     Optional<byte[]> file(String path) {
-        return read(path, Tar::onlyFile, Optional.empty());
+        return file(path, Integer.MAX_VALUE);
+    }
+
+    Optional<byte[]> file(String path, int maxBytes) {
+        return read(path, archive -> Tar.onlyFile(archive, maxBytes), Optional.empty());
     }
 
     /** The size of each file below a folder, by its path in that folder. */

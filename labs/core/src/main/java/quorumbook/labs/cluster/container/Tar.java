@@ -141,10 +141,10 @@ public final class Tar {
     }
 
     /** The content of the one file in an archive; empty if it holds a folder. */
-    static Optional<byte[]> onlyFile(InputStream archive) {
+    static Optional<byte[]> onlyFile(InputStream archive, int maxBytes) {
         try (TarArchiveInputStream tar = new TarArchiveInputStream(archive)) {
             TarArchiveEntry entry = tar.getNextEntry();
-            return entry == null || !entry.isFile() ? Optional.empty() : Optional.of(tar.readAllBytes());
+            return entry == null || !entry.isFile() ? Optional.empty() : Optional.of(tar.readNBytes(maxBytes));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -220,8 +220,13 @@ public final class DriverCluster implements Cluster {
 
     @Override
     public Optional<byte[]> dataFile(NodeId node, String path) {
+        return dataFileStart(node, path, Integer.MAX_VALUE);
+    }
+
+    @Override
+    public Optional<byte[]> dataFileStart(NodeId node, String path, int maxBytes) {
         try {
-            return files(node, path).read(path);
+            return files(node, path).read(path, maxBytes);
         } catch (IOException e) {
             throw new ClusterException(Texts.of("Cannot read {0} of {1} ({2}).", path, node, e.getMessage()), e);
         }

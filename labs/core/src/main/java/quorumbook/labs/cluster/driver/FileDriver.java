@@ -21,7 +21,7 @@ public interface FileDriver {
 
     void configure(String text) throws IOException;
 
-    Optional<byte[]> read(String path) throws IOException;
+    Optional<byte[]> read(String path, int maxBytes) throws IOException;
 
     /** The size of each file below the folder, by its path in that folder. */
     Map<String, Long> list(String folder) throws IOException;

@@ -2,6 +2,7 @@ package quorumbook.labs.cluster.process;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,9 +36,14 @@ record ProcessFiles(ProcessResources resources, Node node) implements FileDriver
     }
 
     @Override
-    public Optional<byte[]> read(String path) throws IOException {
+    public Optional<byte[]> read(String path, int maxBytes) throws IOException {
         Path file = inDataFolder(path);
-        return Files.isRegularFile(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
+        if (!Files.isRegularFile(file)) {
+            return Optional.empty();
+        }
+        try (InputStream content = Files.newInputStream(file)) {
+            return Optional.of(content.readNBytes(maxBytes));
+        }
     }
 
     @Override

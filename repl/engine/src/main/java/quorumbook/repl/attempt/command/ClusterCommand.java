@@ -2,6 +2,7 @@ package quorumbook.repl.attempt.command;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.kit.Message;
@@ -17,7 +18,10 @@ final class ClusterCommand implements CommandHandler<AttemptSession> {
 
     @Override
     public List<String> choices(AttemptSession session, Words before) {
-        return before.isEmpty() ? List.of(WATCH) : List.of();
+        Stream<String> topics = before.isEmpty() ? ReplicasPage.topics(session).stream() : Stream.empty();
+        return Stream.concat(topics, Stream.of(WATCH))
+                .filter(word -> !before.all().contains(word))
+                .toList();
     }
 
     @Override
@@ -26,6 +30,17 @@ final class ClusterCommand implements CommandHandler<AttemptSession> {
         Optional<Observation> observation = session.observation();
         if (observation.isEmpty()) {
             return Reply.refused("The state of the servers has not been read yet. Try again in a second.");
+        }
+        Optional<String> topic = words.all().stream()
+                .filter(word -> !word.equals(WATCH))
+                .findFirst()
+                .filter(word -> word.matches("[\\w.$].*"));
+        if (topic.isPresent() && words.all().contains(WATCH)) {
+            session.screen().follow(() -> ReplicasPage.read(session, topic.get()));
+            return Reply.done(Page.empty());
+        }
+        if (topic.isPresent()) {
+            return Reply.done(ReplicasPage.read(session, topic.get()));
         }
         if (words.first().equals(WATCH)) {
             session.screen().follow(() -> page(attempt, session.observation().orElse(observation.get())));

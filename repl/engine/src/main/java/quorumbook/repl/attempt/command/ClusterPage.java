@@ -2,7 +2,6 @@ package quorumbook.repl.attempt.command;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.observe.PartitionSight;
@@ -112,10 +111,10 @@ final class ClusterPage {
     }
 
     private List<Span> replica(PartitionSight partition, ReplicaSight replica) {
-        boolean leads = partition.leader().equals(OptionalInt.of(replica.broker()));
+        boolean leads = partition.isLedBy(replica);
         NodeId node = sight.nodes().get(replica.broker());
         return List.of(
-                Span.plain(partition.topic() + "-" + partition.partition()),
+                Span.plain(partition.name()),
                 Span.plain(node == null ? "node.id " + replica.broker() : node.toString()),
                 leads ? Span.strong("leader") : Span.plain("follower"),
                 replica.inSync() ? Span.good("in sync") : Span.warning("not in sync"),

@@ -37,7 +37,11 @@ public enum Command {
     QUIZ("/quiz [LESSON]", "answer a few questions on a solved lesson", Group.AFTER_A_PASS, Scope.PROMPT),
     REVIEW("/review", "answer the questions that are due again", Group.AFTER_A_PASS, Scope.PROMPT),
     PLAY("/play [zookeeper|kafka|both]", "open a cluster without an exercise", Group.SERVERS, Scope.PROMPT),
-    CLUSTER("/cluster [--watch]", "show roles, sessions, watches and replicas", Group.SERVERS, Scope.EVERYWHERE),
+    CLUSTER(
+            "/cluster [TOPIC] [--watch]",
+            "show roles, sessions, watches and replicas",
+            Group.SERVERS,
+            Scope.EVERYWHERE),
     TIMELINE(
             "/timeline [MOMENT | --all | --html FILE]",
             "show what happened in this attempt",

@@ -2,10 +2,12 @@ package quorumbook.repl.page.timeline;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import quorumbook.labs.ExtendedCheck;
 import quorumbook.labs.ScoringRun;
+import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.kit.Trial;
@@ -50,6 +52,10 @@ final class Looks {
                     Lane.LEARNER,
                     Sign.TYPED,
                     Texts.of("you typed {0}", noted.value().replace('\n', ' ')));
+        }
+        Optional<NodeId> truncated = Timeline.DISCARDED.subjectOf(noted).flatMap(NodeId::parse);
+        if (truncated.isPresent()) {
+            return Mark.of(Lane.of(truncated.get()), Sign.DELETED, noted.value());
         }
         if (ExtendedCheck.BEGUN.matches(noted)) {
             return seen("the extended check begins");

@@ -77,7 +77,7 @@ final class Ranking {
             case TYPED -> isCommand(event) ? Importance.DETAIL : Importance.TYPED;
             case ACQUIRED -> Importance.ACQUISITION;
             case GONE, REFUSED, UNKNOWN -> Importance.CLIENT_FAILURE;
-            case CREATED, DELETED -> Importance.DATA;
+            case CREATED, DELETED -> event instanceof Event.Noted ? Importance.TRUNCATION : Importance.DATA;
             case ASKS -> Importance.DETAIL;
             case SEEN -> observation(event);
             default -> Importance.CLIENT;

@@ -8,12 +8,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
+import quorumbook.labs.history.Note;
 
 /** An attempt as lanes: every event of its history stands in one of the moments, except the beginning of long output
  * and the other diagnostics, which {@code /logs} shows. */
 public record Timeline(List<Lane> lanes, List<Moment> moments, List<Stretch> stretches, List<Trouble> troubles) {
     /** The name of an {@link Event.Noted} that holds a line which the learner typed. */
     public static final String TYPED = "typed by the learner";
+
+    /** The sentence about a truncation. Its subject is the broker. */
+    public static final Note<String> DISCARDED = Note.text("discarded:");
 
     /** More would hide what else happened. The workers' logs have the rest. */
     private static final int MAX_OUTPUT = 100;

@@ -30,7 +30,7 @@ final class CommandWords {
             case ANSWER -> workbook.book().stageBefore(workbook.lesson().id()).isPresent() ? "previous|mine" : "";
             case AWAIT -> "deleted( .+)?";
             case CHECK -> "details|(--)?extended";
-            case CLUSTER -> "--watch";
+            case CLUSTER -> "--watch( [^-]\\S*)?|[^-]\\S*( --watch)?";
             case COMPARE -> "\\S+|--all \\S+|\\S+ --all";
             case CORE -> "on|off";
             case EDIT -> "--starter|" + FILE;

@@ -1,6 +1,5 @@
 package quorumbook.repl.workbook.web;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -125,11 +124,8 @@ final class AttemptMonitor {
         }
     }
 
-    void pollPartitions() throws IOException {
-        Optional<Observation> observation = observation();
-        if (observation.isPresent()) {
-            kafka.pollPartitions(observation.get());
-        }
+    void pollPartitions() {
+        kafka.pollPartitions(session.replicas());
     }
 
     void pollGroups() throws ExecutionException, InterruptedException {

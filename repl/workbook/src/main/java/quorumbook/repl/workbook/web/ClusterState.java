@@ -18,6 +18,7 @@ record ClusterState(
         Optional<Seen<ZnodeTree>> tree,
         Optional<Seen<WatchList>> watches,
         Optional<Seen<Partitions>> partitions,
+        DrawnLogs logs,
         Optional<Seen<List<GroupOffset>>> groups,
         List<RunningSystem.Status> copies,
         Map<String, Integer> minInSync,
@@ -35,6 +36,7 @@ record ClusterState(
                 tree.map(Seen::value),
                 watches.map(Seen::value),
                 partitions.map(Seen::value),
+                logs,
                 groups.map(Seen::value),
                 copies,
                 minInSync);

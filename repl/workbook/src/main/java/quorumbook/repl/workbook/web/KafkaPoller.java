@@ -1,12 +1,10 @@
 package quorumbook.repl.workbook.web;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,17 +13,15 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.common.config.ConfigResource;
 import quorumbook.labs.cluster.Cluster;
-import quorumbook.labs.cluster.Condition;
-import quorumbook.labs.cluster.Endpoint;
-import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.PartitionLook;
-import quorumbook.labs.observe.Role;
-import quorumbook.labs.observe.ServerSight;
+import quorumbook.labs.observe.replica.Discard;
+import quorumbook.repl.attempt.SessionReplicas;
 
 /** Asks the brokers for partitions, their minimum ISR and committed offsets. It only reads, and joins no group. */
 final class KafkaPoller {
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration READING_BUDGET = Duration.ofMillis(200);
     private static final int MAX_GROUPS = 8;
     private static final int MAX_OFFSETS = 100;
     private static final int MAX_NAME = 80;
@@ -33,18 +29,21 @@ final class KafkaPoller {
     private final Cluster cluster;
     private final Recording recording;
     private Optional<Admin> admin = Optional.empty();
+    private List<Discard> told = List.of();
 
     KafkaPoller(Cluster cluster, Recording recording) {
         this.cluster = cluster;
         this.recording = recording;
     }
 
-    void pollPartitions(Observation observation) throws IOException {
-        Map<Integer, Endpoint> brokers = runningBrokers(observation);
-        if (!brokers.isEmpty()) {
-            Instant asked = Instant.now();
-            recording.partitionsRead(PartitionLook.withoutRecords(brokers, TIMEOUT), asked);
-        }
+    void pollPartitions(SessionReplicas replicas) {
+        Instant asked = Instant.now();
+        replicas.look(any -> true, READING_BUDGET).ifPresent(look -> recording.replicasRead(look, asked));
+        List<Discard> discards = replicas.discards();
+        discards.stream()
+                .filter(each -> !told.contains(each))
+                .forEach(each -> recording.note(each.at(), Caption.Kind.FAULT, each.sentence()));
+        told = discards;
     }
 
     void pollMinInSync(Observation observation) throws ExecutionException, InterruptedException {
@@ -53,7 +52,8 @@ final class KafkaPoller {
                 .limit(Partitions.MAX_SHOWN)
                 .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic))
                 .toList();
-        if (topics.isEmpty() || runningBrokers(observation).isEmpty()) {
+        if (topics.isEmpty()
+                || PartitionLook.runningBrokers(cluster, observation).isEmpty()) {
             return;
         }
         Instant asked = Instant.now();
@@ -68,7 +68,7 @@ final class KafkaPoller {
     }
 
     void pollGroups(Observation observation) throws ExecutionException, InterruptedException {
-        if (runningBrokers(observation).isEmpty()) {
+        if (PartitionLook.runningBrokers(cluster, observation).isEmpty()) {
             return;
         }
         Instant asked = Instant.now();
@@ -93,22 +93,6 @@ final class KafkaPoller {
         }
         offsets.sort(Comparator.comparing(GroupOffset::partition).thenComparing(GroupOffset::group));
         recording.groupsRead(offsets.stream().limit(MAX_OFFSETS).toList(), asked);
-    }
-
-    /** Isolated brokers come last, because their metadata is outdated. */
-    private Map<Integer, Endpoint> runningBrokers(Observation observation) {
-        // The observation comes from an admin client. While that waits for a paused broker, all of them look silent.
-        boolean anyPaused = observation.servers().stream().anyMatch(sight -> sight.condition() == Condition.PAUSED);
-        Map<Integer, Endpoint> brokers = new LinkedHashMap<>();
-        observation.servers().stream()
-                .filter(sight -> sight.node().kind() == NodeId.Kind.KAFKA)
-                .filter(sight -> sight.role() != Role.DOWN && sight.condition() != Condition.PAUSED)
-                // A broker that is starting accepts connections and does not answer. An isolated one still answers.
-                .filter(sight -> sight.role() != Role.SILENT || sight.condition() == Condition.ISOLATED || anyPaused)
-                .sorted(Comparator.comparing(sight -> sight.condition() == Condition.ISOLATED))
-                .map(ServerSight::node)
-                .forEach(node -> brokers.put(cluster.spec().node(node).serverId(), cluster.client(node)));
-        return brokers;
     }
 
     private synchronized Admin admin() {

@@ -47,17 +47,14 @@ record PartitionSummary(Partitions partitions, Map<String, Integer> minInSync, L
                             only.isr().size(), only.replicas().size()),
                     "");
         }
-        long complete = all.stream()
-                .filter(each -> each.isr().size() == each.replicas().size())
+        long degraded = all.stream()
+                .filter(each -> each.isr().size() < each.replicas().size())
                 .count();
-        return new Cell(
-                Texts.of(
-                        partitions.hidden() > 0
-                                ? "All replicas are in sync in {0} of the first {1} partitions."
-                                : "All replicas are in sync in {0} of {1} partitions.",
-                        complete,
-                        all.size()),
-                "");
+        String scope =
+                Texts.of(partitions.hidden() > 0 ? "the first {0} partitions" : "the {0} partitions", all.size());
+        return degraded == 0
+                ? new Cell(Texts.of("All replicas of {0} are in sync.", scope), "")
+                : new Cell(Texts.of("Replicas are out of sync in {0} of {1}.", degraded, scope), "waiting");
     }
 
     private Optional<Cell> risk() {

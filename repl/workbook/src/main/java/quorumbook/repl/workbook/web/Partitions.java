@@ -18,8 +18,11 @@ record Partitions(List<Partition> shown, int hidden) {
     static final int MAX_SHOWN = 48;
     static final Partitions NONE = new Partitions(List.of(), 0);
 
-    /** @param name as in {@code orders-0} */
-    record Partition(String name, OptionalInt leader, List<Replica> replicas) {
+    /**
+     * @param name as in {@code orders-0}
+     * @param longest the greatest log end so far; a scale that shrank would make a loss look like catching up
+     */
+    record Partition(String name, OptionalInt leader, List<Replica> replicas, long longest) {
         String topic() {
             return name.substring(0, name.lastIndexOf('-'));
         }
@@ -56,12 +59,14 @@ record Partitions(List<Partition> shown, int hidden) {
     }
 
     private Partition partition(PartitionSight sight) {
-        String name = sight.topic() + "-" + sight.partition();
+        String name = sight.name();
         List<Replica> before = named(name).map(Partition::replicas).orElse(List.of());
-        return new Partition(
-                name,
-                sight.leader(),
-                sight.replicas().stream().map(now -> replica(now, before)).toList());
+        List<Replica> replicas =
+                sight.replicas().stream().map(now -> replica(now, before)).toList();
+        long longest = replicas.stream()
+                .mapToLong(replica -> replica.logEnd().orElse(0))
+                .reduce(named(name).map(Partition::longest).orElse(0L), Math::max);
+        return new Partition(name, sight.leader(), replicas, longest);
     }
 
     private static Replica replica(ReplicaSight now, List<Replica> before) {

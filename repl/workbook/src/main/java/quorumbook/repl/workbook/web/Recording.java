@@ -18,6 +18,7 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.cluster.Verb;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.observe.replica.ReplicaWatch;
 import quorumbook.labs.kit.RunningSystem;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.PartitionSight;
@@ -44,6 +45,7 @@ final class Recording {
     private Optional<Seen<List<GroupOffset>>> groups = Optional.empty();
     private List<RunningSystem.Status> copies = List.of();
     private Map<String, Integer> minInSync = Map.of();
+    private DrawnLogs logs = DrawnLogs.NONE;
     private boolean showsZxids = true;
 
     /** For a lesson that comes before zxids and epochs are taught. Call it before the first event. */
@@ -58,6 +60,8 @@ final class Recording {
                 tree,
                 watches,
                 partitions,
+                // No files are read during a check, so its offsets are newer than our records.
+                seenByCheck.isEmpty() ? logs : DrawnLogs.NONE,
                 groups,
                 copies,
                 minInSync,
@@ -189,6 +193,13 @@ final class Recording {
     synchronized void watchesRead(WatchList now, Instant at) {
         watches = Optional.of(new Seen<>(now, at));
         addFrame(at, List.of());
+    }
+
+    synchronized void replicasRead(ReplicaWatch.Look look, Instant at) {
+        logs = logs.updated(look.grids(), at);
+        if (look.hasAnswer()) {
+            partitionsRead(look.partitions(), at);
+        }
     }
 
     synchronized void partitionsRead(List<PartitionSight> sights, Instant at) {

@@ -117,7 +117,7 @@ public record ServerCard(
             case RUNNING, ISOLATED ->
                 switch (sight.role()) {
                     case LEADER -> "★ leader";
-                    case ACTIVE_CONTROLLER -> "★ active controller";
+                    case ACTIVE_CONTROLLER -> "active controller";
                     case CONTROLLER -> "standby controller";
                     case SILENT -> "no answer";
                     default -> Texts.of(sight.role().name().toLowerCase(Locale.ROOT));
@@ -127,7 +127,7 @@ public record ServerCard(
 
     private static String style(ServerSight sight) {
         return switch (sight.role()) {
-            case LEADER, ACTIVE_CONTROLLER -> "leading";
+            case LEADER -> "leading";
             case LOOKING -> "electing";
             case SILENT -> sight.condition() == Condition.PAUSED ? "frozen" : "waiting";
             case DOWN -> "off";

@@ -2,19 +2,25 @@ package quorumbook.repl.workbook.web;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import quorumbook.labs.observe.replica.LogGrid;
 import quorumbook.labs.text.Texts;
 
 /**
- * Each partition as a row of the table, and with a bar for each replica and each consumer group.
+ * Each partition as a row of the table, and with the records or a bar of each replica, and a bar for each consumer group.
  *
  * @param blocks in the order of the table's rows
  * @param note why there are none, or how many are left out; may be empty
  */
-public record TopicsView(Age age, Age groupAge, PartitionTable table, List<Block> blocks, String note) {
+public record TopicsView(
+        Age age, Age groupAge, PartitionTable table, List<Block> blocks, String followed, String note) {
+    private static final int FEW_PARTITIONS = 6;
+
     /** @param degraded whether it has no leader, or a replica is outside the ISR */
-    public record Block(String name, String leader, String isr, boolean degraded, List<Bar> bars) {}
+    public record Block(
+            String name, String leader, String isr, boolean degraded, Optional<LogGrid> grid, List<Bar> bars) {}
 
     /**
      * @param style CSS classes
@@ -40,19 +46,30 @@ public record TopicsView(Age age, Age groupAge, PartitionTable table, List<Block
                 ages.of(state.partitions()),
                 ages.of(state.groups()),
                 PartitionTable.of(state),
-                partitions.shown().stream().map(each -> block(each, groups)).toList(),
+                partitions.shown().stream()
+                        .map(each -> block(each, groups, state.logs()))
+                        .toList(),
+                state.logs().followed(),
                 note);
     }
 
-    private static Block block(Partitions.Partition partition, List<GroupOffset> groups) {
-        long longest = partition.replicas().stream()
-                .mapToLong(replica -> replica.logEnd().orElse(0))
-                .max()
-                .orElse(0);
+    /** Whether it is drawn without a click. A long table needs the room, unless logs differ. */
+    public boolean isFeatured(Block block) {
+        boolean deservesRoom = block.grid()
+                .filter(grid -> blocks.size() <= FEW_PARTITIONS || grid.hasDifferences())
+                .isPresent();
+        return blocks.size() == 1 || (block.name().equals(followed) && deservesRoom);
+    }
+
+    private static Block block(Partitions.Partition partition, List<GroupOffset> groups, DrawnLogs logs) {
+        long longest = partition.longest();
+        Optional<LogGrid> grid = Optional.ofNullable(logs.grids().get(partition.name()));
         List<Bar> bars = new ArrayList<>();
-        for (Partitions.Replica replica : partition.replicas()) {
-            boolean leads = partition.leader().equals(OptionalInt.of(replica.broker()));
-            bars.add(replicaBar(replica, leads, longest));
+        if (grid.isEmpty()) {
+            for (Partitions.Replica replica : partition.replicas()) {
+                boolean leads = partition.leader().equals(OptionalInt.of(replica.broker()));
+                bars.add(replicaBar(replica, leads, longest));
+            }
         }
         for (GroupOffset group : groups) {
             if (group.partition().equals(partition.name())) {
@@ -69,6 +86,7 @@ public record TopicsView(Age age, Age groupAge, PartitionTable table, List<Block
                         : "no leader",
                 Texts.of("ISR {0} of {1}", inSync, partition.replicas().size()),
                 partition.leader().isEmpty() || inSync < partition.replicas().size(),
+                grid,
                 bars);
     }
 

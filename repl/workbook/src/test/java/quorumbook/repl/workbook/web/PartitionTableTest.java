@@ -71,7 +71,7 @@ class PartitionTableTest {
         assertThat(table().summary())
                 .extracting(PartitionTable.Cell::text)
                 .containsExactly(
-                        "All replicas are in sync in 1 of 3 partitions.",
+                        "Replicas are out of sync in 2 of the 3 partitions.",
                         "2 partitions of new-orders cannot accept writes with acks=all.");
         assertThat(table().rows().get(0).replicas())
                 .extracting(PartitionTable.Cell::text)

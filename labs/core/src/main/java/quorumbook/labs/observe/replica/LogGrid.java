@@ -1,0 +1,103 @@
+package quorumbook.labs.observe.replica;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.text.Texts;
+
+/**
+ * The logs of a partition's replicas, aligned by offset.
+ *
+ * @param offsets those that are shown, ascending
+ * @param highWatermark the leader's, if it answers
+ */
+public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWatermark) {
+    /** @param value empty unless it is short */
+    public record Cell(String value, int epoch, boolean isMissingOnLeader) {}
+
+    public enum Status {
+        LEADER("★ leader"),
+        IN_SYNC("in sync"),
+        NOT_IN_SYNC("✕ not in ISR"),
+        PAUSED("‖ paused"),
+        DOWN("✕ down"),
+        /** A broker's second row, with what it no longer has. */
+        DISCARDED("✕ discarded");
+
+        private final String words;
+
+        Status(String words) {
+            this.words = words;
+        }
+
+        public String words() {
+            return Texts.of(words);
+        }
+    }
+
+    public record Row(NodeId broker, Status status, Map<Long, Cell> cells) {}
+
+    /** Keeps each row's last record and first difference. The other columns go to the newest records. */
+    public LogGrid narrowedTo(int columns) {
+        List<Long> wanted = new ArrayList<>();
+        for (Row row : rows) {
+            row.cells().entrySet().stream()
+                    .filter(cell -> cell.getValue().isMissingOnLeader())
+                    .map(Map.Entry::getKey)
+                    .min(Long::compare)
+                    .ifPresent(first -> wanted.add(0, first));
+            row.cells().keySet().stream().max(Long::compare).ifPresent(wanted::add);
+        }
+        rows.stream()
+                .flatMap(row -> row.cells().keySet().stream())
+                .sorted(Comparator.reverseOrder())
+                .forEach(wanted::add);
+        List<Long> kept = wanted.stream().distinct().limit(columns).sorted().toList();
+        List<Row> narrow = new ArrayList<>();
+        for (Row row : rows) {
+            Map<Long, Cell> cells = new HashMap<>(row.cells());
+            cells.keySet().retainAll(kept);
+            narrow.add(new Row(row.broker(), row.status(), Map.copyOf(cells)));
+        }
+        return new LogGrid(kept, narrow, highWatermark);
+    }
+
+    /** An ellipsis says that earlier offsets are left out. */
+    public String heading(long offset) {
+        return (offset == 0 || offsets.contains(offset - 1) ? "" : "…") + offset;
+    }
+
+    /** How many columns are below the high watermark; -1 if that is unknown. */
+    public int committedColumns() {
+        return highWatermark.isEmpty()
+                ? -1
+                : (int) offsets.stream()
+                        .filter(offset -> offset < highWatermark.getAsLong())
+                        .count();
+    }
+
+    public boolean hasDifferences() {
+        return rows.stream().flatMap(row -> row.cells().values().stream()).anyMatch(Cell::isMissingOnLeader);
+    }
+
+    /** Whether a replica still has a record that its leader does not have. */
+    public boolean hasDiverged() {
+        return rows.stream()
+                .filter(row -> row.status() != Status.DISCARDED)
+                .flatMap(row -> row.cells().values().stream())
+                .anyMatch(Cell::isMissingOnLeader);
+    }
+
+    public String legend() {
+        List<String> parts = new ArrayList<>(List.of(offsets.isEmpty() ? "no records" : "e0 = leader epoch 0"));
+        highWatermark.ifPresent(offset -> parts.add(Texts.of("| = high watermark ({0})", offset)));
+        if (hasDiverged()) {
+            parts.add("! = not in the leader's log");
+        }
+        return Texts.join(", ", parts);
+    }
+}

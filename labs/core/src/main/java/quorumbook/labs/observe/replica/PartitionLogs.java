@@ -1,0 +1,133 @@
+package quorumbook.labs.observe.replica;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.observe.PartitionSight;
+import quorumbook.labs.observe.ReplicaSight;
+import quorumbook.labs.observe.replica.ReplicaLog.LogRecord;
+import quorumbook.repl.page.look.ForeignText;
+
+/** Compares the readings of one partition's replicas, because a truncation leaves no trace in the files. Not thread-safe. */
+final class PartitionLogs {
+    private static final int COLUMNS = 13;
+    private static final int SHORT_VALUE = 7;
+
+    private final Map<Integer, Replica> replicas = new HashMap<>();
+
+    private static final class Replica {
+        ReplicaLog log = ReplicaLog.NONE;
+        /** Gone from the files, and not yet compared with a leader's log. */
+        final Set<LogRecord> removed = new HashSet<>();
+
+        final Set<LogRecord> readable = new HashSet<>();
+        final Map<Long, LogRecord> discarded = new HashMap<>();
+    }
+
+    /** Takes a new reading of each replica, and returns what has been discarded since the last one. */
+    List<Discard> update(PartitionSight sight, Map<Integer, ReplicaLog> logs, Predicate<LogRecord> wasAcknowledged) {
+        replicas.keySet().retainAll(logs.keySet());
+        logs.forEach(this::take);
+        Optional<ReplicaSight> leading = answeringLeader(sight);
+        if (leading.isEmpty()) {
+            return List.of();
+        }
+        Replica leader = replica(leading.get().broker());
+        leader.readable.addAll(leader.log
+                .records()
+                .headMap(leading.get().highWatermark().orElse(0))
+                .values());
+        leader.removed.clear();
+        List<Discard> discards = new ArrayList<>();
+        for (ReplicaSight each : sight.replicas()) {
+            // Only the broker's answer confirms that we have found its last segment.
+            if (each.logEnd().isEmpty()) {
+                continue;
+            }
+            Replica own = replica(each.broker());
+            List<LogRecord> gone =
+                    own.removed.stream().filter(leader.log::lacks).toList();
+            own.removed.clear();
+            gone.forEach(record -> own.discarded.put(record.offset(), record));
+            if (!gone.isEmpty()) {
+                var range = gone.stream().mapToLong(LogRecord::offset).summaryStatistics();
+                boolean isLost = gone.stream().allMatch(record -> wasReadable(record) || wasAcknowledged.test(record));
+                discards.add(new Discard(
+                        Instant.now(),
+                        sight.name(),
+                        NodeId.kafka(each.broker()),
+                        range.getMin(),
+                        range.getMax(),
+                        isLost));
+            }
+        }
+        return discards;
+    }
+
+    private void take(int broker, ReplicaLog now) {
+        if (!replica(broker).log.topicId().equals(now.topicId())) {
+            replicas.remove(broker);
+        }
+        Replica own = replica(broker);
+        own.removed.addAll(own.log.records().values());
+        own.removed.removeIf(record -> !now.lacks(record));
+        own.discarded.values().removeIf(record -> record.equals(now.records().get(record.offset())));
+        own.log = now;
+    }
+
+    private boolean wasReadable(LogRecord record) {
+        return replicas.values().stream().anyMatch(each -> each.readable.contains(record));
+    }
+
+    private Replica replica(int broker) {
+        return replicas.computeIfAbsent(broker, any -> new Replica());
+    }
+
+    private static Optional<ReplicaSight> answeringLeader(PartitionSight sight) {
+        return sight.replicas().stream()
+                .filter(each -> sight.isLedBy(each) && each.logEnd().isPresent())
+                .findFirst();
+    }
+
+    LogGrid grid(PartitionSight sight, Function<NodeId, Condition> conditions) {
+        Optional<ReplicaSight> leader = answeringLeader(sight);
+        Predicate<LogRecord> leaderLacks = record ->
+                leader.isPresent() && replica(leader.get().broker()).log.lacks(record);
+        List<LogGrid.Row> rows = new ArrayList<>();
+        for (ReplicaSight each : sight.replicas()) {
+            NodeId broker = NodeId.kafka(each.broker());
+            LogGrid.Status following = each.inSync() ? LogGrid.Status.IN_SYNC : LogGrid.Status.NOT_IN_SYNC;
+            LogGrid.Status status = switch (conditions.apply(broker)) {
+                case PAUSED -> LogGrid.Status.PAUSED;
+                case STOPPED, DIED -> LogGrid.Status.DOWN;
+                case RUNNING, ISOLATED -> sight.isLedBy(each) ? LogGrid.Status.LEADER : following;
+            };
+            Replica own = replica(each.broker());
+            rows.add(new LogGrid.Row(broker, status, cells(own.log.records(), leaderLacks)));
+            if (!own.discarded.isEmpty()) {
+                rows.add(new LogGrid.Row(broker, LogGrid.Status.DISCARDED, cells(own.discarded, any -> true)));
+            }
+        }
+        OptionalLong highWatermark = leader.map(ReplicaSight::highWatermark).orElse(OptionalLong.empty());
+        return new LogGrid(List.of(), rows, highWatermark).narrowedTo(COLUMNS);
+    }
+
+    private static Map<Long, LogGrid.Cell> cells(Map<Long, LogRecord> records, Predicate<LogRecord> leaderLacks) {
+        Map<Long, LogGrid.Cell> cells = new HashMap<>();
+        records.forEach((offset, record) -> {
+            String value = record.value().length() <= SHORT_VALUE ? ForeignText.marked(record.value()) : "";
+            cells.put(offset, new LogGrid.Cell(value, record.epoch(), leaderLacks.test(record)));
+        });
+        return cells;
+    }
+}

@@ -1,0 +1,152 @@
+package quorumbook.labs.observe.replica;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+import org.apache.kafka.common.KafkaException;
+import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.io.Unexpected;
+import quorumbook.labs.observe.Observation;
+import quorumbook.labs.observe.PartitionLook;
+import quorumbook.labs.observe.PartitionSight;
+import quorumbook.labs.observe.ReplicaSight;
+
+/** Reads the replicas' files of one attempt whenever it is asked to, within limits of time and size. Thread-safe. */
+public final class ReplicaWatch {
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+    /** Retention and compaction change the files, but no offset that we poll. */
+    private static final Duration MAX_AGE = Duration.ofSeconds(15);
+
+    private static final int MAX_PARTITIONS = 48;
+    private static final int MAX_DISCARDS = 100;
+
+    @FunctionalInterface
+    public interface Acknowledgements {
+        boolean include(PartitionSight partition, long offset, String value);
+    }
+
+    /** @param grids by the partition's name; none for a log that is too large, or cannot be read */
+    public record Look(List<PartitionSight> partitions, Map<String, LogGrid> grids, boolean hasAnswer) {}
+
+    private static final class Tracked {
+        final PartitionLogs logs = new PartitionLogs();
+        Optional<LogGrid> grid = Optional.empty();
+        List<Object> stateWhenRead = List.of();
+        Instant readAt = Instant.EPOCH;
+        long tooLargeFrom = ReplicaLog.MAX_RECORDS + 1L;
+    }
+
+    private final Cluster cluster;
+    private final Acknowledgements acknowledgements;
+    private final Map<String, Tracked> tracked = new HashMap<>();
+    private final List<Discard> discards = new CopyOnWriteArrayList<>();
+    private List<PartitionSight> partitions = List.of();
+    private volatile boolean hasDiverged;
+
+    public ReplicaWatch(Cluster cluster, Acknowledgements acknowledgements) {
+        this.cluster = cluster;
+        this.acknowledgements = acknowledgements;
+    }
+
+    /** @param budget after this time no further partition is read; the next look begins with those */
+    public synchronized Look look(Observation observation, Predicate<PartitionSight> wanted, Duration budget) {
+        boolean hasAnswer = askBrokers(observation);
+        Instant now = Instant.now();
+        List<PartitionSight> chosen = partitions.stream()
+                .filter(wanted)
+                .limit(MAX_PARTITIONS)
+                .sorted(Comparator.comparing(sight -> tracked(sight).readAt))
+                .toList();
+        Map<NodeId, Condition> conditions = cluster.conditions();
+        Map<String, LogGrid> grids = new TreeMap<>();
+        for (PartitionSight sight : chosen) {
+            Tracked partition = tracked(sight);
+            List<Object> state = List.of(sight, conditions);
+            boolean isDue = !state.equals(partition.stateWhenRead) || partition.readAt.isBefore(now.minus(MAX_AGE));
+            if (isDue && Instant.now().isBefore(now.plus(budget))) {
+                partition.stateWhenRead = state;
+                partition.readAt = now;
+                try {
+                    partition.grid = read(sight, partition);
+                } catch (ClusterException | KafkaException e) {
+                    Unexpected.logFailedPoll("a replica's log cannot be read", e);
+                    partition.grid = Optional.empty();
+                }
+            }
+            partition.grid.ifPresent(grid -> grids.put(sight.name(), grid));
+        }
+        hasDiverged =
+                tracked.values().stream().flatMap(each -> each.grid.stream()).anyMatch(LogGrid::hasDiverged);
+        return new Look(partitions, grids, hasAnswer);
+    }
+
+    /** Without an answer, the partitions that we know still have their files. */
+    private boolean askBrokers(Observation observation) {
+        try {
+            partitions = PartitionLook.withoutRecords(PartitionLook.runningBrokers(cluster, observation), TIMEOUT);
+            tracked.keySet()
+                    .retainAll(partitions.stream().map(PartitionSight::name).toList());
+            return true;
+        } catch (IOException noAnswer) {
+            partitions = partitions.stream().map(PartitionSight::withoutOffsets).toList();
+            return false;
+        }
+    }
+
+    private Tracked tracked(PartitionSight sight) {
+        return tracked.computeIfAbsent(sight.name(), any -> new Tracked());
+    }
+
+    private Optional<LogGrid> read(PartitionSight sight, Tracked partition) {
+        OptionalLong longest = sight.replicas().stream()
+                .flatMapToLong(each -> each.logEnd().stream())
+                .max();
+        if (longest.orElse(ReplicaLog.MAX_RECORDS) >= partition.tooLargeFrom) {
+            return Optional.empty();
+        }
+        // The leader is read last, so that a follower never seems to be ahead of it.
+        List<ReplicaSight> replicas = new ArrayList<>(sight.replicas());
+        replicas.sort(Comparator.comparing(sight::isLedBy));
+        Map<Integer, ReplicaLog> logs = new HashMap<>();
+        for (ReplicaSight replica : replicas) {
+            NodeId broker = NodeId.kafka(replica.broker());
+            Optional<ReplicaLog> log = ReplicaLog.read(
+                    file -> cluster.dataFileStart(broker, sight.name() + "/" + file, ReplicaLog.MAX_BYTES),
+                    replica.logEnd());
+            if (log.isEmpty()) {
+                partition.tooLargeFrom = longest.orElse(0);
+            }
+            if (log.isEmpty() || log.get().end() < replica.logEnd().orElse(0)) {
+                return Optional.empty();
+            }
+            logs.put(replica.broker(), log.get());
+        }
+        discards.addAll(partition.logs.update(
+                sight, logs, record -> acknowledgements.include(sight, record.offset(), record.value())));
+        discards.subList(0, Math.max(0, discards.size() - MAX_DISCARDS)).clear();
+        return Optional.of(partition.logs.grid(sight, cluster::condition));
+    }
+
+    /** Oldest first. */
+    public List<Discard> discards() {
+        return List.copyOf(discards);
+    }
+
+    /** Whether a truncation is to be expected. */
+    public boolean hasDiverged() {
+        return hasDiverged;
+    }
+}

@@ -1,0 +1,88 @@
+package quorumbook.repl.attempt;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import quorumbook.labs.Attempt;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Operation;
+import quorumbook.labs.history.Operations;
+import quorumbook.labs.history.Position;
+import quorumbook.labs.observe.replica.ReplicaWatch;
+import quorumbook.labs.kit.Drill;
+import quorumbook.labs.observe.PartitionSight;
+import quorumbook.labs.observe.replica.Discard;
+import quorumbook.repl.page.timeline.Timeline;
+
+/** Decides when a session's replicas are read. It has no thread, so nothing is read while the prompt runs a check. */
+public final class SessionReplicas {
+    private static final Duration BUDGET = Duration.ofMillis(700);
+
+    private final AttemptSession session;
+    private Optional<ReplicaWatch> watch = Optional.empty();
+
+    SessionReplicas(AttemptSession session) {
+        this.session = session;
+    }
+
+    /** Records would give away the cause of a drill's incident. */
+    public boolean showsRecords() {
+        return !(session.lab() instanceof Drill);
+    }
+
+    /** Empty without brokers, and until they are ready. */
+    public Optional<ReplicaWatch.Look> look(Predicate<PartitionSight> wanted, Duration budget) {
+        return session.observation()
+                .flatMap(seen -> watch().map(each -> each.look(seen, wanted.and(any -> showsRecords()), budget)));
+    }
+
+    public List<Discard> discards() {
+        return watch().map(ReplicaWatch::discards).orElse(List.of());
+    }
+
+    /** Logs diverge while a broker is away, and the input may make one of them truncate. */
+    void beforeInput() {
+        lookIf(session.attemptNow().stream()
+                .flatMap(attempt -> attempt.cluster().conditions().values().stream())
+                .anyMatch(condition -> condition != Condition.RUNNING));
+    }
+
+    void afterInput() {
+        lookIf(watch().filter(ReplicaWatch::hasDiverged).isPresent());
+    }
+
+    /** For the timeline. */
+    List<Event> events() {
+        lookIf(true);
+        return discards().stream()
+                .<Event>map(each -> Timeline.DISCARDED.of(each.broker()).event(each.at(), each.sentence()))
+                .toList();
+    }
+
+    private void lookIf(boolean isDue) {
+        if (isDue && session.screen().isAttended() && showsRecords()) {
+            look(any -> true, BUDGET);
+        }
+    }
+
+    private synchronized Optional<ReplicaWatch> watch() {
+        if (watch.isEmpty()) {
+            watch = session.attemptNow()
+                    .map(Attempt::cluster)
+                    .filter(cluster -> !cluster.bootstrapServers().isEmpty())
+                    .map(cluster -> new ReplicaWatch(cluster, this::wasAcknowledged));
+        }
+        return watch;
+    }
+
+    /** The history has the lab's own writes. We do not know what the learner's producers were told. */
+    private boolean wasAcknowledged(PartitionSight partition, long offset, String value) {
+        Optional<Position> position = Optional.of(Position.offset(partition.topic(), partition.partition(), offset));
+        return session.attemptNow().stream()
+                .flatMap(attempt -> Operations.of(attempt.history()).where(Operation::isOk).stream())
+                .anyMatch(send -> send.position().equals(position)
+                        && send.request().value().equals(Optional.of(value)));
+    }
+}

@@ -1,0 +1,122 @@
+package quorumbook.repl.attempt.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import quorumbook.labs.observe.replica.ReplicaWatch;
+import quorumbook.labs.observe.PartitionSight;
+import quorumbook.labs.observe.replica.LogGrid;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+
+/** What {@code /cluster TOPIC} prints: the last records of each replica. */
+final class ReplicasPage {
+    private static final Duration BUDGET = Duration.ofSeconds(10);
+    private static final int MAX_PARTITIONS = 6;
+    /** What the names, the states and the high watermark leave of 80 columns. */
+    private static final int RECORDS_WIDTH = 57;
+
+    private ReplicasPage() {}
+
+    static List<String> topics(AttemptSession session) {
+        return session.replicas().look(any -> false, BUDGET).stream()
+                .flatMap(look -> look.partitions().stream())
+                .map(PartitionSight::topic)
+                .distinct()
+                .toList();
+    }
+
+    /** An unknown name is no failure, because hand-ins may have surplus words after /cluster. */
+    static Page read(AttemptSession session, String name) {
+        if (!session.replicas().showsRecords()) {
+            return Page.of(Span.warning("A drill does not show records. /cluster alone shows each replica's offsets."));
+        }
+        Predicate<PartitionSight> named =
+                each -> each.topic().equals(name) || each.name().equals(name);
+        Optional<ReplicaWatch.Look> look = session.replicas().look(named, BUDGET);
+        List<PartitionSight> found = look.stream()
+                .flatMap(each -> each.partitions().stream())
+                .filter(named)
+                .toList();
+        if (found.isEmpty()) {
+            return Page.of(Span.warning(Texts.of(
+                    "No running broker reports a topic {0}. /cluster alone lists the servers and partitions.", name)));
+        }
+        Page.Writing page = Page.writing();
+        for (PartitionSight partition : found.subList(0, Math.min(found.size(), MAX_PARTITIONS))) {
+            LogGrid grid = look.orElseThrow().grids().get(partition.name());
+            page.gap()
+                    .line(Span.strong(
+                            partition.leader().isPresent()
+                                    ? partition.name()
+                                    : Texts.of("{0} has no leader", partition.name())));
+            page.page(
+                    grid == null
+                            ? Page.of(
+                                    Span.warning(
+                                            "This log is too large or cannot be read. /cluster alone shows each replica's offsets."))
+                            : of(grid));
+            session.replicas().discards().stream()
+                    .filter(each -> each.partition().equals(partition.name()) && grid != null && grid.hasDifferences())
+                    .forEach(each -> page.line(Span.warning(each.sentence())));
+        }
+        if (found.size() > MAX_PARTITIONS) {
+            page.gap()
+                    .line(Span.faint(Texts.of(
+                            "To see another partition, name it: /cluster {0}",
+                            found.get(MAX_PARTITIONS).name())));
+        }
+        return page.done();
+    }
+
+    static Page of(LogGrid grid) {
+        if (grid.offsets().stream().mapToInt(offset -> width(grid, offset)).sum() > RECORDS_WIDTH) {
+            return of(grid.narrowedTo(grid.offsets().size() - 1));
+        }
+        List<String> header = new ArrayList<>(List.of("", Texts.of("offset")));
+        grid.offsets().forEach(offset -> header.add(grid.heading(offset)));
+        List<List<Span>> rows = new ArrayList<>();
+        for (LogGrid.Row row : grid.rows()) {
+            List<Span> spans = new ArrayList<>(List.of(
+                    Span.strong(row.broker().toString()),
+                    Span.plain(row.status().words())));
+            grid.offsets().forEach(offset -> spans.add(cell(row, offset)));
+            rows.add(spans);
+        }
+        if (grid.highWatermark().isPresent()) {
+            int column = 2 + grid.committedColumns();
+            header.add(column, "|");
+            rows.forEach(row -> row.add(column, Span.plain("|")));
+        }
+        return Page.writing()
+                .table(header, rows)
+                .line(Span.faint(grid.legend()))
+                .done();
+    }
+
+    /** No character takes more columns than bytes. */
+    private static int width(LogGrid grid, long offset) {
+        return 2
+                + grid.rows().stream()
+                        .mapToInt(row -> cell(row, offset).text().getBytes(UTF_8).length)
+                        .reduce(grid.heading(offset).length(), Math::max);
+    }
+
+    private static Span cell(LogGrid.Row row, long offset) {
+        LogGrid.Cell cell = row.cells().get(offset);
+        if (cell == null) {
+            return Span.plain("");
+        }
+        String text = (cell.value().isEmpty() ? "e" : cell.value() + ":e") + cell.epoch();
+        if (row.status() == LogGrid.Status.DISCARDED) {
+            return Span.bad("~" + text);
+        }
+        return cell.isMissingOnLeader() ? Span.warning(text + "!") : Span.code(text);
+    }
+}

@@ -1,0 +1,44 @@
+package quorumbook.repl.workbook.web;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import quorumbook.labs.observe.replica.LogGrid;
+
+/**
+ * The records that are drawn.
+ *
+ * @param followed the partition that is shown until the learner chooses one; may be empty
+ */
+record DrawnLogs(Map<String, LogGrid> grids, Map<String, Instant> changedAt, String followed) {
+    static final DrawnLogs NONE = new DrawnLogs(Map.of(), Map.of(), "");
+    /** Keeps the view from jumping between partitions that are written all the time. */
+    private static final Duration QUIET = Duration.ofSeconds(2);
+    /** A returning broker changes many partitions, and the one that loses records matters most. */
+    private static final Duration PRIORITY_OF_DIFFERENCES = Duration.ofSeconds(15);
+
+    DrawnLogs updated(Map<String, LogGrid> now, Instant at) {
+        Map<String, Instant> changes = new TreeMap<>();
+        now.forEach((name, grid) -> {
+            LogGrid before = grids.get(name);
+            boolean hasChanged = before == null
+                    ? grid.offsets().isEmpty() || grid.hasDifferences()
+                    : !cells(before).equals(cells(grid));
+            Instant rank = grid.hasDifferences() ? at.plus(PRIORITY_OF_DIFFERENCES) : at;
+            changes.put(name, hasChanged ? rank : changedAt.getOrDefault(name, Instant.EPOCH));
+        });
+        boolean isBusy = changes.getOrDefault(followed, Instant.EPOCH).isAfter(at.minus(QUIET));
+        String next = changes.entrySet().stream()
+                .max(Map.Entry.comparingByValue())
+                .filter(latest -> !isBusy || latest.getValue().isAfter(at))
+                .map(Map.Entry::getKey)
+                .orElse(followed);
+        return new DrawnLogs(now, changes, next);
+    }
+
+    private static List<Map<Long, LogGrid.Cell>> cells(LogGrid grid) {
+        return grid.rows().stream().map(LogGrid.Row::cells).toList();
+    }
+}
