@@ -11,17 +11,17 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.observe.PartitionSight;
 import quorumbook.labs.observe.ReplicaSight;
 import quorumbook.labs.observe.replica.ReplicaLog.LogRecord;
-import quorumbook.repl.page.look.ForeignText;
 
 /** Compares the readings of one partition's replicas, because a truncation leaves no trace in the files. Not thread-safe. */
 final class PartitionLogs {
     private static final int COLUMNS = 13;
-    private static final int SHORT_VALUE = 7;
+    private static final Pattern SHORT_AND_PRINTABLE = Pattern.compile("\\P{C}{0,7}");
 
     private final Map<Integer, Replica> replicas = new HashMap<>();
 
@@ -125,7 +125,7 @@ final class PartitionLogs {
     private static Map<Long, LogGrid.Cell> cells(Map<Long, LogRecord> records, Predicate<LogRecord> leaderLacks) {
         Map<Long, LogGrid.Cell> cells = new HashMap<>();
         records.forEach((offset, record) -> {
-            String value = record.value().length() <= SHORT_VALUE ? ForeignText.marked(record.value()) : "";
+            String value = SHORT_AND_PRINTABLE.matcher(record.value()).matches() ? record.value() : "";
             cells.put(offset, new LogGrid.Cell(value, record.epoch(), leaderLacks.test(record)));
         });
         return cells;
