@@ -40,7 +40,7 @@ final class ControllerStorage {
 
     private static Optional<String> clusterId(ClusterDriver driver, NodeId id) throws IOException {
         return driver.files(id)
-                .read(KRaftIdentity.META)
+                .read(KRaftIdentity.META, Integer.MAX_VALUE)
                 .flatMap(bytes -> new ConfigFile(new String(bytes, UTF_8)).get("cluster.id"));
     }
 }
