@@ -314,7 +314,7 @@ public final class AttemptSession {
 
     /** Adds an input to those that a saved submission repeats. */
     public void recordInput(String input) {
-        start();
+        start(); replicas.beforeInput();
         if (isTypedExercise()) {
             changes.beforeLine(input.strip(), attemptNow());
         }
@@ -322,7 +322,6 @@ public final class AttemptSession {
         if (isAtRest()) {
             typed.note(new Fact.AfterRest());
         }
-        replicas.beforeInput();
         chronicle.typed(input.strip());
         listener.inputRecorded();
     }

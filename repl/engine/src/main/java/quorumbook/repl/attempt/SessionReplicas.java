@@ -1,5 +1,7 @@
 package quorumbook.repl.attempt;
 
+import quorumbook.labs.io.Unexpected;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +65,9 @@ public final class SessionReplicas {
 
     private void lookIf(boolean isDue) {
         if (isDue && session.screen().isAttended() && showsRecords()) {
-            look(any -> true, BUDGET);
+            try { look(any -> true, BUDGET); } catch (RuntimeException e) {
+// The learner's input must run in any case.
+Unexpected.logFailedPoll("a look at the replicas failed", e); }
         }
     }
 

@@ -81,7 +81,7 @@ public final class ReplicaWatch {
                 partition.readAt = now;
                 try {
                     partition.grid = read(sight, partition);
-                } catch (ClusterException | KafkaException e) {
+                } catch (RuntimeException e) {
                     Unexpected.logFailedPoll("a replica's log cannot be read", e);
                     partition.grid = Optional.empty();
                 }
