@@ -314,7 +314,8 @@ public final class AttemptSession {
 
     /** Adds an input to those that a saved submission repeats. */
     public void recordInput(String input) {
-        start(); replicas.beforeInput();
+        start();
+        replicas.beforeInput();
         if (isTypedExercise()) {
             changes.beforeLine(input.strip(), attemptNow());
         }

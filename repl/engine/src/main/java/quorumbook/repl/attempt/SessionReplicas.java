@@ -1,7 +1,5 @@
 package quorumbook.repl.attempt;
 
-import quorumbook.labs.io.Unexpected;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -12,10 +10,11 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Operation;
 import quorumbook.labs.history.Operations;
 import quorumbook.labs.history.Position;
-import quorumbook.labs.observe.replica.ReplicaWatch;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.kit.Drill;
 import quorumbook.labs.observe.PartitionSight;
 import quorumbook.labs.observe.replica.Discard;
+import quorumbook.labs.observe.replica.ReplicaWatch;
 import quorumbook.repl.page.timeline.Timeline;
 
 /** Decides when a session's replicas are read. It has no thread, so nothing is read while the prompt runs a check. */
@@ -65,9 +64,12 @@ public final class SessionReplicas {
 
     private void lookIf(boolean isDue) {
         if (isDue && session.screen().isAttended() && showsRecords()) {
-            try { look(any -> true, BUDGET); } catch (RuntimeException e) {
-// The learner's input must run in any case.
-Unexpected.logFailedPoll("a look at the replicas failed", e); }
+            try {
+                look(any -> true, BUDGET);
+            } catch (RuntimeException e) {
+                // The learner's input must run in any case.
+                Unexpected.logFailedPoll("a look at the replicas failed", e);
+            }
         }
     }
 

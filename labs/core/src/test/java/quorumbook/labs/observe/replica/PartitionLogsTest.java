@@ -1,77 +1,104 @@
 package quorumbook.labs.observe.replica;
 
-import java.util.Arrays;
-import quorumbook.labs.cluster.Condition;
-import java.util.List;
-import java.util.OptionalLong;
-import java.util.Map;
-import org.junit.jupiter.api.Test;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import quorumbook.labs.observe.ReplicaSight;
-import java.util.Optional;
-import quorumbook.labs.observe.PartitionSight;
-import java.nio.ByteBuffer;
-import java.util.OptionalInt;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import org.apache.kafka.common.record.internal.SimpleRecord;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Test;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.observe.PartitionSight;
+import quorumbook.labs.observe.ReplicaSight;
 
 class PartitionLogsTest {
-private final PartitionLogs logs = new PartitionLogs();
-private String topicId = "first";
-private LogGrid grid = new LogGrid(List.of(), List.of(), OptionalLong.empty());
+    private final PartitionLogs logs = new PartitionLogs();
+    private String topicId = "first";
+    private LogGrid grid = new LogGrid(List.of(), List.of(), OptionalLong.empty());
 
-/** Each digit is the epoch of a record, and a dot is an offset without one. */
-private ReplicaLog log(String epochs) {
-ByteBuffer segment = ByteBuffer.allocate(10_000);
-for (int offset = 0; offset < epochs.length(); offset++) {
-if (epochs.charAt(offset) != '.') { segment.put(MemoryRecords.withRecords((long) offset, Compression.NONE, epochs.charAt(offset) - '0', new SimpleRecord("v".getBytes(UTF_8))).buffer()); }
-}
-int start = epochs.indexOf('0');
-Map<String, byte[]> files = Map.of("partition.metadata", topicId.getBytes(UTF_8), "leader-epoch-checkpoint", ("0\n1\n0 " + start).getBytes(UTF_8), "0".repeat(19) + start + ".log", Arrays.copyOf(segment.array(), segment.position()));
-return ReplicaLog.read(name -> Optional.ofNullable(files.get(name)), OptionalLong.empty()).orElseThrow();
-}
+    /** Each digit is the epoch of a record, and a dot is an offset without one. */
+    private ReplicaLog log(String epochs) {
+        ByteBuffer segment = ByteBuffer.allocate(10_000);
+        for (int offset = 0; offset < epochs.length(); offset++) {
+            if (epochs.charAt(offset) != '.') {
+                segment.put(MemoryRecords.withRecords(
+                                (long) offset,
+                                Compression.NONE,
+                                epochs.charAt(offset) - '0',
+                                new SimpleRecord("v".getBytes(UTF_8)))
+                        .buffer());
+            }
+        }
+        int start = epochs.indexOf('0');
+        Map<String, byte[]> files = Map.of(
+                "partition.metadata",
+                topicId.getBytes(UTF_8),
+                "leader-epoch-checkpoint",
+                ("0\n1\n0 " + start).getBytes(UTF_8),
+                "0".repeat(19) + start + ".log",
+                Arrays.copyOf(segment.array(), segment.position()));
+        return ReplicaLog.read(name -> Optional.ofNullable(files.get(name)), OptionalLong.empty())
+                .orElseThrow();
+    }
 
-private List<String> see(int leader, long highWatermark, String first, String second) {
-OptionalLong mark = OptionalLong.of(highWatermark);
-var sight = new PartitionSight("t", 0, OptionalInt.of(leader), List.of(new ReplicaSight(1, true, OptionalLong.of(first.length()), mark), new ReplicaSight(2, true, OptionalLong.of(second.length()), mark)));
-List<Discard> discards = logs.update(sight, Map.of(1, log(first), 2, log(second)), any -> false);
-grid = logs.grid(sight, any -> Condition.RUNNING);
-return discards.stream().map(Discard::sentence).toList();
-}
+    private List<String> see(int leader, long highWatermark, String first, String second) {
+        OptionalLong mark = OptionalLong.of(highWatermark);
+        var sight = new PartitionSight(
+                "t",
+                0,
+                OptionalInt.of(leader),
+                List.of(
+                        new ReplicaSight(1, true, OptionalLong.of(first.length()), mark),
+                        new ReplicaSight(2, true, OptionalLong.of(second.length()), mark)));
+        List<Discard> discards = logs.update(sight, Map.of(1, log(first), 2, log(second)), any -> false);
+        grid = logs.grid(sight, any -> Condition.RUNNING);
+        return discards.stream().map(Discard::sentence).toList();
+    }
 
-@Test void aReplacedRecordDiffersAndIsThenDiscardedOnce() {
-see(2, 1, "00", "01");
-assertThat(grid.hasDiverged()).isTrue();
-assertThat(see(2, 2, "01", "01")).containsExactly("t-0: kafka1 discarded offset 1, which the new leader does not have.");
-assertThat(see(2, 2, "01", "01")).isEmpty();
-assertThat(grid.hasDiverged()).isFalse();
-assertThat(grid.rows().get(1).cells()).isEqualTo(Map.of(1L, new LogGrid.Cell("v", 0, true)));
-}
+    @Test
+    void aReplacedRecordDiffersAndIsThenDiscardedOnce() {
+        see(2, 1, "00", "01");
+        assertThat(grid.hasDiverged()).isTrue();
+        assertThat(see(2, 2, "01", "01"))
+                .containsExactly("t-0: kafka1 discarded offset 1, which the new leader does not have.");
+        assertThat(see(2, 2, "01", "01")).isEmpty();
+        assertThat(grid.hasDiverged()).isFalse();
+        assertThat(grid.rows().get(1).cells()).isEqualTo(Map.of(1L, new LogGrid.Cell("v", 0, true)));
+    }
 
-@Test void recordsThatWereReadableAreLost() {
-see(1, 3, "000", "0");
-assertThat(see(2, 1, "0", "0")).singleElement().asString().contains("offsets 1 to 2", "lost");
-}
+    @Test
+    void recordsThatWereReadableAreLost() {
+        see(1, 3, "000", "0");
+        assertThat(see(2, 1, "0", "0")).singleElement().asString().contains("offsets 1 to 2", "lost");
+    }
 
-@Test void retentionCompactionAWipedDiskAndANewTopicAreNoTruncation() {
-see(1, 5, "00000", "00000");
-assertThat(see(1, 5, "..000", "0.0.0")).isEmpty();
-assertThat(grid.rows().get(0).cells()).containsOnlyKeys(2L, 3L, 4L);
-assertThat(see(1, 5, "..000", "..0")).isEmpty();
-topicId = "second";
-assertThat(see(1, 1, "0", "0")).isEmpty();
-}
+    @Test
+    void retentionCompactionAWipedDiskAndANewTopicAreNoTruncation() {
+        see(1, 5, "00000", "00000");
+        assertThat(see(1, 5, "..000", "0.0.0")).isEmpty();
+        assertThat(grid.rows().get(0).cells()).containsOnlyKeys(2L, 3L, 4L);
+        assertThat(see(1, 5, "..000", "..0")).isEmpty();
+        topicId = "second";
+        assertThat(see(1, 1, "0", "0")).isEmpty();
+    }
 
-@Test void aReplicaThatIsFarBehindDoesNotLookEmpty() {
-see(1, 2, "0".repeat(50), "00");
-assertThat(grid.offsets()).hasSize(13).startsWith(1L, 38L);
-assertThat(grid.heading(38)).isEqualTo("…38");
-}
+    @Test
+    void aReplicaThatIsFarBehindDoesNotLookEmpty() {
+        see(1, 2, "0".repeat(50), "00");
+        assertThat(grid.offsets()).hasSize(13).startsWith(1L, 38L);
+        assertThat(grid.heading(38)).isEqualTo("…38");
+    }
 
-@Test void aLargeSegmentIsNotParsed() {
-assertThat(ReplicaLog.read(any -> Optional.of(new byte[ReplicaLog.MAX_BYTES]), OptionalLong.empty())).isEmpty();
-}
+    @Test
+    void aLargeSegmentIsNotParsed() {
+        assertThat(ReplicaLog.read(any -> Optional.of(new byte[ReplicaLog.MAX_BYTES]), OptionalLong.empty()))
+                .isEmpty();
+    }
 }

@@ -112,7 +112,7 @@ class ReplicasInBrowserIT extends PageInBrowser {
     }
 
     /** The values are so large that the logs are drawn as bars. */
-private static void send(KafkaProducer<String, String> producer, int partition, int count) throws Exception {
+    private static void send(KafkaProducer<String, String> producer, int partition, int count) throws Exception {
         List<Future<?>> sent = IntStream.range(0, count)
                 .<Future<?>>mapToObj(
                         number -> producer.send(new ProducerRecord<>("invoices", partition, "key", "x".repeat(10_000))))
