@@ -79,7 +79,7 @@ final class ReplicasPage {
         if (grid.offsets().stream().mapToInt(offset -> width(grid, offset)).sum() > RECORDS_WIDTH) {
             return of(grid.narrowedTo(grid.offsets().size() - 1));
         }
-        List<String> header = new ArrayList<>(List.of("", Texts.of("offset")));
+        List<String> header = new ArrayList<>(List.of("server", Texts.of("offset")));
         grid.offsets().forEach(offset -> header.add(grid.heading(offset)));
         List<List<Span>> rows = new ArrayList<>();
         for (LogGrid.Row row : grid.rows()) {

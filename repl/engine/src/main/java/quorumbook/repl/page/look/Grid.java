@@ -34,7 +34,9 @@ final class Grid {
     }
 
     List<Row> rows(Look look, int width) {
-        if (look.isSpoken() || width < columnCount() * (NARROWEST + rules.between.length())) {
+        int fullWidth = IntStream.of(widths(Integer.MAX_VALUE)).sum() + (columnCount() - 1) * rules.between.length();
+        boolean isTooNarrow = width < Math.min(fullWidth, columnCount() * (NARROWEST + rules.between.length()));
+        if (look.isSpoken() || isTooNarrow) {
             return spoken(width);
         }
         int[] widths = widths(width);

@@ -10,17 +10,20 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.observe.replica.LogGrid;
+import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.PageWriter;
 
 class ReplicasPageTest {
     @Test
     void theNewestRecordsFitEightyColumns() {
         List<Long> offsets = LongStream.range(0, 13).boxed().toList();
         Map<Long, LogGrid.Cell> cells = offsets.stream()
-                .collect(Collectors.toMap(offset -> offset, offset -> new LogGrid.Cell("value" + offset, 0, false)));
+                .collect(Collectors.toMap(
+                        offset -> offset, offset -> new LogGrid.Cell(offset < 11 ? "" : "value" + offset, 0, false)));
         var row = new LogGrid.Row(NodeId.kafka(1), LogGrid.Status.NOT_IN_SYNC, cells);
 
-        String text = ReplicasPage.of(new LogGrid(offsets, List.of(row), OptionalLong.of(12)))
-                .plainText();
+        var page = ReplicasPage.of(new LogGrid(offsets, List.of(row), OptionalLong.of(12)));
+        String text = new PageWriter(Look.plain()).text(page, 80);
 
         assertThat(text).containsIgnoringWhitespaces("value11:e0 | value12:e0");
         assertThat(text.lines()).allMatch(line -> line.length() <= 80);
