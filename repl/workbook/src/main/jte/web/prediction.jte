@@ -20,4 +20,5 @@
         <p class="form">${Texts.of("An answer looks like this: ")} <code>${field.example()}</code></p>
     @endif
     @if(item.entry().isPresent())<div class="form">@template.web.output(item.entry().get().lines())</div>@endif
+    @if(field.result().isPresent())<p>${Texts.of("Result of the last check: {0}", field.result().get())}</p>@endif
 </form>

@@ -225,6 +225,11 @@ public interface Lab {
         return List.of();
     }
 
+    /** Why the prompt does not run that line of a Kafka tool now, and what to do first. A submission's lines always run. */
+    default Optional<String> reasonToRefuseTool(Bench bench, String line) {
+        return Optional.empty();
+    }
+
     /** Whether the learner has run the experiment that answers the question. The prompt gives a later answer no tick. */
     default boolean isExperimentDone(Bench bench, String question) throws Exception {
         return false;

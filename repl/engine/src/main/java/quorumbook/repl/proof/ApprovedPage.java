@@ -89,6 +89,7 @@ final class ApprovedPage {
         return text.replaceAll("0x[0-9a-f]+", "0x…")
                 .replaceAll("127\\.0\\.0\\.1:[0-9]+", "127.0.0.1:…")
                 .replaceAll("[0-9]+(?= updates\\b| were reported\\b)", "…")
+                .replaceAll("[0-9]+(?= of (its|the reported) records| more( were never|\\. The new))", "…")
                 .replaceAll("[1-9][0-9]*(?= (of [0-9]+ )?acknowledged records were lost)", "…")
                 .strip()
                 .lines()

@@ -31,6 +31,10 @@ public record Fingerprint(List<Failed> failed) {
     /** Earlier releases wrote "get(…) in copy 2 is" for "get(…) on copy 2 returns". */
     private static final Pattern RETURNS = Pattern.compile("\\(…\\) (?:in [\\w -]+? is|on [\\w -]+? returns) ");
 
+    /** Earlier releases did not tell the steps of a round of kafka/acks, which also depend on timing. */
+    private static final Pattern ROUND =
+            Pattern.compile("^In (round \\d+), the check paused .*? of the reported records");
+
     private static final Pattern WRONG_ANSWER =
             Pattern.compile("✗ Your answer to (\\S+) is wrong: you answered \"(.*)\"\\. .*");
     private static final Pattern BROKER = Pattern.compile("\\bkafka\\d+");
@@ -74,6 +78,7 @@ public record Fingerprint(List<Failed> failed) {
         String one = BLANKS.matcher(text.strip()).replaceAll(" ");
         one = OWNER.matcher(one).replaceAll("");
         one = RETURNS.matcher(one).replaceAll("(…) returns ");
+        one = ROUND.matcher(one).replaceAll("$1 lost records that your program had reported as acknowledged");
         one = GIVEN_WORDS.matcher(one).replaceAll("•");
         one = GIVEN.matcher(one).replaceAll("-•");
         one = HEXADECIMAL.matcher(one).replaceAll("0x•");

@@ -1,7 +1,9 @@
 package quorumbook.labs.kafka.acks;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import quorumbook.labs.Bench;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.KRaft;
@@ -12,7 +14,12 @@ import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
+import quorumbook.labs.kit.Replication;
 import quorumbook.labs.kit.Verdicts;
+import quorumbook.labs.observe.Members;
+import quorumbook.labs.observe.Observation;
+import quorumbook.labs.probe.PartitionProbe;
+import quorumbook.labs.probe.ReplicaProbe;
 
 /**
  * What an acknowledgement means when the leader dies. The followers are paused, records are acknowledged, and the leader is killed.
@@ -20,6 +27,9 @@ import quorumbook.labs.kit.Verdicts;
  */
 public final class Acks extends Exercise {
     static final List<String> SETTINGS = List.of("0", "1", "all");
+
+    /** The topic on which the lesson has the learner lose a record. */
+    private static final String EXPERIMENT = "risky";
 
     static final Claim TOPIC = Claim.of(
                     "topic-keeps-three-copies",
@@ -67,6 +77,40 @@ public final class Acks extends Exercise {
                 .shares(2, TOPIC, PREDICTED)
                 .script(trial -> new AcksScript(trial).runOnANewTopic(), ACKNOWLEDGED, NONE_LOST)
                 .ifSkipped(PREDICTED.id(), Acks::usualLosses));
+    }
+
+    /** Without a majority of the controllers, no election is under way that one could wait for. */
+    @Override
+    public boolean hasSettled(Bench bench, Members members, Observation seen) {
+        return lacksQuorum(bench) || super.hasSettled(bench, members, seen);
+    }
+
+    @Override
+    public boolean isAtRest(Bench bench) throws IOException {
+        return lacksQuorum(bench) || new PartitionProbe(bench, EXPERIMENT).isSettled();
+    }
+
+    /** The tool would wait for a minute. Its change might still be made later, at the prompt but not in the grader, or the reverse. */
+    @Override
+    public Optional<String> reasonToRefuseTool(Bench bench, String line) {
+        boolean changesTopics = line.matches("(?s).*\\s--(create|alter|delete)\\b.*");
+        if (!changesTopics || !lacksQuorum(bench)) {
+            return Optional.empty();
+        }
+        List<String> repairs = new ReplicaProbe(bench)
+                .brokersDown().stream()
+                        .map(broker -> switch (bench.cluster().condition(broker)) {
+                            case PAUSED -> "/resume " + broker;
+                            case ISOLATED -> "/rejoin " + broker;
+                            default -> "/start " + broker;
+                        })
+                        .toList();
+        return Optional.of(Message.of(
+                "This line was not run, because a change needs two running brokers. First type: {0}", repairs));
+    }
+
+    private static boolean lacksQuorum(Bench bench) {
+        return Replication.nodesDown(bench).size() > 1;
     }
 
     /** The rounds need a program that works. Without one, the answers are compared with what the rounds always show. */

@@ -85,16 +85,19 @@ final class AcksChecks {
         }
         return firstFailureOf(Acks.SETTINGS, acks -> {
             int lost = rounds.stream().mapToInt(round -> round.lost(acks)).sum();
-            return Acks.question(acks)
-                    .answer(trial)
-                    .compare(
-                            lost > 0,
-                            "with acks={0}, {1} of {2} acknowledged records were lost",
-                            acks,
-                            lost,
-                            rounds.stream()
-                                    .mapToInt(round -> round.acknowledged(acks))
-                                    .sum());
+            int acknowledged =
+                    rounds.stream().mapToInt(round -> round.acknowledged(acks)).sum();
+            String result =
+                    Message.of("with acks={0}, {1} of {2} acknowledged records were lost", acks, lost, acknowledged);
+            if (acks.equals("all")) {
+                result = Message.of(
+                        "{0}; {1} more were never acknowledged, because the leader waited for the paused followers",
+                        result,
+                        rounds.stream()
+                                .mapToInt(round -> round.unacknowledged(acks))
+                                .sum());
+            }
+            return Acks.question(acks).answer(trial).compare(lost > 0, "{0}", result);
         });
     }
 }

@@ -17,9 +17,9 @@ import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.fault.Fault;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.Ensembles;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Message;
-import quorumbook.labs.kit.Replication;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.observe.MetadataLog;
@@ -36,6 +36,7 @@ final class AcksScript {
     static final Note<Long> REPORTED_WITHOUT_FAULTS = Note.number("acknowledged in peace");
     static final Note<String> END_WITHOUT_FAULTS = Note.text("end in peace");
 
+    private static final List<Integer> BROKERS = List.of(1, 2, 3);
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
     private static final Duration PROPAGATION = Duration.ofSeconds(2);
     private static final int RECORDS_PER_ROUND = 300;
@@ -59,7 +60,7 @@ final class AcksScript {
     }
 
     void run() throws Exception {
-        Replication.requireAllRunning(bench);
+        repairBrokers();
         Event.TopicSeen seen = TopicProbe.current(bench, topic);
         bench.note(seen);
         if (!seen.partitions().isEmpty()) {
@@ -71,12 +72,23 @@ final class AcksScript {
         runProgram(seen);
     }
 
+    /** The learner may have left the lesson's experiment halfway, or may have ended it a moment ago. */
+    private void repairBrokers() throws InterruptedException {
+        if (!replicas.brokersDown().isEmpty()) {
+            bench.phase(Message.of("bringing back {0}", replicas.brokersDown()));
+            Ensembles.repair(trial.cluster());
+        }
+        if (!MetadataLog.isKnownTo(BROKERS, bench.admin(), TIMEOUT)) {
+            throw new ClusterException("The brokers are not ready yet. /cluster shows their state.");
+        }
+    }
+
     /** For partial credit: the program is judged on a topic that is as the task requires, whatever the learner's was like. */
     void runOnANewTopic() throws Exception {
         if (!TopicProbe.current(bench, topic).partitions().isEmpty()) {
             bench.admin().deleteTopics(List.of(topic)).all().get();
         }
-        Topics.createOn(bench, topic, Map.of(0, List.of(1, 2, 3)), Map.of("min.insync.replicas", "2"));
+        Topics.createOn(bench, topic, Map.of(0, BROKERS), Map.of("min.insync.replicas", "2"));
         MetadataLog.isKnownToAll(bench.admin(), TIMEOUT);
         runProgram(TopicProbe.current(bench, topic));
     }
@@ -87,7 +99,7 @@ final class AcksScript {
         trial.continueIf(sendsWithoutFaults());
         int effective = 0;
         for (int number = 1; effective < Round.NEEDED && number - effective <= Round.MAX_IDLE + 1; number++) {
-            trial.phase(Message.of("round {0}, the leader dies", number));
+            trial.phase(Message.of("round {0} begins", number));
             trial.note(Round.NUMBER, (long) number);
             killLeader(number, effective == 0);
             // Keys are of no interest here, and would only make the history larger.
@@ -156,6 +168,8 @@ final class AcksScript {
                         TIMEOUT.toSeconds()));
             }
             crashWhileFollowersArePaused(brokers, () -> {
+                bench.phase(Message.of(
+                        "round {0}: the followers are paused; only {1} gets records", round, NodeId.kafka(leader)));
                 ours.answerLastFetches();
                 Patience patience = bench.patience();
                 survivor.worker().release();
@@ -167,13 +181,18 @@ final class AcksScript {
                                 && victim.worker().end().isPresent());
                 trial.note(Round.SENDING, Message.of("over"), Optional.of(patience.waited()));
                 victim.worker().kill();
+                bench.phase(Message.of(
+                        "round {0}: killing the leader {1}, resuming the followers", round, NodeId.kafka(leader)));
             });
+            bench.phase(Message.of("round {0}: {1} was killed; a follower takes over", round, NodeId.kafka(leader)));
             if (!survivor.awaitEnd(bench.patience(), LAST_REPORTS)) {
                 trial.note(Round.SILENT, Message.of("for {0} s", LAST_REPORTS.toSeconds()));
             }
             trial.closeWorkers();
             replicas.await(
                     topics, TIMEOUT, "get a new leader", each -> each.leader().orElseThrow() != leader);
+            bench.phase(
+                    Message.of("round {0}: {1} restarts and copies the new leader's log", round, NodeId.kafka(leader)));
             // A leader with too few replicas in sync hides its newest records (KIP-966).
             awaitInSync(topics);
             ours.noteLogs();

@@ -2,6 +2,7 @@ package quorumbook.labs.kafka.acks;
 
 import static quorumbook.labs.kit.Verdicts.unknown;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.function.BinaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import quorumbook.labs.Verdict;
+import quorumbook.labs.cluster.Verb;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.history.Waited;
@@ -79,9 +81,7 @@ record Round(int number, Evidence until, Evidence within) {
         if (kept instanceof Verdict.Fail lost) {
             return new Verdict.Fail(
                     Message.of("every record that send reported is in {0}", topic),
-                    Message.of(
-                            "round {0} lost records that your program had reported as acknowledged, such as {1}",
-                            number, firstLost(topic)),
+                    describeLoss(topic),
                     lost.see(),
                     lost.events());
         }
@@ -103,6 +103,30 @@ record Round(int number, Evidence until, Evidence within) {
             }
         }
         return kept;
+    }
+
+    /** What happened in this round, in order. The worker that outlives the leader may report records after the kill. */
+    private String describeLoss(String topic) {
+        Instant killed = within.all(Event.Inflicted.class).stream()
+                .filter(fault -> fault.proofs().stream().anyMatch(proof -> Verb.of(proof) == Verb.KILLED))
+                .map(Event::at)
+                .findFirst()
+                .orElse(Instant.MAX);
+        List<Event.Invoked> reports = within.all(Event.Invoked.class).stream()
+                .filter(send -> send.request().target().equals(topic))
+                .toList();
+        long late =
+                reports.stream().filter(report -> report.at().isAfter(killed)).count();
+        String kill = late == 0
+                ? Message.of("Then the check killed the leader.")
+                : Message.of("Then the check killed the leader, and your program reported {0} more.", late);
+        return Message.of(
+                "In round {0}, the check paused both followers. Your program reported {1} of its records as acknowledged. {2} The new leader lacks {3} of the reported records, such as {4}",
+                number,
+                reports.size() - late,
+                kill,
+                SentRecords.of(until.history(), topic).orElseThrow().lost().size(),
+                firstLost(topic));
     }
 
     private List<String> firstLost(String topic) {
@@ -133,6 +157,13 @@ record Round(int number, Evidence until, Evidence within) {
     int acknowledged(String acks) {
         return SentRecords.of(within.history(), referenceTopic(acks))
                 .map(sent -> sent.acknowledged().size())
+                .orElse(0);
+    }
+
+    /** The sends of the lab's producer that failed or timed out. */
+    int unacknowledged(String acks) {
+        return SentRecords.of(within.history(), referenceTopic(acks))
+                .map(sent -> sent.sends().size() - sent.acknowledged().size())
                 .orElse(0);
     }
 

@@ -15,6 +15,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.labs.Check;
 import quorumbook.labs.Verdict;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.Proof;
+import quorumbook.labs.cluster.Verb;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Outcome;
@@ -64,9 +67,24 @@ class AcksTest {
 
         Verdict.Fail fail = fail(h -> judged("no-acknowledged-record-is-lost", h));
         assertThat(fail.actual())
-                .isEqualTo("round " + last
-                        + " lost records that your program had reported as acknowledged, such as 0-997 of sender 1");
+                .startsWith("In round " + last + ",")
+                .endsWith("The new leader lacks 3 of the reported records, such as 0-997 of sender 1");
         assertThat(fail.events()).contains(lastLookAt(topic));
+    }
+
+    @Test
+    void countsTheReportsBeforeAndAfterTheKill() {
+        begins();
+        note("round", "1");
+        send(topic, 5);
+        Proof kill = new Proof(NodeId.kafka(1), Verb.KILLED.id(), now(), List.of("the process is gone"));
+        events.add(new Event.Inflicted(now(), "kafka1 crashed", List.of(kill)));
+        send(topic, 2);
+        read(topic, AcksScript.MANY);
+
+        assertThat(fail(h -> judged("no-acknowledged-record-is-lost", h)).actual())
+                .containsSubsequence(
+                        "paused both followers", "reported 5 of", "killed the leader", "2 more", "lacks 7 of");
     }
 
     /** It had survived the first two deaths. */
@@ -78,7 +96,7 @@ class AcksTest {
         round(3, new Lost(1, 100, 100, 0));
 
         assertThat(fail(h -> judged("no-acknowledged-record-is-lost", h)).actual())
-                .startsWith("round 3 lost");
+                .startsWith("In round 3,");
     }
 
     @ParameterizedTest

@@ -74,7 +74,7 @@ public final class CheckCommand implements CommandHandler<AttemptSession> {
             return judged -> List.of();
         }
         Timeline timeline = Timelines.of(session);
-        return judged -> report.evidence(judged).stream()
+        return judged -> Timelines.eventsToShow(report, judged).stream()
                 .flatMap(event -> timeline.momentOf(event).stream())
                 .map(Moment::number)
                 .distinct()

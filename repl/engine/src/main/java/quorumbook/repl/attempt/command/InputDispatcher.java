@@ -158,10 +158,19 @@ public final class InputDispatcher implements InputRunner {
             }
             case ZK_SERVER -> ZkFileLine.isOne(input) ? tools.zkFiles(input) : zkServer(session, input);
             case ZK -> tools.zk(input) ? Turn.DONE : offeringExplanations(session, Turn.FAILED);
-            case KAFKA ->
-                offeringExplanations(session, runClient(session, () -> notingStop(session, () -> tools.kafka(input))));
+            case KAFKA -> kafka(session, tools, input);
             case JAVA -> offeringExplanations(session, javaOrShell(session, input));
         };
+    }
+
+    private Turn kafka(AttemptSession session, ToolLines tools, String input) throws Exception {
+        Optional<String> refusal = session.attemptNow()
+                .filter(any -> !commands.isSubmission())
+                .flatMap(attempt -> attempt.lab().reasonToRefuseTool(attempt.bench(), input));
+        return refusal.isPresent()
+                ? failed(Span.warning(refusal.get()))
+                : offeringExplanations(
+                        session, runClient(session, () -> notingStop(session, () -> tools.kafka(input))));
     }
 
     private boolean guardsPredictions(AttemptSession session) {

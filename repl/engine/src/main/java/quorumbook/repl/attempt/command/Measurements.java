@@ -1,10 +1,13 @@
 package quorumbook.repl.attempt.command;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
+import quorumbook.labs.history.Event;
 import quorumbook.labs.kit.ExperimentResult;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.i18n.Translator;
@@ -22,18 +25,42 @@ public final class Measurements {
         return figures(lab, report).then(results(report));
     }
 
+    /** What the check measured for that question, whether the answer was right or wrong. Empty if it did not compare the answer. */
+    public static Optional<String> resultOf(String question, Report report) {
+        for (Report.Judged judged : report.judged()) {
+            boolean isAboutQuestion = report.evidence(judged).stream()
+                    .anyMatch(event -> event instanceof Event.Predicted answer
+                            && answer.question().equals(question));
+            if (isAboutQuestion && judged.verdict() instanceof Verdict.Fail wrong) {
+                return Optional.of(wrong.actual());
+            }
+        }
+        return experiments(report)
+                .filter(result -> result.question().equals(question))
+                .map(ExperimentResult::text)
+                .findFirst();
+    }
+
+    private static Stream<ExperimentResult> experiments(Report report) {
+        return report.judged().stream()
+                .flatMap(each -> ExperimentResult.in(each.verdict()).stream())
+                .distinct();
+    }
+
     /** Only after a pass. A failure needs the screen, and has the result for a wrong answer in its verdict. */
     private static Page results(Report report) {
-        List<ExperimentResult> results = report.judged().stream()
-                .flatMap(each -> ExperimentResult.in(each.verdict()).stream())
-                .distinct()
-                .toList();
+        List<ExperimentResult> results = experiments(report).toList();
         if (results.isEmpty() || report.outcome() != Verdict.Outcome.PASS) {
             return Page.empty();
         }
         Page.Writing page = Page.writing();
-        results.forEach(
-                result -> page.indented(2, Span.code(result.question()), Span.plain(Texts.of("  {0}", result.text()))));
+        for (ExperimentResult result : results) {
+            String answer = report.history()
+                    .prediction(result.question())
+                    .map(Event.Predicted::answer)
+                    .orElse("");
+            page.indented(2, Span.code(result.question() + " " + answer), Span.plain(Texts.of("  {0}", result.text())));
+        }
         return page.gap().done();
     }
 

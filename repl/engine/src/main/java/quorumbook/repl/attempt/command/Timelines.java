@@ -2,6 +2,8 @@ package quorumbook.repl.attempt.command;
 
 import java.util.List;
 import quorumbook.labs.Report;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.page.timeline.Break;
 import quorumbook.repl.page.timeline.Timeline;
@@ -20,6 +22,17 @@ public final class Timelines {
         } finally {
             session.screen().idle();
         }
+    }
+
+    /** The events worth going to. If the check itself caused the faults, the moment at which a prediction was typed shows nothing. */
+    public static List<Event> eventsToShow(Report report, Report.Judged judged) {
+        boolean hasFaults = report.history()
+                .sinceLast(History.TRIAL)
+                .flatMap(trial -> trial.last(Event.Inflicted.class))
+                .isPresent();
+        return report.evidence(judged).stream()
+                .filter(event -> !(hasFaults && event instanceof Event.Predicted))
+                .toList();
     }
 
     private static List<Break> breaks(Report report) {

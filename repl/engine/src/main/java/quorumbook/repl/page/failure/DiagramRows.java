@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
+import quorumbook.labs.history.invariant.SentRecords;
 import quorumbook.labs.observe.Write;
 import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.output.SourceLine;
@@ -23,6 +24,7 @@ final class DiagramRows {
     private static final int MAX_MARKS = 5;
 
     private final Episode episode;
+    private final History history;
     private final Lane server;
     private final Optional<Step> opening;
     private final List<SourceLine> openingLines;
@@ -35,7 +37,8 @@ final class DiagramRows {
     /** What the verdict and the last step say. */
     private final List<String> findings = new ArrayList<>();
 
-    private DiagramRows(Episode episode, List<SourceLine> lastLines) {
+    private DiagramRows(Episode episode, History history, List<SourceLine> lastLines) {
+        this.history = history;
         this.opening = episode.opening();
         this.openingLines = new Counterexample(episode.steps())
                 .highlighted()
@@ -51,7 +54,7 @@ final class DiagramRows {
 
     static List<Row> of(Episode episode, FailedCheck check, List<FailureDetails.Row> details, History history) {
         List<SourceLine> lastLines = episode.lastLines(history);
-        DiagramRows all = new DiagramRows(episode, lastLines);
+        DiagramRows all = new DiagramRows(episode, history, lastLines);
         all.findings.add(check.actual());
         details.forEach(detail -> all.findings.add(detail.text()));
         all.lostCommits.addAll(episode.lostCommits(history));
@@ -162,7 +165,10 @@ final class DiagramRows {
         return episode.isSearched() ? Optional.empty() : ofScript(event);
     }
 
-    private static Optional<Mark> ofScript(Event event) {
+    private Optional<Mark> ofScript(Event event) {
+        if (event instanceof Event.LogSeen log && episode.named().contains(log)) {
+            return lossIn(log);
+        }
         if (event instanceof Event.Inflicted fault) {
             return ofLab(Shape.DISTURBANCE, fault.fault());
         }
@@ -173,6 +179,23 @@ final class DiagramRows {
             return ofLab(Shape.SCENARIO, Texts.of(phase.name()));
         }
         return Optional.empty();
+    }
+
+    private Optional<Mark> lossIn(Event.LogSeen log) {
+        return SentRecords.of(
+                        history.part(
+                                history.events().indexOf(episode.events().get(0)),
+                                history.events().indexOf(log) + 1),
+                        log.topic())
+                .filter(sent -> !sent.lost().isEmpty())
+                .map(sent -> Mark.note(
+                        Shape.NOTE,
+                        server,
+                        Texts.of(
+                                "The log of {0} lacks {1} of these {2} acknowledged records",
+                                log.topic(),
+                                sent.lost().size(),
+                                sent.acknowledged().size())));
     }
 
     private static Optional<Mark> ofLab(Shape shape, String text) {

@@ -24,25 +24,44 @@ public final class LanePage {
     private static final int TOGETHER = 4;
     private static final int AROUND = 7;
     private static final int LEGEND_COLUMNS = 78;
+    private static final int FEW_LANES = 8;
 
     private final Timeline timeline;
+    private final List<Lane> lanes;
     private final LaneCells cells;
 
-    private LanePage(Timeline timeline) {
+    private LanePage(Timeline timeline, List<Lane> lanes) {
+        this.lanes = lanes;
         this.timeline = timeline;
-        this.cells = new LaneCells(timeline, timeline.lanes().size() <= 4 ? 3 : 2);
+        this.cells = new LaneCells(timeline, lanes.size() <= 4 ? 3 : 2);
     }
 
     /** All of it. */
     public static Page of(Timeline timeline) {
-        return new LanePage(timeline).page(1, timeline.moments().size(), 0);
+        return new LanePage(timeline, timeline.lanes())
+                .page(1, timeline.moments().size(), 0);
     }
 
     /** What happened around the moment of that number. */
     public static Page around(Timeline timeline, int number) {
         int first = Math.max(1, number - AROUND);
         int last = Math.min(timeline.moments().size(), number + AROUND);
-        return new LanePage(timeline).page(first, last, number).then(NearbyActions.outside(timeline, first, last));
+        return new LanePage(timeline, lanesOfExcerpt(timeline, first, last))
+                .page(first, last, number)
+                .then(NearbyActions.outside(timeline, first, last));
+    }
+
+    /** Each lane's heading takes a row. So if there are many, those in which nothing happens are left out. */
+    private static List<Lane> lanesOfExcerpt(Timeline timeline, int first, int last) {
+        if (timeline.lanes().size() <= FEW_LANES) {
+            return timeline.lanes();
+        }
+        List<Moment> shown = timeline.moments().subList(first - 1, last);
+        return timeline.lanes().stream()
+                .filter(lane -> lane.kind() == Lane.Kind.SERVER
+                        || timeline.state(lane, first).equals(Optional.of(State.HOLDS))
+                        || shown.stream().anyMatch(moment -> moment.markIn(lane).isPresent()))
+                .toList();
     }
 
     private Page page(int first, int last, int pointed) {
@@ -72,7 +91,6 @@ public final class LanePage {
     /** The names of the lanes, each above its own. */
     private List<Part.LaneRow> header(int first) {
         List<Part.LaneRow> rows = new ArrayList<>();
-        List<Lane> lanes = timeline.lanes();
         for (int named = 0; named < lanes.size(); named++) {
             List<Span> picture = new ArrayList<>();
             picture.add(Span.plain(blank()));
@@ -97,7 +115,13 @@ public final class LanePage {
         boolean isPointed = moment.number() == pointed;
         List<Span> text = new ArrayList<>();
         text.add(new Span(isPointed ? Tone.STRONG : Tone.PLAIN, moment.words()));
-        moment.broken().forEach(claim -> text.add(Span.bad(Texts.of(". Broken here: {0}", claim))));
+        // In an excerpt, the sign in the margin is enough where the same claims broke again.
+        boolean repeatsClaims = pointed > 0
+                && !isPointed
+                && moment.broken().equals(timeline.moments().get(pointed - 1).broken());
+        if (!repeatsClaims) {
+            moment.broken().forEach(claim -> text.add(Span.bad(Texts.of(". Broken here: {0}", claim))));
+        }
         List<Span> lead = cells.lead(moment, isPointed ? Tone.STRONG : Tone.FAINT);
         return new Part.LaneRow(lead, picture(List.of(moment)), below(moment.number()), text);
     }
@@ -137,7 +161,7 @@ public final class LanePage {
     private List<Span> picture(List<Moment> moments) {
         Moment first = moments.get(0);
         List<Span> picture = new ArrayList<>(List.of(LaneCells.margin(first)));
-        for (Lane lane : timeline.lanes()) {
+        for (Lane lane : lanes) {
             Optional<Mark> mark = moments.stream()
                     .flatMap(moment -> moment.markIn(lane).stream())
                     .findFirst();
@@ -154,7 +178,7 @@ public final class LanePage {
     }
 
     private List<Span> lines(int number) {
-        return timeline.lanes().stream().map(lane -> cells.line(lane, number)).toList();
+        return lanes.stream().map(lane -> cells.line(lane, number)).toList();
     }
 
     /** What the drawn characters mean, those that are there. */

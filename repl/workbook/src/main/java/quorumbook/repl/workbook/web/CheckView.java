@@ -12,9 +12,11 @@ import java.util.stream.Stream;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.kit.ExperimentResult;
 import quorumbook.labs.kit.Headline;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.ComparedReport;
+import quorumbook.repl.attempt.command.Timelines;
 import quorumbook.repl.page.Part;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.timeline.FailureDetails;
@@ -85,8 +87,11 @@ public record CheckView(String outcome, String summary, List<Span> progress, Lis
             String late = Texts.of("right, but answered after the experiment: {0}", text);
             return new Claim("pass", "~", late, List.of(), OptionalLong.empty(), false);
         }
+        List<Map.Entry<String, Span>> results = ExperimentResult.in(verdict).stream()
+                .map(result -> Map.entry(result.question(), Span.plain(result.text())))
+                .toList();
         return verdict instanceof Verdict.Pass
-                ? new Claim("pass", "✓", text, List.of(), OptionalLong.empty(), false)
+                ? new Claim("pass", "✓", text, results, OptionalLong.empty(), false)
                 : new Claim("skipped", "–", text, List.of(), OptionalLong.empty(), false);
     }
 
@@ -106,7 +111,11 @@ public record CheckView(String outcome, String summary, List<Span> progress, Lis
     /** The last frame that is not later than the failure's last event. */
     private static OptionalLong frameOf(
             Report report, Report.Judged judged, List<Frame> frames, Optional<Instant> ended) {
-        Instant moment = report.evidence(judged).stream()
+        List<Event> events = Timelines.eventsToShow(report, judged);
+        if (events.isEmpty() && !report.evidence(judged).isEmpty()) {
+            return OptionalLong.empty();
+        }
+        Instant moment = events.stream()
                 .map(Event::at)
                 .max(Comparator.naturalOrder())
                 .or(() -> ended)

@@ -11,6 +11,7 @@ import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.lessons.Block;
 import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.command.Measurements;
 import quorumbook.repl.workbook.OpenLesson;
 import quorumbook.repl.workbook.Reading;
 import quorumbook.repl.workbook.Workbook;
@@ -38,8 +39,10 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
      *
      * @param choices empty if the answer is typed
      * @param answer empty until one is locked in
+     * @param result what the last check measured
      */
-    public record Field(String question, List<String> choices, String example, String answer) {}
+    public record Field(
+            String question, List<String> choices, String example, String answer, Optional<String> result) {}
 
     static LessonView of(Workbook workbook, List<Transcript.Entry> entries, LessonHtml renderer, String offered) {
         OpenLesson lesson = workbook.lesson();
@@ -146,6 +149,7 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
                 session.lab().exampleAnswer(session.given(), question).orElse(""),
                 session.attemptNow()
                         .flatMap(attempt -> attempt.lockedIn(question))
-                        .orElse("")));
+                        .orElse(""),
+                session.lastResult().flatMap(last -> Measurements.resultOf(question, last.report()))));
     }
 }
