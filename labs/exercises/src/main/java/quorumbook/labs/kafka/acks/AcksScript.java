@@ -99,7 +99,8 @@ final class AcksScript {
         trial.continueIf(sendsWithoutFaults());
         int effective = 0;
         for (int number = 1; effective < Round.NEEDED && number - effective <= Round.MAX_IDLE + 1; number++) {
-            trial.phase(Message.of("round {0} begins", number));
+            trial.phase(Message.of("round {0}, the leader dies", number));
+            bench.phase(Message.of("round {0} begins", number));
             trial.note(Round.NUMBER, (long) number);
             killLeader(number, effective == 0);
             // Keys are of no interest here, and would only make the history larger.

@@ -176,7 +176,7 @@ final class DiagramRows {
             return ofLab(Shape.SCENARIO, Texts.of("Fault ended: {0}", healed.fault()));
         }
         if (event instanceof Event.Phase phase) {
-            return ofLab(Shape.SCENARIO, Texts.of(phase.name()));
+            return ofLab(Shape.SCENARIO, Texts.of("The next steps test this: {0}", Texts.of(phase.name())));
         }
         return Optional.empty();
     }
