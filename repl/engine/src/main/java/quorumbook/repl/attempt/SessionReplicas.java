@@ -10,10 +10,10 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Operation;
 import quorumbook.labs.history.Operations;
 import quorumbook.labs.history.Position;
-import quorumbook.labs.observe.replica.ReplicaWatch;
 import quorumbook.labs.kit.Drill;
 import quorumbook.labs.observe.PartitionSight;
 import quorumbook.labs.observe.replica.Discard;
+import quorumbook.labs.observe.replica.ReplicaWatch;
 import quorumbook.repl.page.timeline.Timeline;
 
 /** Decides when a session's replicas are read. It has no thread, so nothing is read while the prompt runs a check. */

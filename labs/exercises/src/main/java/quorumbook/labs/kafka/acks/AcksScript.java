@@ -38,6 +38,7 @@ final class AcksScript {
 
     private static final List<Integer> BROKERS = List.of(1, 2, 3);
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
+    private static final Duration RESTART = Duration.ofSeconds(90);
     private static final Duration PROPAGATION = Duration.ofSeconds(2);
     private static final int RECORDS_PER_ROUND = 300;
 
@@ -78,7 +79,7 @@ final class AcksScript {
             bench.phase(Message.of("bringing back {0}", replicas.brokersDown()));
             Ensembles.repair(trial.cluster());
         }
-        if (!MetadataLog.isKnownTo(BROKERS, bench.admin(), TIMEOUT)) {
+        if (!MetadataLog.isKnownTo(BROKERS, bench.admin(), RESTART)) {
             throw new ClusterException("The brokers are not ready yet. /cluster shows their state.");
         }
     }

@@ -115,11 +115,13 @@ public final class LanePage {
         boolean isPointed = moment.number() == pointed;
         List<Span> text = new ArrayList<>();
         text.add(new Span(isPointed ? Tone.STRONG : Tone.PLAIN, moment.words()));
-        // In an excerpt, the sign in the margin is enough where the same claims broke again.
+        // An excerpt names the claims once, because they would make each row wrap.
         boolean repeatsClaims = pointed > 0
                 && !isPointed
                 && moment.broken().equals(timeline.moments().get(pointed - 1).broken());
-        if (!repeatsClaims) {
+        if (repeatsClaims && !moment.broken().isEmpty()) {
+            text.add(Span.bad(Texts.of(". Also broken")));
+        } else {
             moment.broken().forEach(claim -> text.add(Span.bad(Texts.of(". Broken here: {0}", claim))));
         }
         List<Span> lead = cells.lead(moment, isPointed ? Tone.STRONG : Tone.FAINT);

@@ -18,13 +18,13 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.cluster.Verb;
 import quorumbook.labs.history.Event;
-import quorumbook.labs.observe.replica.ReplicaWatch;
 import quorumbook.labs.kit.RunningSystem;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.PartitionSight;
 import quorumbook.labs.observe.ReplicaSight;
 import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.ServerSight;
+import quorumbook.labs.observe.replica.ReplicaWatch;
 import quorumbook.labs.text.Texts;
 
 /** Combines what the pollers report about one attempt into the current state and the past frames. Thread-safe. */
