@@ -57,6 +57,7 @@ class PointsIT {
             Map.entry("zookeeper/discovery/always-the-first", "8.33"),
             Map.entry("kafka/store-linearizable/stops-one-record-short", "6"),
             Map.entry("kafka/acks/one-replica", "8"),
+            Map.entry("kafka/idempotence/returns-without-waiting", "8"),
             Map.entry("kafka/dead-letters/gives-the-next-offset", "7"),
             Map.entry("kafka/transactions/sends-the-records-own-offset", "8.33"));
 

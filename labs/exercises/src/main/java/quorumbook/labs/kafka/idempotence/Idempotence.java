@@ -12,7 +12,7 @@ import quorumbook.labs.kit.Topics;
 public final class Idempotence extends Exercise {
     private static final Claim WRITTEN = Claim.of("values-are-written", "publish writes each value once, in order")
             .calling("void publish(String topic, List<String> values)");
-    private static final Claim WAITS = Claim.of(
+    static final Claim WAITS = Claim.of(
                     "waits-for-a-late-reply",
                     Message.of(
                             "publish waits {0} s for a late reply, and writes no duplicate",

@@ -74,7 +74,7 @@ final class PublishScenarios {
 
     void lose(Disturbance loss) throws Exception {
         run.disturb(producer, loss.on(RequestKind.PRODUCE));
-        publish(3).publish(2).expectEachOnceInOrder();
+        publish(3).excuseEarlyReturn().publish(2).excuseEarlyReturn().expectEachOnceInOrder();
     }
 
     void loseAllRequests() throws Exception {
@@ -82,7 +82,7 @@ final class PublishScenarios {
         run.disturbAlways(
                 producer,
                 Disturbance.lostRequest().on(RequestKind.PRODUCE).where(request -> outage.losesNextRequest()));
-        publish(3).expectEachOnceInOrder();
+        publish(3).excuseEarlyReturn().expectEachOnceInOrder();
         List<ClientSettings> producers = producer.kafkaClients().stream()
                 .filter(client -> client.type() == ClientSettings.Type.PRODUCER)
                 .toList();
@@ -126,6 +126,24 @@ final class PublishScenarios {
         run.bench()
                 .patience()
                 .staysQuiet(Worker.REACTION_TIMEOUT, () -> records().size() >= values.size());
+        return this;
+    }
+
+    /**
+     * Once returning early has cost its own check, the lab waits in the program's place. Otherwise a producer that is still
+     * retrying would race with the next call, and with the reading of the topic.
+     */
+    private PublishScenarios excuseEarlyReturn() throws Exception {
+        if (run.hasFailed(Idempotence.WAITS)) {
+            run.await(
+                    Worker.REACTION_TIMEOUT,
+                    () -> records().size(),
+                    count -> count >= values.size(),
+                    "the topic has {1} records: {2}",
+                    "it has {0}",
+                    values.size(),
+                    values);
+        }
         return this;
     }
 

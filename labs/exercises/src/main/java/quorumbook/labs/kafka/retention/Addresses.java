@@ -29,6 +29,10 @@ final class Addresses {
     static final Note<List<String>> OUTDATED = Note.words("keys with outdated values", ", ");
     static final Note<List<String>> OF_CUSTOMER = Note.words("values of the deleted customer", ", ");
     static final Note<List<String>> LOST = Note.words("customers without their address", ", ");
+    static final Note<Boolean> EXPIRING = Note.flag("the current addresses expire within minutes");
+
+    /** With a retention up to this, the speed of the machine decides whether a grader still finds the records. */
+    private static final Duration SHORT_RETENTION = Duration.ofMinutes(10);
 
     private static final List<String> OTHERS = List.of("ana", "ben", "cleo");
     private static final int MOVES = 3;
@@ -64,6 +68,9 @@ final class Addresses {
         }
         long retention = Retention.retentionMillis(bench.admin(), topic);
         trial.note(RETENTION, retention == Long.MAX_VALUE ? -1 : retention);
+        if (retention >= 0 && retention <= SHORT_RETENTION.toMillis()) {
+            trial.note(EXPIRING, true);
+        }
         trial.note(
                 TOMBSTONE_RETENTION, Long.parseLong(TopicProbe.setting(bench.admin(), topic, "delete.retention.ms")));
         trial.note(DIRTY_PERCENT, dirtyPercent(bench, topic));

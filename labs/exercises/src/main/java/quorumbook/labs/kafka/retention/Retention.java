@@ -107,7 +107,10 @@ public final class Retention extends Exercise {
                                 "current-addresses-survive",
                                 "the other customers keep their current addresses",
                                 Retention::survive)
-                        .onFailure("Other customers have lost their current addresses."));
+                        .onFailure("Other customers have lost their current addresses.")
+                        .onFailure(
+                                "the other customers keep their current addresses",
+                                "The retention is so short that other customers lose their current addresses."));
     }
 
     private static Verdict clicksExpire(Evidence evidence) {
@@ -195,6 +198,13 @@ public final class Retention extends Exercise {
     }
 
     private static Verdict survive(Evidence evidence) {
+        if (evidence.has(Addresses.EXPIRING)) {
+            return evidence.expected("the other customers keep their current addresses")
+                    .see(SETTINGS, evidence.given("addresses"))
+                    .actual(
+                            "they expire after {0} ms; /reset restores any that are gone",
+                            evidence.get(Addresses.RETENTION));
+        }
         List<String> lost = evidence.get(Addresses.LOST);
         return lost.isEmpty()
                 ? pass("each has their current address")
