@@ -1,6 +1,9 @@
 package quorumbook.repl.batch;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -15,7 +18,7 @@ import quorumbook.repl.grading.rubric.Points;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.input.JavaWords;
 
-/** Finds the failed submissions to one exercise whose points may be far below what a reader would give. */
+/** Finds the submissions to one exercise whose points may be far from what a reader would give. */
 record PointsReview(LessonId exercise, StoredAttempts attempts, Rubric rubric, SamePrograms programs) {
     /** About two statements. */
     private static final int LEAST_OWN_TOKENS = 25;
@@ -36,6 +39,31 @@ record PointsReview(LessonId exercise, StoredAttempts attempts, Rubric rubric, S
             return Optional.of(SubmissionMark.ONE_CAUSE);
         }
         return isBelow(THIRD, points) ? Optional.of(SubmissionMark.FEW_POINTS) : Optional.empty();
+    }
+
+    /** All members of each group of equal work whose points differ before any late penalty. Open points are not compared. */
+    List<AttemptResult> unequal(Map<AttemptResult, String> texts) {
+        boolean isForOneDraw = attempts.book().lab(exercise).orElseThrow().isForOneDraw();
+        record Work(List<String> content, long draw) {}
+        Map<Work, List<AttemptResult>> groups = new HashMap<>();
+        texts.forEach((result, text) -> {
+            if (!rubric.score(result).areOpen()) {
+                Work work = new Work(SamePrograms.content(text), isForOneDraw ? result.seed() : 0);
+                groups.computeIfAbsent(work, any -> new ArrayList<>()).add(result);
+            }
+        });
+        return groups.values().stream()
+                .filter(this::differInPoints)
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private boolean differInPoints(List<AttemptResult> results) {
+        return results.stream()
+                        .map(result -> rubric.score(result).earned())
+                        .distinct()
+                        .count()
+                > 1;
     }
 
     /** Whether it stays below that fraction of the maximum, even with its open points. */

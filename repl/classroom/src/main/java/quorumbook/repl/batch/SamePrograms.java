@@ -123,6 +123,23 @@ final class SamePrograms {
                 : Optional.empty();
     }
 
+    /**
+     * A submission without its comments and layout. Unlike the search for copies, it keeps commands, predictions and names, since
+     * each of them can change the points.
+     */
+    static List<String> content(String submission) {
+        List<String> content = new ArrayList<>();
+        int start = 0;
+        for (MatchResult line : NOT_CODE.matcher(submission).results().toList()) {
+            content.addAll(tokens(submission.substring(start, line.start())));
+            content.add(line.group().strip());
+            start = line.end();
+        }
+        content.addAll(tokens(submission.substring(start)));
+        content.removeIf(part -> part.startsWith("#"));
+        return content;
+    }
+
     /** The size of the code that is neither the starter's nor the lesson's. */
     int ownTokens(String submission) {
         return ownTokens(tokens(submission));

@@ -49,6 +49,9 @@ final class SubmissionReview {
                 texts.forEach((result, text) -> points.of(result, text)
                         .filter(any -> !overridden.contains(result.attempt()))
                         .ifPresent(mark -> mark(result, mark)));
+                points.unequal(texts).stream()
+                        .filter(result -> !overridden.contains(result.attempt()))
+                        .forEach(result -> mark(result, SubmissionMark.UNEQUAL_POINTS));
             }
         }
     }

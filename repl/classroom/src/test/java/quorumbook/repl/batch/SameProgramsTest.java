@@ -3,10 +3,18 @@ package quorumbook.repl.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static quorumbook.repl.testing.Checkout.BOOK;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.grading.report.Handmade;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.rubric.Rubric;
+import quorumbook.repl.grading.store.Store;
 
 class SameProgramsTest {
     private static final LessonId MULTI = LessonId.of("zookeeper/multi");
@@ -33,6 +41,45 @@ class SameProgramsTest {
             assertThat(programs.groups()).as(id.toString()).isEmpty();
             assertThat(programs.publishedIn(provided)).as(id.toString()).isEmpty();
         }
+    }
+
+    @Test
+    void equalWorkWithDifferentPointsIsFound(@TempDir Path out) throws IOException {
+        String work = "/predict size 7\nzk create /a\nint next() { return a - b; }\n";
+        Map<AttemptResult, String> texts = Map.of(
+                result("ana").pass("one").done(),
+                work,
+                failed("ben"),
+                "// Mine.\n# Also mine.\n" + work.replace("{ ", "{\n").replace("\n", "\r\n"),
+                failed("other-prediction"),
+                work.replace("7", "8"),
+                failed("same-points"),
+                work.replace("7", "8"),
+                failed("other-variables"),
+                work.replace("a - b", "b - a"),
+                failed("other-order"),
+                work.replace("zk create /a\n", "") + "zk create /a\n",
+                result("open").unknown("one", "gone").done(),
+                work);
+        try (Store store = Store.open(out)) {
+            PointsReview review = new PointsReview(
+                    MULTI,
+                    new StoredAttempts(store, BOOK),
+                    Rubric.plain(Map.of()),
+                    SamePrograms.of(BOOK, MULTI, List.of()));
+
+            assertThat(review.unequal(texts))
+                    .extracting(AttemptResult::learner)
+                    .containsExactlyInAnyOrder("ana", "ben");
+        }
+    }
+
+    private static Handmade result(String learner) {
+        return new Handmade(learner, MULTI.toString());
+    }
+
+    private static AttemptResult failed(String learner) {
+        return result(learner).fail("one", "a", "b").done();
     }
 
     @Test

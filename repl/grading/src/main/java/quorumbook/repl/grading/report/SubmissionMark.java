@@ -13,6 +13,7 @@ public enum SubmissionMark {
     LOST_PASS("passed at prompt", "the file says that it passed /check at the prompt, and it fails here"),
     OTHER_VERDICT("differs from prompt", "the file says that some checks had another verdict at the prompt"),
     NO_DRAW("no draw", "it lacks the line that names its draw, and was judged with other values"),
+    UNEQUAL_POINTS("unequal points", "another learner has the same work, but got different points"),
     NOT_COMPILED("compile error", "the program is written, but the grader cannot compile or call a part of it"),
     ONE_CAUSE("one cause", "its checks all fail for the same reason, so one slip may have cost them all"),
     FEW_POINTS("few points", "it has the learner's own work, but earned less than a third of the points");
@@ -36,7 +37,7 @@ public enum SubmissionMark {
     /** Whether a person who reads the submission may well give it other points. */
     public boolean questionsThePoints() {
         return switch (this) {
-            case LOST_PASS, OTHER_VERDICT, NOT_COMPILED, ONE_CAUSE, FEW_POINTS -> true;
+            case LOST_PASS, OTHER_VERDICT, UNEQUAL_POINTS, NOT_COMPILED, ONE_CAUSE, FEW_POINTS -> true;
             case SAME_AS_ANOTHER, PUBLISHED, ANSWER_OPENED, INCOMPLETE, NO_DRAW -> false;
         };
     }
