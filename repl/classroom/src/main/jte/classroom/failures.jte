@@ -10,7 +10,7 @@
                 <p><b>${Wording.check(failure.check())}</b> ${failure.exercise().equals(board.focus()) ? "" : Texts.of("in {0}", failure.exercise())}</p>
                 <p class="detail">“${Texts.of(failure.claim())}”</p>
                 @for(var mistake : failure.mistakes())
-                    <p class="mistake"><b>${mistake.learners()} × ${mistake.name()}</b> ${Texts.of(mistake.why())} <a href="${mistake.link()}" target="_blank">${Texts.of("Show our case")}</a></p>
+                    <p class="mistake"><b>${mistake.learners()} × ${Texts.of("the same symptom as our example {0}", mistake.name())}</b> ${mistake.why().isEmpty() ? "" : Texts.of("In that example: {0}", Texts.of(mistake.why()))} <a href="${mistake.link()}" target="_blank">${Texts.of("Show our case")}</a></p>
                 @endfor
                 @if(failure.mistakes().isEmpty() && failure.link().isPresent())
                     <a class="detail" href="${failure.link().get()}" target="_blank">${Texts.of("Show a case that fails this check")}</a>

@@ -91,7 +91,8 @@ class ProblemPagesTest {
             teacher.join("Zora").report(Fixtures.at(Fixtures.checked(COUNTER, 1, Fixtures.mistake(COUNTER, RETRIES))));
             String link = "case?exercise=" + COUNTER + "&answer=";
 
-            assertThat(get(teacher, "?projector")).contains("1 × " + RETRIES, link.replace("&", "&amp;") + RETRIES);
+            assertThat(get(teacher, "?projector"))
+                    .contains("1 × the same symptom as our example " + RETRIES, link.replace("&", "&amp;") + RETRIES);
             assertThat(get(teacher, link + RETRIES)).contains("lost-reply").doesNotContain("Zora", "getVersion");
             assertThat(get(teacher, link + RETRIES + "&code")).contains("getVersion");
             assertThat(get(teacher, link + "answer")).contains("no such wrong answer");

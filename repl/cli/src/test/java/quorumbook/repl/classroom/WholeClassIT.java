@@ -31,7 +31,7 @@ class WholeClassIT {
             shows(browser, "#not-started", "Not started 2");
 
             attempt(ben, "wrong/ephemeral-leaves.jsh", "Not yet").enter("/ask why not?", "Your hand is raised.");
-            shows(browser, "#failures", "1 × ephemeral-leaves");
+            shows(browser, "#failures", "1 × the same symptom as our example ephemeral-leaves");
             shows(browser, "#hands", "why not?");
             assertThat(folder.resolve("classroom/private/learners/2.json"))
                     .content()

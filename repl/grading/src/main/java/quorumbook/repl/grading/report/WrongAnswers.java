@@ -25,7 +25,7 @@ public final class WrongAnswers {
     /**
      * One mistake and who made it.
      *
-     * @param names the known wrong answers that look the same; none if nobody has given it a name yet
+     * @param names the known wrong answers with the same evidence. The learners' code may have another mistake, so these must not name the group.
      */
     public record Group(List<Mistake> names, List<AttemptResult> results) {
         public Group {
@@ -44,10 +44,6 @@ public final class WrongAnswers {
                 }
             });
             return evidence;
-        }
-
-        public boolean isCaughtBy(CheckResult check) {
-            return names.stream().anyMatch(name -> name.caughtBy().equals(check.id()));
         }
 
         public String quotedClaims() {

@@ -322,7 +322,8 @@ class ReportPagesTest {
                 each -> Optional.empty(),
                 Optional.of(KnownMistakes.in(bundle)));
 
-        assertThat(text(files.get(0))).contains("one-replica");
+        assertThat(text(files.get(0)))
+                .containsSubsequence("Does not hold: ", "Our examples with the same symptom", "one-replica");
         assertThat(Files.readString(files.get(1))).doesNotContain("one-replica").doesNotContain("bob");
     }
 
