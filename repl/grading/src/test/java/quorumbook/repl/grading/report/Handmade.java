@@ -64,7 +64,7 @@ public final class Handmade {
         return check(id, Outcome.FAIL, "", expected, actual, "zk ls /", List.of(events));
     }
 
-    Handmade unknown(String id, String why) {
+    public Handmade unknown(String id, String why) {
         return check(id, Outcome.UNKNOWN, why, "", "", "/reset and try again", List.of());
     }
 
