@@ -43,13 +43,11 @@ record PointsReview(LessonId exercise, StoredAttempts attempts, Rubric rubric, S
 
     /** All members of each group of equal work whose points differ before any late penalty. Open points are not compared. */
     List<AttemptResult> unequal(Map<AttemptResult, String> texts) {
-        boolean isForOneDraw = attempts.book().lab(exercise).orElseThrow().isForOneDraw();
-        record Work(List<String> content, long draw) {}
-        Map<Work, List<AttemptResult>> groups = new HashMap<>();
+        Map<List<String>, List<AttemptResult>> groups = new HashMap<>();
         texts.forEach((result, text) -> {
             if (!rubric.score(result).areOpen()) {
-                Work work = new Work(SamePrograms.content(text), isForOneDraw ? result.seed() : 0);
-                groups.computeIfAbsent(work, any -> new ArrayList<>()).add(result);
+                groups.computeIfAbsent(SamePrograms.content(text), any -> new ArrayList<>())
+                        .add(result);
             }
         });
         return groups.values().stream()
