@@ -12,7 +12,7 @@
     @template.report.verdict(standing)
 @else
     !{var score = Score.of(scored.get());}
-    <a href="${page.link(learner)}#${exercise.anchor()}" title="${page.tooltip(scored.get().result())}; ${score.sentence()}" aria-label="${standing.word()}: ${page.name(learner)}, ${exercise.id()}">
+    <a href="${page.link(learner, exercise)}" title="${page.tooltip(scored.get().result())}; ${score.sentence()}" aria-label="${standing.word()}: ${page.name(learner)}, ${exercise.id()}">
     @template.report.verdict(standing)
     @if(!score.isForAPerson())<span class="points">${score.shortly()}</span>@endif
     </a>

@@ -17,7 +17,7 @@
             @if(groups.isEmpty())
                 <p class="about">${Texts.of("Nobody gave a wrong answer.")}</p>
             @else
-                <ol class="mistakes">@for(var group : groups)<li>@template.report.mistake(page, exercise, group)</li>@endfor</ol>
+                <ol class="mistakes">@for(var group : groups)<li>@template.report.mistake(page, exercise, group)@if(page.served().isPresent())<a class="button" href="${page.link(group.results().get(0).learner(), exercise)}">${Texts.of("Mark this group")}</a>@endif</li>@endfor</ol>
             @endif
         </article>
     @endfor

@@ -8,7 +8,7 @@
     <section aria-labelledby="overrides">
         <h2 id="overrides">${Texts.of("Overrides")}</h2>
         @template.report.shortList(cssClass = "remarks", shown = 12, items = overridden.stream().<Content>map(each -> @`
-            <b><a href="${page.link(each.result().learner())}"><bdi>${page.name(each.result().learner())}</bdi></a></b>,
+            <b><a href="${page.link(each)}"><bdi>${page.name(each.result().learner())}</bdi></a></b>,
             ${Texts.of("{0}, from", each.result().exercise())} <code><bdi>${each.adjustment().source()}</bdi></code>.
             <bdi>${Plain.cut(each.adjustment().text())}</bdi>
         `).toList())

@@ -34,15 +34,23 @@ public record GradeOutputs(GradeRequest request, StoredAttempts attempts) {
      */
     public record Written(List<Path> files, List<String> notes) {}
 
-    Written write(ClassScores scores, List<String> remarks, GradeListener.Step step) throws IOException {
+Exports exports(ClassScores scores) {
+return new Exports(request, scores, attempts);
+}
+
+ClassInfo info(ClassScores scores, List<String> remarks) {
         GradebookFormat.Exercises exercises = scores.exercises();
-        ClassInfo info = new ClassInfo(
+        return new ClassInfo(
                 exercises.assigned(),
                 Set.copyOf(exercises.assigned()),
                 scores.grades().names(),
                 Stream.concat(scores.findings().stream(), remarks.stream()).toList(),
                 exercises.assignments(),
-                scores.marks());
+                scores.marks(), exports(scores).outdated());
+}
+
+Written write(ClassScores scores, List<String> remarks, GradeListener.Step step) throws IOException {
+ClassInfo info = info(scores, remarks);
         List<String> notes = new ArrayList<>(scores.notes());
         List<Path> files = files(scores, info, notes, step);
         long open = scores.grades().open();
@@ -59,6 +67,7 @@ public record GradeOutputs(GradeRequest request, StoredAttempts attempts) {
             notes.add("Points are open in %d of the results; %s says why. You can set them in %s."
                     .formatted(open, files.get(0), request.out().resolve(Overrides.FILE)));
         }
+notes.addAll(info.warnings());
         return new Written(files, notes);
     }
 
@@ -81,26 +90,11 @@ public record GradeOutputs(GradeRequest request, StoredAttempts attempts) {
                     .ifPresent(files::add);
         }
         files.add(VerdictTable.write(out, scored.stream().map(Scored::result).toList()));
-        for (Format format : request.formats().results()) {
-            step.next(Message.of("writing the format {0}", format.name()));
-            // A file for each attempt would fill the screen.
-            Path folder = out.resolve(format.name());
-            List<Path> written = format.write(folder, scored, exercises.totals());
-            Leftovers.remove(folder, written);
-            files.add(written.size() == 1 ? written.get(0) : folder);
-        }
-        for (GradebookFormat format : request.formats().gradebooks()) {
-            step.next(Message.of("writing the format {0}", format.name()));
-            Path folder = out.resolve(format.name());
-            GradebookFormat.Written written = format.write(folder, grades, exercises);
-            Leftovers.remove(folder, List.of(written.file()));
-            files.add(written.file());
-            written.notes().forEach(note -> notes.add(format.name() + ": " + note));
-        }
-        if (request.formats().jplag()) {
-            step.next(Message.of("writing the format {0}", JplagFolders.NAME));
-            files.add(JplagFolders.write(out, grades, attempts));
-        }
+Exports exports = exports(scores);
+for (String format : exports.toWrite()) {
+step.next(Message.of("writing the format {0}", format));
+files.add(exports.write(format, notes::add));
+}
         return files;
     }
 
@@ -109,9 +103,6 @@ public record GradeOutputs(GradeRequest request, StoredAttempts attempts) {
                 .filter(each -> info.assigned().contains(each.result().exercise()))
                 .count();
         AtomicInteger done = new AtomicInteger();
-        Path answers = Places.ofThisUser().home().resolve("answers");
-        Optional<KnownMistakes> own =
-                request.book().course().flatMap(course -> known(course.root().resolve("answers")));
         List<Path> pages = ReportPages.write(
                 request.out(),
                 results,
@@ -120,12 +111,16 @@ public record GradeOutputs(GradeRequest request, StoredAttempts attempts) {
                     progress.reached(done.getAndIncrement(), shown);
                     return attempts.stored(result);
                 },
-                known(answers)
-                        .map(builtIn -> own.map(builtIn::and).orElse(builtIn))
-                        .or(() -> own));
+                known());
         Leftovers.remove(request.out().resolve(ReportPages.LEARNERS), pages.subList(1, pages.size()));
         return pages.get(0);
     }
+
+Optional<KnownMistakes> known() {
+Path answers = Places.ofThisUser().home().resolve("answers");
+Optional<KnownMistakes> own = request.book().course().flatMap(course -> known(course.root().resolve("answers")));
+return known(answers).map(builtIn -> own.map(builtIn::and).orElse(builtIn)).or(() -> own);
+}
 
     /** The names of wrong answers, where answers are installed beside the program. */
     static Optional<KnownMistakes> known(Path answers) {

@@ -1,5 +1,6 @@
 package quorumbook.repl.batch;
 
+import java.util.ArrayList;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +29,17 @@ public record GradeRequest(
         Formats formats,
         Optional<Long> seed) {
 
-    public record Formats(List<Format> results, List<GradebookFormat> gradebooks, boolean jplag) {}
+    public record Formats(List<Format> results, List<GradebookFormat> gradebooks, boolean jplag) {
+List<String> names() {
+List<String> names = new ArrayList<>();
+results.forEach(format -> names.add(format.name()));
+gradebooks.forEach(format -> names.add(format.name()));
+if (jplag) {
+names.add(JplagFolders.NAME);
+}
+return names;
+}
+}
 
     /** A mistake in the request or in a file that it names. The message says what to do. */
     public static final class InvalidException extends IllegalArgumentException {

@@ -91,7 +91,7 @@ public record GradeRun(GradeRequest request, GradeInput input, GradeListener lis
         return input.intakes().learners();
     }
 
-    private GradeClass group(Collection<String> earlierLearners) {
+    GradeClass group(Collection<String> earlierLearners) {
         try {
             return GradeClass.read(request, input.people(earlierLearners, request.roster()));
         } catch (IllegalArgumentException e) {

@@ -423,7 +423,7 @@ class TermGradingTest {
                 .toList();
     }
 
-    private record FakeJudge(StoreLedger ledger) implements GradeRun.Judge {
+    record FakeJudge(StoreLedger ledger) implements GradeRun.Judge {
         @Override
         public Results prepare() {
             return new Results(BOOK, new Handmade("", TREE).done().engine(), Clock.systemUTC());
@@ -446,7 +446,7 @@ class TermGradingTest {
         }
     }
 
-    private static final class SilentListener implements GradeListener {
+    static final class SilentListener implements GradeListener {
         @Override
         public <T> T during(String step, Work<T> work) throws IOException {
             return work.run((done, all) -> {});

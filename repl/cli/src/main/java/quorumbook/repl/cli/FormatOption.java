@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import quorumbook.repl.batch.Exports;
 import quorumbook.repl.batch.GradeRequest;
 import quorumbook.repl.batch.GradeRun;
 import quorumbook.repl.batch.JplagFolders;
@@ -69,9 +70,7 @@ final class FormatOption {
         private static final long serialVersionUID = 1L;
 
         Names() {
-            super(Formats.names());
-            GradebookFormat.all().forEach(format -> add(format.name()));
-            add(JplagFolders.NAME);
+            super(Exports.names());
         }
     }
 }

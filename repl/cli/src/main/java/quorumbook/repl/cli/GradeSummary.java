@@ -38,7 +38,7 @@ final class GradeSummary {
 
     private GradeSummary() {}
 
-    static Page page(GradeRun.Finished run, Path out) {
+    static Page page(GradeRun.Finished run, Path out, boolean isServed) {
         ClassGrades grades = run.scores().grades();
         GradebookFormat.Exercises exercises = run.scores().exercises();
         List<Scored> current = grades.entries().stream()
@@ -47,8 +47,12 @@ final class GradeSummary {
         List<List<Span>> totals =
                 exercises.totals().stream().map(total -> row(grades, total)).toList();
         Page.Writing page = Page.writing().page(verdicts(current)).gap();
-        page.table(List.of("total", "of", "mean", "open", "late", "overridden"), totals)
-                .gap();
+        page.table(List.of("total", "of", "mean", "open", "late", "overridden"), totals);
+if (exercises.assignments().isEmpty()) {
+page.line(Span.faint("assigned: the sum of the exercises in the report"));
+}
+page.line(Span.faint("open: learners whose points are not final until you set them or grade again"))
+.line(Span.faint("late, overridden: submissions that were late, or whose points you have set")).gap();
         Spent spent = run.judged().spent();
         if (grades.entries().size() <= SMALL_CLASS) {
             page.page(points(grades, exercises)).gap();
@@ -69,7 +73,10 @@ final class GradeSummary {
         run.written().notes().forEach(note -> page.line(Span.warning(note)));
         run.stale().left().ifPresent(remark -> page.line(Span.plain(remark)));
         run.stale().overtaken().ifPresent(remark -> page.line(Span.warning(remark)));
-        return page.gap()
+if (isServed) {
+return page.done();
+}
+        return page.gap().line(Span.plain("To correct points and write comments, repeat this command with --web."))
                 .line(
                         Span.plain("Open the report in a browser: "),
                         Span.code(run.written().files().get(0).toString()))
@@ -116,7 +123,7 @@ final class GradeSummary {
                 .sorted(Comparator.comparing(AttemptResult::learner).thenComparing(AttemptResult::exercise))
                 .toList();
         if (!unknown.isEmpty()) {
-            page.gap().line(Span.warning("To be looked at by a person; nobody is charged for it:"));
+            page.gap().line(Span.warning("Submissions to read, because their points are open; nobody is charged:"));
             unknown.stream().limit(MOST).forEach(result -> page.indented(4, Span.plain("  " + words(result))));
             if (unknown.size() > MOST) {
                 page.line(Span.plain("  and " + (unknown.size() - MOST) + " more, in " + VerdictTable.FILE));
@@ -175,7 +182,7 @@ final class GradeSummary {
 
     private static String count(ClassGrades grades, Total total, Adjustment.Flag flag) {
         return Long.toString(grades.entries().stream()
-                .filter(entry -> entry.of(total.exercises()).anyMatch(each -> each.is(flag)))
+                .flatMap(entry -> entry.of(total.exercises())).filter(each -> each.is(flag))
                 .count());
     }
 }

@@ -81,9 +81,9 @@ public final class Extractor {
             new Area(
                     "class-report",
                     REPL
-                            + "grading/(intake/.*|(report/(ClassPage|SubmissionMark)|rubric/Adjustment|run/NotRun)\\.java)|"
+                            + "grading/(intake/.*|(report/(ClassPage|SubmissionMark)|rubric/Adjustment|run/NotRun|term/OverridesEditor)\\.java)|"
                             + REPL
-                            + "batch/(SubmissionReview|VerdictReview|MixedPoints|ClassScores|GradeClass)\\.java"));
+                            + "batch/(SubmissionReview|VerdictReview|MixedPoints|ClassScores|GradeClass|Exports|Marking\\w*)\\.java"));
 
     private static final Pattern IN_TEMPLATE =
             Pattern.compile("(?:Texts|Message)\\.of\\(\"((?:[^\"\\\\]++|\\\\.)*+)\"");

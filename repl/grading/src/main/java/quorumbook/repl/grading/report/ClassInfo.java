@@ -12,6 +12,7 @@ import quorumbook.repl.grading.rubric.Total;
  * @param assigned the exercises that have a column and count for the totals
  * @param names by the learner's key; who has none is shown by their key
  * @param marks by the id of the attempt
+ * @param warnings for the top of the report
  */
 public record ClassInfo(
         List<String> order,
@@ -19,7 +20,11 @@ public record ClassInfo(
         Map<String, String> names,
         List<String> remarks,
         List<Total> assignments,
-        Map<String, Set<SubmissionMark>> marks) {
+        Map<String, Set<SubmissionMark>> marks, List<String> warnings) {
+
+public ClassInfo(List<String> order, Set<String> assigned, Map<String, String> names, List<String> remarks, List<Total> assignments, Map<String, Set<SubmissionMark>> marks) {
+this(order, assigned, names, remarks, assignments, marks, List.of());
+}
 
     public ClassInfo {
         order = List.copyOf(order);
@@ -27,6 +32,10 @@ public record ClassInfo(
         names = Map.copyOf(names);
         remarks = List.copyOf(remarks);
     }
+
+public ClassInfo withMarks(Map<String, Set<SubmissionMark>> others) {
+return new ClassInfo(order, assigned, names, remarks, assignments, others, warnings);
+}
 
     String name(String learner) {
         return names.getOrDefault(learner, learner);

@@ -1,5 +1,9 @@
 package quorumbook.repl.grading.report;
 
+import quorumbook.repl.grading.result.Outcome;
+import java.nio.charset.StandardCharsets;
+import java.util.TreeMap;
+import java.net.URLEncoder;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -24,10 +28,18 @@ import quorumbook.repl.grading.rubric.Scored;
  * What a teacher sees first: how the class stands, whom to look at, and which mistakes were made.
  *
  * @param translatable for a stored text, the same one with its template
+ * @param served empty for the static report
  */
-public record ClassPage(Gradebook book, Optional<KnownMistakes> known, Map<String, String> translatable) {
+public record ClassPage(Gradebook book, Optional<KnownMistakes> known, Map<String, String> translatable, Optional<ServedReport> served) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+ClassPage(Gradebook book, Optional<KnownMistakes> known, Map<String, String> translatable) {
+this(book, known, translatable, Optional.empty());
+}
+
+/** Submissions to one exercise with the same mistake, or else with the same verdict. */
+public record Group(Exercise exercise, String title, List<Scored> members) {}
 
     /** Why points of a learner are open. An archive that cannot be opened is one case, not one for each exercise. */
     public record OpenCase(String learner, String reason, List<Exercise> exercises) {}
@@ -48,13 +60,34 @@ public record ClassPage(Gradebook book, Optional<KnownMistakes> known, Map<Strin
         return List.copyOf(cases.values());
     }
 
-    /** The submissions whose points a person should confirm, apart from the open cases. Setting the points takes one off the list. */
-    public List<Scored> toRead() {
-        return all().filter(each -> !each.is(Adjustment.Flag.OVERRIDDEN)
-                        && !each.isForAPerson()
-                        && !reasonsToRead(each).isEmpty())
-                .toList();
-    }
+/** Every result is in one of these. */
+List<Group> groups() {
+List<Group> groups = new ArrayList<>();
+for (Exercise exercise : book.exercises()) {
+Map<Standing, List<Scored>> others = scored(book.of(exercise), exercise).filter(each -> each.result().verdict() != Outcome.FAIL)
+.collect(Collectors.groupingBy(each -> Standing.of(each.result().verdict()), TreeMap::new, Collectors.toList()));
+others.forEach((standing, members) -> groups.add(new Group(exercise, standing.meaning(), members)));
+for (WrongAnswers.Group mistake : wrongAnswers(exercise)) {
+groups.add(new Group(exercise, Texts.of("Does not hold: {0}", mistake.quotedClaims()), scored(mistake.results().stream(), exercise).toList()));
+}
+}
+return groups;
+}
+
+private Stream<Scored> scored(Stream<AttemptResult> results, Exercise exercise) {
+return results.flatMap(result -> book.scored(result.learner(), exercise).stream());
+}
+
+/** The submissions whose points a person should confirm, apart from the open cases. */
+public List<Group> toRead() {
+return groups().stream().map(group -> new Group(group.exercise(), group.title(), group.members().stream().filter(each -> isToRead(each) && !each.isForAPerson()).toList()))
+.filter(group -> !group.members().isEmpty()).toList();
+}
+
+/** Setting the points takes a submission off the list. */
+boolean isToRead(Scored scored) {
+return scored.isForAPerson() || (!scored.is(Adjustment.Flag.OVERRIDDEN) && !reasonsToRead(scored).isEmpty());
+}
 
     public List<SubmissionMark> reasonsToRead(Scored scored) {
         return book.marks(scored.result()).stream()
@@ -107,6 +140,19 @@ public record ClassPage(Gradebook book, Optional<KnownMistakes> known, Map<Strin
     public String link(String learner) {
         return ReportPages.LEARNERS + "/" + book.file(learner);
     }
+
+/** To the screen for marking, or in the static report to the learner's page. */
+public String link(String learner, Exercise exercise) {
+return served.isEmpty() ? link(learner) + "#" + exercise.anchor() : "mark?exercise=" + exercise.id() + "&learner=" + URLEncoder.encode(learner, StandardCharsets.UTF_8);
+}
+
+public String link(Scored scored) {
+return link(scored.result().learner(), exercise(scored));
+}
+
+static Exercise exercise(Scored scored) {
+return new Exercise(scored.result().exercise(), scored.result().title());
+}
 
     public String tooltip(AttemptResult result) {
         String failed = WrongAnswers.failed(result).map(CheckResult::id).collect(Collectors.joining(", "));

@@ -92,6 +92,10 @@ public final class Gradebook {
         return info.assignments();
     }
 
+public List<String> warnings() {
+return info.warnings();
+}
+
     public List<String> remarks() {
         return info.remarks();
     }

@@ -17,4 +17,9 @@ public interface Layout<C> {
 
     /** Whether these cells are certainly data, and so neither a title nor a line of a comment. */
     boolean isData(Map<C, String> cells);
+
+    /** Gets a row with more cells than the header, which is refused unless this joins them. */
+    default Row joinExtraCells(Row row, Map<C, Integer> columns, int width, String separator) {
+        return row;
+    }
 }

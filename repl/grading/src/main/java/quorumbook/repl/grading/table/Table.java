@@ -1,5 +1,6 @@
 package quorumbook.repl.grading.table;
 
+import quorumbook.lessons.text.LimitedInput;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -24,7 +25,12 @@ public record Table<C>(Path file, String separator, List<String> header, Map<C, 
      */
     public static <C> Table<C> read(Path file, int maxBytes, Layout<C> layout, Consumer<String> remarks)
             throws IOException {
-        return new TableReader<>(file, layout, remarks).read(maxBytes);
+        return of(file, LimitedInput.read(file, maxBytes), maxBytes, layout, remarks);
+}
+
+/** The same for content that was read from the file, or is to be written there. */
+public static <C> Table<C> of(Path file, byte[] bytes, int maxBytes, Layout<C> layout, Consumer<String> remarks) throws IOException {
+return new TableReader<>(file, layout, remarks).read(bytes, maxBytes);
     }
 
     /** The row's cells in the understood columns. */

@@ -36,8 +36,8 @@ record TableReader<C>(Path file, Layout<C> layout, Consumer<String> remarks) {
     }
 
     /** The header is the row, and the separator or sheet the one, with which most columns are understood. */
-    Table<C> read(int maxBytes) throws IOException {
-        List<Sheet> sheets = sheets(maxBytes);
+    Table<C> read(byte[] bytes, int maxBytes) throws IOException {
+        List<Sheet> sheets = sheets(bytes, maxBytes);
         Optional<Header<C>> header = sheets.stream()
                 .flatMap(this::headers)
                 .max(Comparator.comparingInt(each -> each.columns().size()));
@@ -64,8 +64,7 @@ record TableReader<C>(Path file, Layout<C> layout, Consumer<String> remarks) {
         return table;
     }
 
-    private List<Sheet> sheets(int maxBytes) throws IOException {
-        byte[] bytes = LimitedInput.read(file, maxBytes);
+    private List<Sheet> sheets(byte[] bytes, int maxBytes) throws IOException {
         if (WORKBOOKS.contains(HexFormat.of().formatHex(bytes, 0, Math.min(4, bytes.length)))) {
             return XlsxSheets.of(bytes, maxBytes);
         }
@@ -122,7 +121,8 @@ record TableReader<C>(Path file, Layout<C> layout, Consumer<String> remarks) {
                         "%s:%d: this is a second header, with other columns than line %d. Put all rows under one header."
                                 .formatted(file, row.line(), header.row().line()));
             }
-            rows.add(row);
+            int width = header.row().cells().size();
+rows.add(row.hasTextFrom(width) ? layout.joinExtraCells(row, header.columns(), width, sheet.separator()) : row);
         }
         return new Table<>(file, sheet.separator(), header.row().cells(), header.columns(), List.copyOf(rows));
     }

@@ -33,7 +33,7 @@ record OverridesFolder(Path folder, Consumer<String> remarks) {
             List<Line> own = new OverridesFile(file, people, known, rubric, remarks).read();
             int before = lines.size();
             own.forEach(
-                    line -> lines.merge(List.of(line.person().key(), line.exercise()), line, OverridesFolder::same));
+                    line -> lines.merge(line.key(), line, OverridesFolder::same));
             if (!file.endsWith(Overrides.FILE)) {
                 remarks.accept("%s: %d of its %d lines count. The class report names the line of each override."
                         .formatted(file, lines.size() - before, own.size()));
@@ -43,7 +43,7 @@ record OverridesFolder(Path folder, Consumer<String> remarks) {
     }
 
     private static Line same(Line earlier, Line later) {
-        if (!later.agreesWith(earlier)) {
+        if (!later.mark().equals(earlier.mark())) {
             throw new IllegalArgumentException("%s: %s decides %s of %s differently. Keep one of the two lines."
                     .formatted(
                             later.where(),
@@ -55,7 +55,7 @@ record OverridesFolder(Path folder, Consumer<String> remarks) {
     }
 
     /** The teacher's own file comes first. */
-    private List<Path> files() {
+    List<Path> files() {
         List<Path> files = new ArrayList<>();
         for (Path entry : entries()) {
             String name = String.valueOf(entry.getFileName()).toLowerCase(Locale.ROOT);

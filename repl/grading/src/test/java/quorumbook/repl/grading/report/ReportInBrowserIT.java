@@ -160,7 +160,7 @@ class ReportInBrowserIT {
         assertThat(named(nodes, "heading"))
                 .startsWith(
                         "Class report",
-                        "For a person to look at",
+                        "Submissions to read",
                         "Learners and exercises",
                         "Which wrong answers were given");
         assertThat(named(nodes, "region")).contains("Learners and exercises");

@@ -96,7 +96,7 @@ class ReportPagesTest {
                 new Handmade("d", TREE).pass("one").missing(2).done());
 
         assertThat(text(files.get(0)))
-                .contains("For a person to look at", "Points are open in 2 cases")
+                .contains("Submissions to read", "Points are open in 2 cases")
                 .contains("the server was gone", "1 of 3 checks said something");
         assertThat(text(files.get(1))).contains("It is for a person to look at; nothing is charged.");
     }

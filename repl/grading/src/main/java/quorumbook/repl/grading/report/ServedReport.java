@@ -1,0 +1,16 @@
+package quorumbook.repl.grading.report;
+
+import java.util.List;
+import java.util.Optional;
+import quorumbook.repl.grading.term.Overrides;
+import quorumbook.repl.grading.rubric.Scored;
+/**
+ * The present state of a class that is marked in the browser.
+ *
+ * @param problem why the files in the grades folder lack the present marks
+ * @param overwritten the names of those whose marks another program has reverted; empty if there are none
+ * @param changes how many can be taken back
+ * @param downloads the names of formats
+ * @param notes what to know before a gradebook is imported
+ */
+public record ServedReport(List<Scored> results, ClassInfo info, Overrides overrides, Optional<String> problem, String overwritten, int changes, List<String> downloads, List<String> notes) {}

@@ -1,0 +1,114 @@
+/** @param {string} selector */
+const find = selector => /** @type {HTMLInputElement} */ (document.querySelector(selector));
+const statusLine = find("#status");
+const form = find("form");
+const draftKey = form?.dataset.group ?? "";
+let isSending = false;
+
+/** @param {string} key */
+const remembered = key => JSON.parse(sessionStorage.getItem(key) ?? "null");
+
+/** @param {string} id @param {(button: HTMLInputElement) => void} action */
+function onClick(id, action) {
+  const button = find(`#${id}`);
+  button?.addEventListener("click", event => {
+    event.preventDefault();
+    action(button);
+  });
+}
+
+/**
+ * The server answers once the change is on the disk. After a refusal, the page keeps what was typed.
+ * @param {string} path @param {string} body
+ */
+async function send(path, body, next = location.pathname + location.search) {
+  if (isSending) return;
+  isSending = true;
+  try {
+    const response = await fetch(path, { method: "POST", body });
+    const message = await response.text();
+    if (response.ok) {
+      if (path === "marks") sessionStorage.removeItem(draftKey);
+      sessionStorage.setItem("status", message);
+      location.assign(next);
+      return;
+    }
+    statusLine.textContent = `${statusLine.dataset.textRefused} ${message}`;
+  } catch {
+    statusLine.textContent = statusLine.dataset.textOffline ?? "";
+  }
+  statusLine.className = "problem";
+  isSending = false;
+}
+
+function setUpForm() {
+  const [points, comment, all, groupButton] = ["[name=points]", "[name=comment]", "#all", "#save-group"].map(find);
+  const boxes = [...find(".members").querySelectorAll("input")];
+  const own = find("[aria-current] input");
+  const selected = () => boxes.filter(box => box.checked);
+  const version = (/** @type {HTMLElement} */ box) => box.dataset.version ?? "";
+  // A choice holds while the teacher pages through the group, until that member's mark changes.
+  const choiceKey = (/** @type {HTMLInputElement} */ box) => JSON.stringify([form.dataset.exercise, box.value, version(box)]);
+
+  /** @param {HTMLInputElement[]} members @param {string} [next] */
+  function save(members, next, mark = { points: points.value, comment: comment.value }) {
+    const learners = Object.fromEntries(members.map(box => [box.value, version(box)]));
+    send("marks", JSON.stringify({ exercise: form.dataset.exercise, learners, mark }), next);
+  }
+
+  function showSelection() {
+    const late = selected().filter(box => box.dataset.late === "true");
+    find("#late").hidden = late.length === 0 || points.value.trim() === "";
+    find("#late span").textContent = late.map(box => box.ariaLabel).join(", ");
+    find("#save-group span").textContent = String(selected().length);
+    groupButton.disabled = selected().length === 0;
+    all.checked = selected().length === boxes.length;
+  }
+
+  comment.value = form.dataset.comment ?? "";
+  const draft = remembered(draftKey);
+  if (draft && (draft.learner === own.value || version(own) === "")) {
+    points.value = draft.points;
+    comment.value = draft.comment;
+  }
+  for (const box of boxes) box.checked = remembered(choiceKey(box)) ?? box.checked;
+
+  form.addEventListener("input", event => {
+    const target = /** @type {HTMLInputElement} */ (event.target);
+    if (target.type === "checkbox") {
+      for (const box of target === all ? boxes : [target]) {
+        box.checked = target.checked;
+        sessionStorage.setItem(choiceKey(box), String(box.checked));
+      }
+    } else {
+      sessionStorage.setItem(draftKey, JSON.stringify({ learner: own.value, points: points.value, comment: comment.value }));
+    }
+    showSelection();
+  });
+  onClick("save", button => save([own], button.value));
+  onClick("remove", () => save([own], undefined, { points: "", comment: "" }));
+  onClick("save-group", button => {
+    const leftOut = boxes.find(box => !box.checked && box.dataset.unread === "true");
+    save(selected(), leftOut?.nextElementSibling?.getAttribute("href") ?? button.value);
+  });
+  document.addEventListener("keydown", event => {
+    const isSave = event.key === "Enter" && !event.isComposing && (event.target === points || event.target === comment);
+    const id = isSave ? "save" : event.altKey && { ArrowUp: "previous", ArrowDown: "next" }[event.key];
+    if (id) {
+      event.preventDefault();
+      if (!event.repeat) find(`#${id}`).click();
+    }
+  });
+  showSelection();
+  own.scrollIntoView({ block: "nearest" });
+  points.focus();
+  points.select();
+}
+
+statusLine.textContent = sessionStorage.getItem("status");
+sessionStorage.removeItem("status");
+onClick("undo", button => send("undo", button.value));
+onClick("restore", () => send("restore", ""));
+// The Back button must not show old marks.
+addEventListener("pageshow", event => event.persisted && location.reload());
+if (form) setUpForm();
