@@ -20,7 +20,7 @@
             @for(var note : page.served().get().notes())
                 @if(!page.book().warnings().contains(note))<p class="about">${note}</p>@endif
             @endfor
-            <p>${Texts.of("To mark any submission, click its cell in the table. A learner's name opens their feedback.")}</p>
+            <p>${Texts.of("To mark any submission, click its cell in the table. A learner's name opens their feedback.")} <a href="#mistakes">${Texts.of("All groups of mistakes")}</a></p>
         @endif
     </header>
     <main>

@@ -46,8 +46,8 @@ public record ClassScores(
         Rubric rubric = request.rubric();
         List<String> named = NamedExercises.in(request.out());
         List<String> notes = new ArrayList<>();
-List<AttemptResult> results = counted(stored, request, notes);
-ClassGrades grades = grades(results, group, store);
+        List<AttemptResult> results = counted(stored, request, notes);
+        ClassGrades grades = grades(results, group, store);
         GradebookFormat.Exercises exercises = exercises(results, named, group);
         List<String> changed = changedSinceOverride(grades);
         List<String> findings = new ArrayList<>(changed);
@@ -69,16 +69,21 @@ ClassGrades grades = grades(results, group, store);
         return new ClassScores(grades.map(review::withNotes), exercises, notes, findings, review.marks(), wantsAPerson);
     }
 
-/** Only the points, which is quick because no receipt is read. */
-static ClassGrades grades(List<AttemptResult> counted, GradeClass group, Store store) {
-Rubric rubric = group.request().rubric();
-Scoring scoring = new Scoring(rubric, group.request().term(), latest -> group.handIns().best(latest, rubric, store), group.overrides());
-return ClassGrades.of(counted, group.people(), scoring);
-}
+    /** Only the points, which is quick because no receipt is read. */
+    static ClassGrades grades(List<AttemptResult> counted, GradeClass group, Store store) {
+        Rubric rubric = group.request().rubric();
+        Scoring scoring = new Scoring(
+                rubric,
+                group.request().term(),
+                latest -> group.handIns().best(latest, rubric, store),
+                group.overrides());
+        return ClassGrades.of(counted, group.people(), scoring);
+    }
 
-static List<AttemptResult> counted(List<AttemptResult> stored, GradeRequest request, List<String> notes) throws IOException {
-return request.term().equals(Term.NONE) ? stored : namedOnly(stored, NamedExercises.in(request.out()), notes);
-}
+    static List<AttemptResult> counted(List<AttemptResult> stored, GradeRequest request, List<String> notes)
+            throws IOException {
+        return request.term().equals(Term.NONE) ? stored : namedOnly(stored, NamedExercises.in(request.out()), notes);
+    }
 
     /** With a term, what a run without it has graded besides the assignments changes no total. */
     private static List<AttemptResult> namedOnly(List<AttemptResult> stored, List<String> named, List<String> notes) {

@@ -1,78 +1,95 @@
 package quorumbook.repl.batch;
 
-import java.util.ArrayList;
-import quorumbook.labs.io.AtomicFiles;
-import java.util.function.Consumer;
+import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import quorumbook.labs.io.AtomicFiles;
+import quorumbook.labs.kit.Message;
 import quorumbook.repl.grading.format.Format;
 import quorumbook.repl.grading.format.Formats;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
-import java.io.IOException;
 import quorumbook.repl.grading.intake.Identity;
-import java.util.List;
-import quorumbook.labs.kit.Message;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.util.stream.Stream;
+
 /** The formats of {@code --format}. Those that the grades folder already has are renewed, so that none keeps old points. */
 public record Exports(GradeRequest request, ClassScores scores, StoredAttempts attempts) {
-/** Marks a file for Canvas that would lose its headings and scale if it were renewed without the roster. */
-private static final String NEEDS_ROSTER = ".needs-roster";
+    /** Marks a file for Canvas that would lose its headings and scale if it were renewed without the roster. */
+    private static final String NEEDS_ROSTER = ".needs-roster";
 
-public static List<String> names() {
-List<String> names = new ArrayList<>(Formats.names());
-GradebookFormat.all().forEach(format -> names.add(format.name()));
-names.add(JplagFolders.NAME);
-return names;
-}
+    public static List<String> names() {
+        List<String> names = new ArrayList<>(Formats.names());
+        GradebookFormat.all().forEach(format -> names.add(format.name()));
+        names.add(JplagFolders.NAME);
+        return names;
+    }
 
-List<String> toWrite() {
-return Stream.concat(request.formats().names().stream(), existing().filter(this::canWrite)).distinct().toList();
-}
+    List<String> toWrite() {
+        return Stream.concat(request.formats().names().stream(), existing().filter(this::canWrite))
+                .distinct()
+                .toList();
+    }
 
-/** A warning for each file that cannot be renewed. */
-List<String> outdated() {
-return existing().filter(name -> !canWrite(name))
-.flatMap(name -> Stream.of("gradebook.csv", "worksheet.csv").map(request.out().resolve(name)::resolve))
-.filter(Files::exists)
-.map(file -> Message.of("{0} is outdated, so do not import it. To renew it, grade again with the --roster that it was written with.", file))
-.toList();
-}
+    /** A warning for each file that cannot be renewed. */
+    List<String> outdated() {
+        return existing()
+                .filter(name -> !canWrite(name))
+                .flatMap(name -> Stream.of("gradebook.csv", "worksheet.csv")
+                        .map(request.out().resolve(name)::resolve))
+                .filter(Files::exists)
+                .map(file -> Message.of(
+                        "{0} is outdated, so do not import it. To renew it, grade again with the --roster that it was written with.",
+                        file))
+                .toList();
+    }
 
-private Stream<String> existing() {
-return names().stream().filter(name -> Leftovers.wasWritten(request.out().resolve(name)));
-}
+    private Stream<String> existing() {
+        return names().stream()
+                .filter(name -> Leftovers.wasWritten(request.out().resolve(name)));
+    }
 
-boolean canWrite(String name) {
-List<Identity> learners = scores.grades().entries().stream().map(entry -> entry.person().identity()).toList();
-boolean lacksIds = gradebook(name).flatMap(format -> format.refusal(request.roster(), learners)).isPresent();
-boolean lacksRoster = request.roster().isEmpty() && Files.exists(request.out().resolve(name).resolve(NEEDS_ROSTER));
-return request.formats().names().contains(name) || !(lacksIds || lacksRoster);
-}
+    boolean canWrite(String name) {
+        List<Identity> learners = scores.grades().entries().stream()
+                .map(entry -> entry.person().identity())
+                .toList();
+        boolean lacksIds = gradebook(name)
+                .flatMap(format -> format.refusal(request.roster(), learners))
+                .isPresent();
+        boolean lacksRoster = request.roster().isEmpty()
+                && Files.exists(request.out().resolve(name).resolve(NEEDS_ROSTER));
+        return request.formats().names().contains(name) || !(lacksIds || lacksRoster);
+    }
 
-/** Returns the file, or the folder if there are several. */
-Path write(String name, Consumer<String> notes) throws IOException {
-if (name.equals(JplagFolders.NAME)) {
-return JplagFolders.write(request.out(), scores.grades(), attempts);
-}
-Path folder = request.out().resolve(name);
-Optional<Format> format = Formats.named(name);
-if (format.isPresent()) {
-List<Path> files = format.get().write(folder, scores.grades().results(), scores.exercises().totals());
-Leftovers.remove(folder, files);
-return files.size() == 1 ? files.get(0) : folder;
-}
-GradebookFormat.Written written = gradebook(name).orElseThrow().write(folder, scores.grades(), scores.exercises());
-List<Path> files = new ArrayList<>(List.of(written.file()));
-if (name.equals("canvas") && request.roster().isPresent()) {
-files.add(AtomicFiles.write(folder.resolve(NEEDS_ROSTER), ""));
-}
-Leftovers.remove(folder, files);
-written.notes().forEach(note -> notes.accept(name + ": " + note));
-return written.file();
-}
+    /** Returns the file, or the folder if there are several. */
+    Path write(String name, Consumer<String> notes) throws IOException {
+        if (name.equals(JplagFolders.NAME)) {
+            return JplagFolders.write(request.out(), scores.grades(), attempts);
+        }
+        Path folder = request.out().resolve(name);
+        Optional<Format> format = Formats.named(name);
+        if (format.isPresent()) {
+            List<Path> files = format.get()
+                    .write(folder, scores.grades().results(), scores.exercises().totals());
+            Leftovers.remove(folder, files);
+            return files.size() == 1 ? files.get(0) : folder;
+        }
+        GradebookFormat.Written written =
+                gradebook(name).orElseThrow().write(folder, scores.grades(), scores.exercises());
+        List<Path> files = new ArrayList<>(List.of(written.file()));
+        if (name.equals("canvas") && request.roster().isPresent()) {
+            files.add(AtomicFiles.write(folder.resolve(NEEDS_ROSTER), ""));
+        }
+        Leftovers.remove(folder, files);
+        written.notes().forEach(note -> notes.accept(name + ": " + note));
+        return written.file();
+    }
 
-private static Optional<GradebookFormat> gradebook(String name) {
-return GradebookFormat.all().stream().filter(format -> format.name().equals(name)).findFirst();
-}
+    private static Optional<GradebookFormat> gradebook(String name) {
+        return GradebookFormat.all().stream()
+                .filter(format -> format.name().equals(name))
+                .findFirst();
+    }
 }

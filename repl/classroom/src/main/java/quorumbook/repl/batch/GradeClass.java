@@ -40,9 +40,9 @@ record GradeClass(GradeRequest request, People people, HandIns handIns, Override
         return new GradeClass(request, people, HandIns.in(request.out(), deadlines), overrides, remarks);
     }
 
-GradeClass with(Overrides others) {
-return new GradeClass(request, people, handIns, others, fileRemarks);
-}
+    GradeClass with(Overrides others) {
+        return new GradeClass(request, people, handIns, others, fileRemarks);
+    }
 
     /** If {@code --term} was forgotten, nobody gets a 0 for each exercise of the course that was never assigned. */
     private List<LessonId> toGrade(List<Intake> intakes) throws IOException {

@@ -12,7 +12,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.file.Places;
-import quorumbook.repl.grading.format.Format;
 import quorumbook.repl.grading.format.VerdictTable;
 import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
@@ -34,11 +33,11 @@ public record GradeOutputs(GradeRequest request, StoredAttempts attempts) {
      */
     public record Written(List<Path> files, List<String> notes) {}
 
-Exports exports(ClassScores scores) {
-return new Exports(request, scores, attempts);
-}
+    Exports exports(ClassScores scores) {
+        return new Exports(request, scores, attempts);
+    }
 
-ClassInfo info(ClassScores scores, List<String> remarks) {
+    ClassInfo info(ClassScores scores, List<String> remarks) {
         GradebookFormat.Exercises exercises = scores.exercises();
         return new ClassInfo(
                 exercises.assigned(),
@@ -46,11 +45,12 @@ ClassInfo info(ClassScores scores, List<String> remarks) {
                 scores.grades().names(),
                 Stream.concat(scores.findings().stream(), remarks.stream()).toList(),
                 exercises.assignments(),
-                scores.marks(), exports(scores).outdated());
-}
+                scores.marks(),
+                exports(scores).outdated());
+    }
 
-Written write(ClassScores scores, List<String> remarks, GradeListener.Step step) throws IOException {
-ClassInfo info = info(scores, remarks);
+    Written write(ClassScores scores, List<String> remarks, GradeListener.Step step) throws IOException {
+        ClassInfo info = info(scores, remarks);
         List<String> notes = new ArrayList<>(scores.notes());
         List<Path> files = files(scores, info, notes, step);
         long open = scores.grades().open();
@@ -67,7 +67,7 @@ ClassInfo info = info(scores, remarks);
             notes.add("Points are open in %d of the results; %s says why. You can set them in %s."
                     .formatted(open, files.get(0), request.out().resolve(Overrides.FILE)));
         }
-notes.addAll(info.warnings());
+        notes.addAll(info.warnings());
         return new Written(files, notes);
     }
 
@@ -90,11 +90,11 @@ notes.addAll(info.warnings());
                     .ifPresent(files::add);
         }
         files.add(VerdictTable.write(out, scored.stream().map(Scored::result).toList()));
-Exports exports = exports(scores);
-for (String format : exports.toWrite()) {
-step.next(Message.of("writing the format {0}", format));
-files.add(exports.write(format, notes::add));
-}
+        Exports exports = exports(scores);
+        for (String format : exports.toWrite()) {
+            step.next(Message.of("writing the format {0}", format));
+            files.add(exports.write(format, notes::add));
+        }
         return files;
     }
 
@@ -116,11 +116,14 @@ files.add(exports.write(format, notes::add));
         return pages.get(0);
     }
 
-Optional<KnownMistakes> known() {
-Path answers = Places.ofThisUser().home().resolve("answers");
-Optional<KnownMistakes> own = request.book().course().flatMap(course -> known(course.root().resolve("answers")));
-return known(answers).map(builtIn -> own.map(builtIn::and).orElse(builtIn)).or(() -> own);
-}
+    Optional<KnownMistakes> known() {
+        Path answers = Places.ofThisUser().home().resolve("answers");
+        Optional<KnownMistakes> own =
+                request.book().course().flatMap(course -> known(course.root().resolve("answers")));
+        return known(answers)
+                .map(builtIn -> own.map(builtIn::and).orElse(builtIn))
+                .or(() -> own);
+    }
 
     /** The names of wrong answers, where answers are installed beside the program. */
     static Optional<KnownMistakes> known(Path answers) {

@@ -1,7 +1,7 @@
 package quorumbook.repl.batch;
 
-import java.util.ArrayList;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import quorumbook.repl.course.Book;
@@ -30,16 +30,16 @@ public record GradeRequest(
         Optional<Long> seed) {
 
     public record Formats(List<Format> results, List<GradebookFormat> gradebooks, boolean jplag) {
-List<String> names() {
-List<String> names = new ArrayList<>();
-results.forEach(format -> names.add(format.name()));
-gradebooks.forEach(format -> names.add(format.name()));
-if (jplag) {
-names.add(JplagFolders.NAME);
-}
-return names;
-}
-}
+        List<String> names() {
+            List<String> names = new ArrayList<>();
+            results.forEach(format -> names.add(format.name()));
+            gradebooks.forEach(format -> names.add(format.name()));
+            if (jplag) {
+                names.add(JplagFolders.NAME);
+            }
+            return names;
+        }
+    }
 
     /** A mistake in the request or in a file that it names. The message says what to do. */
     public static final class InvalidException extends IllegalArgumentException {

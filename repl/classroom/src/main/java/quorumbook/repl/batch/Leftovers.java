@@ -19,9 +19,9 @@ final class Leftovers {
 
     private Leftovers() {}
 
-static boolean wasWritten(Path folder) {
-return Files.exists(folder.resolve(LIST));
-}
+    static boolean wasWritten(Path folder) {
+        return Files.exists(folder.resolve(LIST));
+    }
 
     /** Takes them away, and lists what was written now for the next run. */
     static void remove(Path folder, List<Path> written) throws IOException {

@@ -1,156 +1,197 @@
 package quorumbook.repl.batch;
 
-import quorumbook.repl.net.http.Assets;
-import io.javalin.http.Context;
-import java.util.concurrent.Executors;
-import java.nio.file.Files;
-import io.javalin.http.HttpStatus;
-import java.io.IOException;
 import io.javalin.config.JavalinConfig;
-import tools.jackson.databind.json.JsonMapper;
+import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
+import io.javalin.http.NotFoundResponse;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import quorumbook.repl.grading.term.Mark;
-import quorumbook.repl.grading.report.MarkingPages;
-import quorumbook.labs.kit.Message;
-import io.javalin.http.NotFoundResponse;
 import java.util.Optional;
-import quorumbook.repl.grading.term.Overrides;
-import quorumbook.repl.net.http.PageGuard;
-import java.nio.file.Path;
-import quorumbook.repl.grading.report.ReportPages;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import quorumbook.repl.net.http.Secrets;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.grading.report.MarkingPages;
+import quorumbook.repl.grading.report.ReportPages;
 import quorumbook.repl.grading.report.ServedReport;
 import quorumbook.repl.grading.store.Store;
-import java.util.stream.Stream;
-import java.util.concurrent.TimeUnit;
-import quorumbook.repl.page.timeline.Timeline;
-import quorumbook.repl.i18n.Translator;
-import java.net.URI;
-import quorumbook.repl.net.http.WebServer;
+import quorumbook.repl.grading.term.Mark;
+import quorumbook.repl.grading.term.Overrides;
 import quorumbook.repl.grading.term.OverridesEditor.Change;
+import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.net.http.Assets;
+import quorumbook.repl.net.http.PageGuard;
+import quorumbook.repl.net.http.Secrets;
+import quorumbook.repl.net.http.WebServer;
+import quorumbook.repl.page.timeline.Timeline;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Serves the class's report on loopback, with a screen on which the teacher marks a submission or a group. */
 public final class MarkingServer implements AutoCloseable {
-private static final String HTML = "text/html; charset=utf-8";
-private static final String TEXT = "text/plain; charset=utf-8";
+    private static final String HTML = "text/html; charset=utf-8";
+    private static final String TEXT = "text/plain; charset=utf-8";
 
-private final PageGuard guard = new PageGuard(Secrets.create());
-private final ScheduledExecutorService renewer = Executors.newSingleThreadScheduledExecutor();
-private final Path out;
-private final Marking marking;
-private final MarkingOutputs files;
-private final MarkingPages pages;
-private final WebServer server;
+    private final PageGuard guard = new PageGuard(Secrets.create());
+    private final ScheduledExecutorService renewer = Executors.newSingleThreadScheduledExecutor();
+    private final Path out;
+    private final Marking marking;
+    private final MarkingOutputs files;
+    private final MarkingPages pages;
+    private final WebServer server;
 
-/** @param learners for each, the version of the mark that the page has shown */
-record Form(String exercise, Map<String, String> learners, Mark mark) {}
+    /** @param learners for each, the version of the mark that the page has shown */
+    record Form(String exercise, Map<String, String> learners, Mark mark) {}
 
-@SuppressWarnings("FutureReturnValueIgnored") // The task reports its own failures.
-public MarkingServer(GradeRun run, GradeRun.Finished finished, Store store) throws IOException {
-StoredAttempts attempts = new StoredAttempts(store, run.request().book()).withRefusalsOf(run.intakes());
-GradeOutputs outputs = new GradeOutputs(run.request(), attempts);
-out = run.request().out();
-marking = new Marking(run, store);
-files = new MarkingOutputs(marking, outputs, run.intakes(), finished);
-ClassScores unmarked = files.score(marking.lastValid().group().with(Overrides.none()));
-pages = new MarkingPages(unmarked.grades().results(), files.info().withMarks(unmarked.marks()), attempts::stored, outputs.known());
-server = WebServer.start(this::install);
-renewer.scheduleWithFixedDelay(files::renew, 2, 2, TimeUnit.SECONDS);
-}
+    @SuppressWarnings("FutureReturnValueIgnored") // The task reports its own failures.
+    public MarkingServer(GradeRun run, GradeRun.Finished finished, Store store) throws IOException {
+        StoredAttempts attempts = new StoredAttempts(store, run.request().book()).withRefusalsOf(run.intakes());
+        GradeOutputs outputs = new GradeOutputs(run.request(), attempts);
+        out = run.request().out();
+        marking = new Marking(run, store);
+        files = new MarkingOutputs(marking, outputs, run.intakes(), finished);
+        ClassScores unmarked = files.score(marking.lastValid().group().with(Overrides.none()));
+        pages = new MarkingPages(
+                unmarked.grades().results(),
+                files.info().withMarks(unmarked.marks()),
+                attempts::stored,
+                outputs.known());
+        server = WebServer.start(this::install);
+        renewer.scheduleWithFixedDelay(files::renew, 2, 2, TimeUnit.SECONDS);
+    }
 
-public URI address() {
-return guard.address(server);
-}
+    public URI address() {
+        return guard.address(server);
+    }
 
-private void install(JavalinConfig config) {
-guard.install(config);
-Assets.serve(config, guard, Timeline.class, "picture.css");
-Assets.serve(config, guard, MarkingPages.class, "report.css", "marking.css", "marking.js");
-for (String path : List.of("", ReportPages.INDEX)) {
-config.routes.get(guard.path(path), request -> request.contentType(HTML).result(pages.index(report())));
-}
-config.routes.get(guard.path("mark"), request -> request.contentType(HTML).result(pages.submission(report(), String.valueOf(request.queryParam("learner")), String.valueOf(request.queryParam("exercise"))).orElseThrow(NotFoundResponse::new)));
-config.routes.get(guard.path(ReportPages.LEARNERS + "/<file>"), this::feedback);
-config.routes.get(guard.path("download/{format}"), this::download);
-config.routes.post(guard.path("marks"), request -> save(request, changes(request.body())));
-config.routes.post(guard.path("restore"), request -> save(request, marking.overwritten()));
-config.routes.post(guard.path("undo"), request -> say(request, Message.of("Marks taken back: {0}.", marking.undo(Integer.parseInt(request.body())))));
-config.routes.exception(IllegalArgumentException.class, (wrong, request) -> say(request.status(HttpStatus.CONFLICT), String.valueOf(wrong.getMessage())));
-config.routes.exception(IOException.class, (failure, request) -> say(request.status(HttpStatus.SERVICE_UNAVAILABLE), Message.of("{0} Free some disk space, or close the program that has the file open, and try again.", String.valueOf(failure.getMessage()))));
-}
+    private void install(JavalinConfig config) {
+        guard.install(config);
+        Assets.serve(config, guard, Timeline.class, "picture.css");
+        Assets.serve(config, guard, MarkingPages.class, "report.css", "marking.css", "marking.js");
+        for (String path : List.of("", ReportPages.INDEX)) {
+            config.routes.get(
+                    guard.path(path), request -> request.contentType(HTML).result(pages.index(report())));
+        }
+        config.routes.get(
+                guard.path("mark"),
+                request -> request.contentType(HTML)
+                        .result(pages.submission(
+                                        report(),
+                                        String.valueOf(request.queryParam("learner")),
+                                        String.valueOf(request.queryParam("exercise")))
+                                .orElseThrow(NotFoundResponse::new)));
+        config.routes.get(guard.path(ReportPages.LEARNERS + "/<file>"), this::feedback);
+        config.routes.get(guard.path("download/{format}"), this::download);
+        config.routes.post(guard.path("marks"), request -> save(request, changes(request.body())));
+        config.routes.post(guard.path("restore"), request -> save(request, marking.overwritten()));
+        config.routes.post(
+                guard.path("undo"),
+                request -> say(
+                        request, Message.of("Marks taken back: {0}.", marking.undo(Integer.parseInt(request.body())))));
+        config.routes.exception(
+                IllegalArgumentException.class,
+                (wrong, request) -> say(request.status(HttpStatus.CONFLICT), String.valueOf(wrong.getMessage())));
+        config.routes.exception(
+                IOException.class,
+                (failure, request) -> say(
+                        request.status(HttpStatus.SERVICE_UNAVAILABLE),
+                        Message.of(
+                                "{0} Free some disk space, or close the program that has the file open, and try again.",
+                                String.valueOf(failure.getMessage()))));
+    }
 
-private ServedReport report() {
-Optional<String> problem = files.failure();
-try {
-marking.current();
-} catch (IOException | IllegalArgumentException e) {
-problem = Optional.of(files.outdatedBy(e));
-}
-Marking.State state = marking.lastValid();
-Map<String, String> names = state.grades().names();
-List<String> overwritten = marking.overwritten().stream().map(each -> names.get(each.learner()) + " (" + each.exercise() + ")").sorted().toList();
-return new ServedReport(state.grades().results(), files.info(), state.group().overrides(), problem, Remarks.some(overwritten), marking.changes(), files.downloads(), files.notes());
-}
+    private ServedReport report() {
+        Optional<String> problem = files.failure();
+        try {
+            marking.current();
+        } catch (IOException | IllegalArgumentException e) {
+            problem = Optional.of(files.outdatedBy(e));
+        }
+        Marking.State state = marking.lastValid();
+        Map<String, String> names = state.grades().names();
+        List<String> overwritten = marking.overwritten().stream()
+                .map(each -> names.get(each.learner()) + " (" + each.exercise() + ")")
+                .sorted()
+                .toList();
+        return new ServedReport(
+                state.grades().results(),
+                files.info(),
+                state.group().overrides(),
+                problem,
+                Remarks.some(overwritten),
+                marking.changes(),
+                files.downloads(),
+                files.notes());
+    }
 
-private static List<Change> changes(String json) {
-Form form = JsonMapper.shared().readValue(json, Form.class);
-return form.learners().entrySet().stream().map(each -> new Change(each.getKey(), form.exercise(), each.getValue(), form.mark())).toList();
-}
+    private static List<Change> changes(String json) {
+        Form form = JsonMapper.shared().readValue(json, Form.class);
+        return form.learners().entrySet().stream()
+                .map(each -> new Change(each.getKey(), form.exercise(), each.getValue(), form.mark()))
+                .toList();
+    }
 
-private void save(Context request, List<Change> changes) throws IOException {
-marking.save(changes);
-say(request, Message.of("Marks saved in overrides.csv: {0}.", changes.size()));
-}
+    private void save(Context request, List<Change> changes) throws IOException {
+        marking.save(changes);
+        say(request, Message.of("Marks saved in overrides.csv: {0}.", changes.size()));
+    }
 
-private void feedback(Context request) throws IOException {
-Path folder = out.resolve(ReportPages.LEARNERS).normalize();
-Path file = folder.resolve(request.pathParam("file")).normalize();
-if (!file.startsWith(folder) || !Files.isRegularFile(file)) {
-throw new NotFoundResponse();
-}
-requirePresentMarks();
-// The file has a policy of its own, which allows its inline style.
-request.header("Content-Security-Policy", "connect-src 'none'; form-action 'none'; frame-ancestors 'none'").contentType(HTML).result(Files.newInputStream(file));
-}
+    private void feedback(Context request) throws IOException {
+        Path folder = out.resolve(ReportPages.LEARNERS).normalize();
+        Path file = folder.resolve(request.pathParam("file")).normalize();
+        if (!file.startsWith(folder) || !Files.isRegularFile(file)) {
+            throw new NotFoundResponse();
+        }
+        requirePresentMarks();
+        // The file has a policy of its own, which allows its inline style.
+        request.header("Content-Security-Policy", "connect-src 'none'; form-action 'none'; frame-ancestors 'none'")
+                .contentType(HTML)
+                .result(Files.newInputStream(file));
+    }
 
-private void download(Context request) throws IOException {
-String format = request.pathParam("format");
-if (!files.downloads().contains(format)) {
-throw new NotFoundResponse();
-}
-requirePresentMarks();
-Path file = files.export(format);
-request.header("Content-Disposition", "attachment; filename=" + format + "-" + file.getFileName()).contentType("application/octet-stream").result(Files.newInputStream(file));
-}
+    private void download(Context request) throws IOException {
+        String format = request.pathParam("format");
+        if (!files.downloads().contains(format)) {
+            throw new NotFoundResponse();
+        }
+        requirePresentMarks();
+        Path file = files.export(format);
+        request.header("Content-Disposition", "attachment; filename=" + format + "-" + file.getFileName())
+                .contentType("application/octet-stream")
+                .result(Files.newInputStream(file));
+    }
 
-private void requirePresentMarks() {
-Optional<String> failure = files.renew();
-if (failure.isPresent()) {
-throw new IllegalArgumentException(failure.get());
-}
-}
+    private void requirePresentMarks() {
+        Optional<String> failure = files.renew();
+        if (failure.isPresent()) {
+            throw new IllegalArgumentException(failure.get());
+        }
+    }
 
-private static void say(Context request, String message) {
-request.contentType(TEXT).result(Translator.current().text(message));
-}
+    private static void say(Context request, String message) {
+        request.contentType(TEXT).result(Translator.current().text(message));
+    }
 
-/** Those of the files that were written last. */
-public ClassScores scores() {
-return files.scores();
-}
+    /** Those of the files that were written last. */
+    public ClassScores scores() {
+        return files.scores();
+    }
 
-/** Names the files that lack the present marks. */
-public List<String> warnings() {
-return Stream.concat(files.failure().stream(), files.info().warnings().stream()).toList();
-}
+    /** Names the files that lack the present marks. */
+    public List<String> warnings() {
+        return Stream.concat(files.failure().stream(), files.info().warnings().stream())
+                .toList();
+    }
 
-/** Waits until the files have the last change. */
-@Override
-public void close() {
-server.close();
-renewer.shutdown();
-files.renew();
-}
+    /** Waits until the files have the last change. */
+    @Override
+    public void close() {
+        server.close();
+        renewer.shutdown();
+        files.renew();
+    }
 }

@@ -1,153 +1,169 @@
 package quorumbook.repl.batch;
 
-import org.junit.jupiter.api.AfterEach;
-import quorumbook.labs.io.AtomicFiles;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.stream.Collectors;
-import java.time.Duration;
+import static org.assertj.core.api.Assertions.assertThat;
+import static quorumbook.repl.testing.Checkout.BOOK;
+
 import java.nio.file.Files;
-import tools.jackson.databind.json.JsonMapper;
-import java.util.List;
-import quorumbook.repl.classroom.LocalClass;
-import java.util.Map;
-import quorumbook.repl.grading.term.Mark;
-import java.util.Optional;
-import quorumbook.repl.grading.term.Overrides;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import quorumbook.labs.io.AtomicFiles;
+import quorumbook.repl.classroom.LocalClass;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Rubric;
-import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.run.StoreLedger;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
+import quorumbook.repl.grading.store.Store;
+import quorumbook.repl.grading.term.Mark;
+import quorumbook.repl.grading.term.Overrides;
 import quorumbook.repl.grading.term.Term;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static quorumbook.repl.classroom.Fixtures.BOOK;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A submission "// N" passes N of five checks. */
 class MarkingServerTest {
-private static final String TREE = "zookeeper/tree";
-private static final String HEADER = "\uFEFFstudent,exercise,points,comment\n";
-private static final Mark SEVEN = new Mark("7.5", "Close");
+    private static final String TREE = "zookeeper/tree";
+    private static final String HEADER = "\uFEFFstudent,exercise,points,comment\n";
+    private static final Mark SEVEN = new Mark("7.5", "Close");
 
-@TempDir
-Path temp;
+    @TempDir
+    Path temp;
 
-private Path out;
-private Path file;
-private Optional<Roster> roster;
-private Store store;
-private MarkingServer server;
+    private Path out;
+    private Path file;
+    private Optional<Roster> roster;
+    private Store store;
+    private MarkingServer server;
 
-@BeforeEach
-void start() throws Exception {
-out = temp.resolve("grades");
-file = out.resolve(Overrides.FILE);
-roster = Optional.of(Roster.read(Files.writeString(temp.resolve("roster.csv"), "Name,Username\nAna,ana\nBen,ben\nCy Lu,cy\n")));
-AtomicFiles.write(temp.resolve("class/ana/tree.jsh"), "// 1\ncreate /a <script>");
-AtomicFiles.write(temp.resolve("class/ben/tree.jsh"), "// 1\ncreate /b");
-store = Store.open(out);
-serve();
-}
+    @BeforeEach
+    void start() throws Exception {
+        out = temp.resolve("grades");
+        file = out.resolve(Overrides.FILE);
+        roster = Optional.of(Roster.read(
+                Files.writeString(temp.resolve("roster.csv"), "Name,Username\nAna,ana\nBen,ben\nCy Lu,cy\n")));
+        AtomicFiles.write(temp.resolve("class/ana/tree.jsh"), "// 1\ncreate /a <script>");
+        AtomicFiles.write(temp.resolve("class/ben/tree.jsh"), "// 1\ncreate /b");
+        store = Store.open(out);
+        serve();
+    }
 
-@AfterEach
-void stop() {
-server.close();
-store.close();
-}
+    @AfterEach
+    void stop() {
+        server.close();
+        store.close();
+    }
 
-@Test
-void aGroupLeavesTheListWithOneChangeAndReturnsWithOneUndo() throws Exception {
-assertThat(get("")).contains("Read 2 submissions");
-assertThat(get("mark?learner=ana&exercise=" + TREE)).contains("1 of 2 in this group", "&lt;script&gt;");
+    @Test
+    void aGroupLeavesTheListWithOneChangeAndReturnsWithOneUndo() throws Exception {
+        assertThat(get("")).contains("Read 2 submissions");
+        assertThat(get("mark?learner=ana&exercise=" + TREE)).contains("1 of 2 in this group", "&lt;script&gt;");
 
-save(Mark.NONE, SEVEN, "ana", "ben");
-assertThat(get("")).doesNotContain("Submissions to read");
-assertThat(get("download/canvas")).contains("ana,,7.50", "ben,,7.50");
-assertThat(get("learners/ana.html")).contains("Close");
+        save(Mark.NONE, SEVEN, "ana", "ben");
+        assertThat(get("")).doesNotContain("Submissions to read");
+        assertThat(get("download/canvas")).contains("ana,,7.50", "ben,,7.50");
+        assertThat(get("learners/ana.html")).contains("Close");
 
-post("undo", "1");
-assertThat(Files.readString(file)).isEqualTo(HEADER);
-assertThat(get("")).contains("Read 2 submissions");
-}
+        post("undo", "1");
+        assertThat(Files.readString(file)).isEqualTo(HEADER);
+        assertThat(get("")).contains("Read 2 submissions");
+    }
 
-@Test
-void aSpreadsheetsFileKeepsItsSeparatorItsColumnsAndItsLines() throws Exception {
-String kept = "Points;Student;Exercise;Comment;Who\r\n3,5;Ben;tree;\"two\r\nlines\";Kim\r\n";
-Files.writeString(file, kept + "1;Ana;tree;;Jo");
+    @Test
+    void aSpreadsheetsFileKeepsItsSeparatorItsColumnsAndItsLines() throws Exception {
+        String kept = "Points;Student;Exercise;Comment;Who\r\n3,5;Ben;tree;\"two\r\nlines\";Kim\r\n";
+        Files.writeString(file, kept + "1;Ana;tree;;Jo");
 
-save(new Mark("1", ""), SEVEN, "ana");
-save(Mark.NONE, new Mark("", "=1+1"), "cy");
+        save(new Mark("1", ""), SEVEN, "ana");
+        save(Mark.NONE, new Mark("", "=1+1"), "Cy-Lu");
 
-assertThat(Files.readString(file)).isEqualTo("\uFEFF" + kept + "\"7,5\";Ana;tree;Close;Jo\r\n;cy;zookeeper/tree;'=1+1;\r\n");
-assertThat(get("")).contains("Comment: =1+1");
-}
+        assertThat(Files.readString(file))
+                .isEqualTo("\uFEFF" + kept + "\"7,5\";Ana;tree;Close;Jo\r\n;cy;zookeeper/tree;'=1+1;\r\n");
+        assertThat(get("")).contains("Comment: =1+1");
+    }
 
-@Test
-void aConflictOrWrongPointsChangeNobody() throws Exception {
-String byHand = HEADER + "ben,tree,3,Good, but late\n";
-Files.writeString(file, byHand);
-assertThat(save(Mark.NONE, SEVEN, "ana", "ben")).contains("Ben was changed meanwhile", "Good, but late");
-assertThat(save(Mark.NONE, new Mark("11", ""), "ana")).contains("from 0 to 10");
-Files.writeString(out.resolve("overrides-kim.csv"), HEADER + "ana,tree,4,\n");
-assertThat(save(new Mark("4", ""), SEVEN, "ana")).contains("overrides-kim.csv:2");
-assertThat(Files.readString(file)).isEqualTo(byHand);
-}
+    @Test
+    void aConflictOrWrongPointsChangeNobody() throws Exception {
+        String byHand = HEADER + "ben,tree,3,Good, but late\n";
+        Files.writeString(file, byHand);
+        assertThat(save(Mark.NONE, SEVEN, "ana", "ben")).contains("Ben was changed meanwhile", "Good, but late");
+        assertThat(save(Mark.NONE, new Mark("11", ""), "ana")).contains("from 0 to 10");
+        Files.writeString(out.resolve("overrides-kim.csv"), HEADER + "ana,tree,4,\n");
+        assertThat(save(new Mark("4", ""), SEVEN, "ana")).contains("overrides-kim.csv:2");
+        assertThat(Files.readString(file)).isEqualTo(byHand);
+    }
 
-@Test
-void marksThatAnOlderCopyHasReplacedCanBeSavedAgain() throws Exception {
-save(Mark.NONE, SEVEN, "ana");
-Files.writeString(file, HEADER + "ben,tree,3,\n");
-assertThat(get("")).contains("no longer has them: Ana");
-post("restore", "");
-assertThat(get("download/canvas")).contains("ana,,7.50", "ben,,3.00");
-}
+    @Test
+    void marksThatAnOlderCopyHasReplacedCanBeSavedAgain() throws Exception {
+        save(Mark.NONE, SEVEN, "ana");
+        Files.writeString(file, HEADER + "ben,tree,3,\n");
+        assertThat(get("")).contains("no longer has them: Ana");
+        post("restore", "");
+        assertThat(get("download/canvas")).contains("ana,,7.50", "ben,,3.00");
+    }
 
-@Test
-void savingTheSameMarkConfirmsItForAChangedSubmission() throws Exception {
-save(Mark.NONE, SEVEN, "ana");
-server.close();
-Files.writeString(temp.resolve("class/ana/tree.jsh"), "// 2");
-assertThat(serve().scores().wantsAPerson()).isTrue();
-save(SEVEN, SEVEN, "ana");
-server.close();
-assertThat(serve().scores().wantsAPerson()).isFalse();
-}
+    @Test
+    void savingTheSameMarkConfirmsItForAChangedSubmission() throws Exception {
+        save(Mark.NONE, SEVEN, "ana");
+        server.close();
+        Files.writeString(temp.resolve("class/ana/tree.jsh"), "// 2");
+        assertThat(serve().scores().wantsAPerson()).isTrue();
+        save(SEVEN, SEVEN, "ana");
+        server.close();
+        assertThat(serve().scores().wantsAPerson()).isFalse();
+    }
 
-@Test
-void aRunRenewsEarlierExportsOrNamesThem() throws Exception {
-get("download/canvas");
-server.close();
-Files.writeString(file, HEADER + "ana,tree,9,\n");
-serve();
-assertThat(out.resolve("canvas/gradebook.csv")).content().contains("ana,,9.00");
+    @Test
+    void aRunRenewsEarlierExportsOrNamesThem() throws Exception {
+        get("download/canvas");
+        server.close();
+        Files.writeString(file, HEADER + "ana,tree,9,\n");
+        serve();
+        assertThat(out.resolve("canvas/gradebook.csv")).content().contains("ana,,9.00");
 
-server.close();
-roster = Optional.empty();
-assertThat(serve().written().notes()).last().asString().contains("gradebook.csv is outdated");
-assertThat(Files.readString(out.resolve("index.html"))).containsSubsequence("gradebook.csv is outdated", "<main>");
-}
+        server.close();
+        roster = Optional.empty();
+        assertThat(serve().written().notes()).last().asString().contains("gradebook.csv is outdated");
+        assertThat(Files.readString(out.resolve("index.html")))
+                .containsSubsequence("gradebook.csv is outdated", "<main>");
+    }
 
-private GradeRun.Finished serve() throws Exception {
-GradeRequest request = new GradeRequest(BOOK, List.of(temp.resolve("class")), false, out, List.of(TREE), Term.NONE, roster, Rubric.plain(Map.of()), new GradeRequest.Formats(List.of(), List.of(), false), Optional.of(1L));
-GradeRun run = GradeRun.read(request, new TermGradingTest.SilentListener());
-StoreLedger ledger = new StoreLedger(store, BOOK, "none", Duration.ofMinutes(5));
-GradeRun.Finished finished = run.grade(new TermGradingTest.FakeJudge(ledger), List.of()).orElseThrow();
-server = new MarkingServer(run, finished, store);
-return finished;
-}
+    private GradeRun.Finished serve() throws Exception {
+        GradeRequest request = new GradeRequest(
+                BOOK,
+                List.of(temp.resolve("class")),
+                false,
+                out,
+                List.of(TREE),
+                Term.NONE,
+                roster,
+                Rubric.plain(Map.of()),
+                new GradeRequest.Formats(List.of(), List.of(), false),
+                Optional.of(1L));
+        GradeRun run = GradeRun.read(request, new TermGradingTest.SilentListener());
+        StoreLedger ledger = new StoreLedger(store, BOOK, "none", Duration.ofMinutes(5));
+        GradeRun.Finished finished =
+                run.grade(new TermGradingTest.FakeJudge(ledger), List.of()).orElseThrow();
+        server = new MarkingServer(run, finished, store);
+        return finished;
+    }
 
-private String save(Mark seen, Mark mark, String... learners) throws Exception {
-Map<String, String> versions = Stream.of(learners).collect(Collectors.toMap(each -> each, each -> seen.version()));
-return post("marks", JsonMapper.shared().writeValueAsString(new MarkingServer.Form(TREE, versions, mark)));
-}
+    private String save(Mark seen, Mark mark, String... learners) throws Exception {
+        Map<String, String> versions =
+                Stream.of(learners).collect(Collectors.toMap(each -> each, each -> seen.version()));
+        return post("marks", JsonMapper.shared().writeValueAsString(new MarkingServer.Form(TREE, versions, mark)));
+    }
 
-private String post(String path, String body) throws Exception {
-return LocalClass.request("POST", server.address().resolve(path), body).body();
-}
+    private String post(String path, String body) throws Exception {
+        return LocalClass.request("POST", server.address().resolve(path), body).body();
+    }
 
-private String get(String path) throws Exception {
-return LocalClass.request("GET", server.address().resolve(path), "").body();
-}
+    private String get(String path) throws Exception {
+        return LocalClass.request("GET", server.address().resolve(path), "").body();
+    }
 }

@@ -111,8 +111,8 @@ final class GradeCli implements Callable<Integer> {
                     "Judge again every unknown result, and every submission that failed in an earlier release. Their points may rise or fall.")
     private boolean rejudge;
 
-@Option(names = "--web", description = "After grading, serve the report for marking in a browser, until Ctrl-C.")
-private boolean web;
+    @Option(names = "--web", description = "After grading, serve the report for marking in a browser, until Ctrl-C.")
+    private boolean web;
 
     @Mixin
     private final FormatOption formats = new FormatOption();
@@ -186,9 +186,9 @@ private boolean web;
         }
         FormatOption.requireIds(run, spec);
         sandbox.word();
-if (web && dryRun) {
-throw Usage.wrong(spec, "--dry-run grades nothing that --web could show. Leave one of them out.");
-}
+        if (web && dryRun) {
+            throw Usage.wrong(spec, "--dry-run grades nothing that --web could show. Leave one of them out.");
+        }
         if (seconds < 1 || jobs.filter(each -> each < 1).isPresent()) {
             throw Usage.wrong(spec, "--jobs and --time take numbers from 1 on.");
         }
@@ -208,30 +208,32 @@ throw Usage.wrong(spec, "--dry-run grades nothing that --web could show. Leave o
 
     private int grade(GradeRun run, List<String> remarks, Optional<QueueOption.Target> target, ProgressScreen screen)
             throws IOException, InterruptedException {
-try (Store store = StepProgress.during(screen, "verifying the receipts", step -> Store.open(out, step))) {
-Optional<GradeRun.Finished> finished = judge(run, remarks, target, store, screen);
-if (finished.isEmpty()) {
-return STOPPED;
-}
-StoredAttempts attempts = new StoredAttempts(store, run.request().book());
-int code = finish(run, finished.get(), attempts, screen);
-if (web) {
-new GradeMarking(run, attempts, screen).serve(finished.get());
-}
-return code;
-}
-}
+        try (Store store = StepProgress.during(screen, "verifying the receipts", step -> Store.open(out, step))) {
+            Optional<GradeRun.Finished> finished = judge(run, remarks, target, store, screen);
+            if (finished.isEmpty()) {
+                return STOPPED;
+            }
+            StoredAttempts attempts = new StoredAttempts(store, run.request().book());
+            int code = finish(run, finished.get(), attempts, screen);
+            if (web) {
+                new GradeMarking(run, attempts, screen).serve(finished.get());
+            }
+            return code;
+        }
+    }
 
-private Optional<GradeRun.Finished> judge(GradeRun run, List<String> remarks, Optional<QueueOption.Target> target, Store store, ProgressScreen screen) throws IOException, InterruptedException {
-Book book = run.request().book();
-try (Program program = Program.begin(Places.ofThisUser(), runtime.choice())) {
+    private Optional<GradeRun.Finished> judge(
+            GradeRun run, List<String> remarks, Optional<QueueOption.Target> target, Store store, ProgressScreen screen)
+            throws IOException, InterruptedException {
+        Book book = run.request().book();
+        try (Program program = Program.begin(Places.ofThisUser(), runtime.choice())) {
             rubric.remember(run.request().term(), store);
             Optional<String> rejudgingVersion = rejudge ? Optional.of(Version.own()) : Optional.empty();
             StoreLedger ledger =
                     new StoreLedger(store, book, sandbox.word(), Duration.ofSeconds(seconds), rejudgingVersion);
             Optional<QueueGrading> workers = target.map(each -> new QueueGrading(
                     each, program, GraderVersion.of(Version.own(), book), out, Quorumbook.course(spec), screen));
-            return                     run.grade(new GradeJudging(program, ledger, sandbox, jobs, workers, out, screen), remarks);
+            return run.grade(new GradeJudging(program, ledger, sandbox, jobs, workers, out, screen), remarks);
         }
     }
 

@@ -1,43 +1,50 @@
 package quorumbook.repl.cli;
 
-import quorumbook.repl.classroom.room.ClassRecords;
-import java.util.concurrent.CountDownLatch;
-import quorumbook.repl.batch.GradeRelease;
-import quorumbook.repl.batch.GradeRun;
 import java.io.IOException;
 import java.util.List;
-import quorumbook.repl.batch.MarkingServer;
+import java.util.concurrent.CountDownLatch;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.kit.Message;
-import quorumbook.repl.page.Page;
+import quorumbook.repl.batch.GradeRelease;
+import quorumbook.repl.batch.GradeRun;
+import quorumbook.repl.batch.MarkingServer;
+import quorumbook.repl.batch.StoredAttempts;
+import quorumbook.repl.classroom.room.ClassRecords;
 import quorumbook.repl.cli.terminal.ProgressScreen;
+import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.batch.StoredAttempts;
-import quorumbook.labs.io.Unexpected;
+
 /** The terminal's part of {@code grade --web}. */
 record GradeMarking(GradeRun run, StoredAttempts attempts, ProgressScreen screen) {
-/** Only a signal ends this. */
-void serve(GradeRun.Finished finished) throws IOException, InterruptedException {
-MarkingServer server = StepProgress.during(screen, "starting the web server", step -> new MarkingServer(run, finished, attempts.store()));
-Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server), "quorumbook-marking"));
-screen.stream(Screen.Stream.OUT, "\nOpen this address to mark the class, and press Ctrl-C here when you are done:\n" + server.address() + "\n");
-new CountDownLatch(1).await();
-}
+    /** Only a signal ends this. */
+    void serve(GradeRun.Finished finished) throws IOException, InterruptedException {
+        MarkingServer server = StepProgress.during(
+                screen, "starting the web server", step -> new MarkingServer(run, finished, attempts.store()));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server), "quorumbook-marking"));
+        screen.stream(
+                Screen.Stream.OUT,
+                "\nOpen this address to mark the class, and press Ctrl-C here when you are done:\n" + server.address()
+                        + "\n");
+        new CountDownLatch(1).await();
+    }
 
-private void stop(MarkingServer server) {
-screen.show(Page.of(Span.plain("Updating the pages and gradebooks ...")));
-server.close();
-server.warnings().forEach(warning -> screen.show(Page.of(Span.warning(warning))));
-if (server.warnings().isEmpty()) {
-screen.show(Page.of(Span.good(Message.of("The files in {0} have all your marks.", run.request().out()))));
-}
-try {
-for (ClassRecords classroom : run.input().classes()) {
-// This releases nothing, and warns if learners see earlier grades.
-screen.show(new GradeRelease(classroom, server.scores(), attempts).release(run.request().term(), List.of()));
-}
-} catch (IOException e) {
-Unexpected.log("The released grades could not be read.", e);
-}
-}
+    private void stop(MarkingServer server) {
+        screen.show(Page.of(Span.plain("Updating the pages and gradebooks ...")));
+        server.close();
+        server.warnings().forEach(warning -> screen.show(Page.of(Span.warning(warning))));
+        if (server.warnings().isEmpty()) {
+            screen.show(Page.of(Span.good(Message.of(
+                    "The files in {0} have all your marks.", run.request().out()))));
+        }
+        try {
+            for (ClassRecords classroom : run.input().classes()) {
+                // This releases nothing, and warns if learners see earlier grades.
+                screen.show(new GradeRelease(classroom, server.scores(), attempts)
+                        .release(run.request().term(), List.of()));
+            }
+        } catch (IOException e) {
+            Unexpected.log("The released grades could not be read.", e);
+        }
+    }
 }

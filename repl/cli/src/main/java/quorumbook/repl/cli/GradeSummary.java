@@ -48,11 +48,12 @@ final class GradeSummary {
                 exercises.totals().stream().map(total -> row(grades, total)).toList();
         Page.Writing page = Page.writing().page(verdicts(current)).gap();
         page.table(List.of("total", "of", "mean", "open", "late", "overridden"), totals);
-if (exercises.assignments().isEmpty()) {
-page.line(Span.faint("assigned: the sum of the exercises in the report"));
-}
-page.line(Span.faint("open: learners whose points are not final until you set them or grade again"))
-.line(Span.faint("late, overridden: submissions that were late, or whose points you have set")).gap();
+        if (exercises.assignments().isEmpty()) {
+            page.line(Span.faint("assigned: the sum of the exercises in the report"));
+        }
+        page.line(Span.faint("open: learners whose points are not final until you set them or grade again"))
+                .line(Span.faint("late, overridden: submissions that were late, or whose points you have set"))
+                .gap();
         Spent spent = run.judged().spent();
         if (grades.entries().size() <= SMALL_CLASS) {
             page.page(points(grades, exercises)).gap();
@@ -73,10 +74,11 @@ page.line(Span.faint("open: learners whose points are not final until you set th
         run.written().notes().forEach(note -> page.line(Span.warning(note)));
         run.stale().left().ifPresent(remark -> page.line(Span.plain(remark)));
         run.stale().overtaken().ifPresent(remark -> page.line(Span.warning(remark)));
-if (isServed) {
-return page.done();
-}
-        return page.gap().line(Span.plain("To correct points and write comments, repeat this command with --web."))
+        if (isServed) {
+            return page.done();
+        }
+        return page.gap()
+                .line(Span.plain("To correct points and write comments, repeat this command with --web."))
                 .line(
                         Span.plain("Open the report in a browser: "),
                         Span.code(run.written().files().get(0).toString()))
@@ -182,7 +184,8 @@ return page.done();
 
     private static String count(ClassGrades grades, Total total, Adjustment.Flag flag) {
         return Long.toString(grades.entries().stream()
-                .flatMap(entry -> entry.of(total.exercises())).filter(each -> each.is(flag))
+                .flatMap(entry -> entry.of(total.exercises()))
+                .filter(each -> each.is(flag))
                 .count());
     }
 }

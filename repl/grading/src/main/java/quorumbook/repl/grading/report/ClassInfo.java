@@ -20,11 +20,18 @@ public record ClassInfo(
         Map<String, String> names,
         List<String> remarks,
         List<Total> assignments,
-        Map<String, Set<SubmissionMark>> marks, List<String> warnings) {
+        Map<String, Set<SubmissionMark>> marks,
+        List<String> warnings) {
 
-public ClassInfo(List<String> order, Set<String> assigned, Map<String, String> names, List<String> remarks, List<Total> assignments, Map<String, Set<SubmissionMark>> marks) {
-this(order, assigned, names, remarks, assignments, marks, List.of());
-}
+    public ClassInfo(
+            List<String> order,
+            Set<String> assigned,
+            Map<String, String> names,
+            List<String> remarks,
+            List<Total> assignments,
+            Map<String, Set<SubmissionMark>> marks) {
+        this(order, assigned, names, remarks, assignments, marks, List.of());
+    }
 
     public ClassInfo {
         order = List.copyOf(order);
@@ -33,9 +40,9 @@ this(order, assigned, names, remarks, assignments, marks, List.of());
         remarks = List.copyOf(remarks);
     }
 
-public ClassInfo withMarks(Map<String, Set<SubmissionMark>> others) {
-return new ClassInfo(order, assigned, names, remarks, assignments, others, warnings);
-}
+    public ClassInfo withMarks(Map<String, Set<SubmissionMark>> others) {
+        return new ClassInfo(order, assigned, names, remarks, assignments, others, warnings);
+    }
 
     String name(String learner) {
         return names.getOrDefault(learner, learner);

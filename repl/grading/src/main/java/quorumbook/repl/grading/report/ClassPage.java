@@ -1,9 +1,7 @@
 package quorumbook.repl.grading.report;
 
-import quorumbook.repl.grading.result.Outcome;
-import java.nio.charset.StandardCharsets;
-import java.util.TreeMap;
 import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -13,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.text.Texts;
@@ -20,6 +19,7 @@ import quorumbook.repl.grading.report.Gradebook.Exercise;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Engine;
+import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
@@ -30,16 +30,20 @@ import quorumbook.repl.grading.rubric.Scored;
  * @param translatable for a stored text, the same one with its template
  * @param served empty for the static report
  */
-public record ClassPage(Gradebook book, Optional<KnownMistakes> known, Map<String, String> translatable, Optional<ServedReport> served) {
+public record ClassPage(
+        Gradebook book,
+        Optional<KnownMistakes> known,
+        Map<String, String> translatable,
+        Optional<ServedReport> served) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-ClassPage(Gradebook book, Optional<KnownMistakes> known, Map<String, String> translatable) {
-this(book, known, translatable, Optional.empty());
-}
+    ClassPage(Gradebook book, Optional<KnownMistakes> known, Map<String, String> translatable) {
+        this(book, known, translatable, Optional.empty());
+    }
 
-/** Submissions to one exercise with the same mistake, or else with the same verdict. */
-public record Group(Exercise exercise, String title, List<Scored> members) {}
+    /** Submissions to one exercise with the same mistake, or else with the same verdict. */
+    public record Group(Exercise exercise, String title, List<Scored> members) {}
 
     /** Why points of a learner are open. An archive that cannot be opened is one case, not one for each exercise. */
     public record OpenCase(String learner, String reason, List<Exercise> exercises) {}
@@ -60,34 +64,48 @@ public record Group(Exercise exercise, String title, List<Scored> members) {}
         return List.copyOf(cases.values());
     }
 
-/** Every result is in one of these. */
-List<Group> groups() {
-List<Group> groups = new ArrayList<>();
-for (Exercise exercise : book.exercises()) {
-Map<Standing, List<Scored>> others = scored(book.of(exercise), exercise).filter(each -> each.result().verdict() != Outcome.FAIL)
-.collect(Collectors.groupingBy(each -> Standing.of(each.result().verdict()), TreeMap::new, Collectors.toList()));
-others.forEach((standing, members) -> groups.add(new Group(exercise, standing.meaning(), members)));
-for (WrongAnswers.Group mistake : wrongAnswers(exercise)) {
-groups.add(new Group(exercise, Texts.of("Does not hold: {0}", mistake.quotedClaims()), scored(mistake.results().stream(), exercise).toList()));
-}
-}
-return groups;
-}
+    /** Every result is in one of these. */
+    List<Group> groups() {
+        List<Group> groups = new ArrayList<>();
+        for (Exercise exercise : book.exercises()) {
+            Map<Standing, List<Scored>> others = scored(book.of(exercise), exercise)
+                    .filter(each -> each.result().verdict() != Outcome.FAIL)
+                    .collect(Collectors.groupingBy(
+                            each -> Standing.of(each.result().verdict()), TreeMap::new, Collectors.toList()));
+            others.forEach((standing, members) -> groups.add(new Group(exercise, standing.meaning(), members)));
+            for (WrongAnswers.Group mistake : wrongAnswers(exercise)) {
+                groups.add(new Group(
+                        exercise,
+                        Texts.of("Does not hold: {0}", mistake.quotedClaims()),
+                        scored(mistake.results().stream(), exercise).toList()));
+            }
+        }
+        return groups;
+    }
 
-private Stream<Scored> scored(Stream<AttemptResult> results, Exercise exercise) {
-return results.flatMap(result -> book.scored(result.learner(), exercise).stream());
-}
+    private Stream<Scored> scored(Stream<AttemptResult> results, Exercise exercise) {
+        return results.flatMap(result -> book.scored(result.learner(), exercise).stream());
+    }
 
-/** The submissions whose points a person should confirm, apart from the open cases. */
-public List<Group> toRead() {
-return groups().stream().map(group -> new Group(group.exercise(), group.title(), group.members().stream().filter(each -> isToRead(each) && !each.isForAPerson()).toList()))
-.filter(group -> !group.members().isEmpty()).toList();
-}
+    /** The submissions whose points a person should confirm, apart from the open cases. */
+    public List<Group> toRead() {
+        return groups().stream()
+                .map(group -> new Group(
+                        group.exercise(),
+                        group.title(),
+                        group.members().stream()
+                                .filter(each -> isToRead(each) && !each.isForAPerson())
+                                .toList()))
+                .filter(group -> !group.members().isEmpty())
+                .toList();
+    }
 
-/** Setting the points takes a submission off the list. */
-boolean isToRead(Scored scored) {
-return scored.isForAPerson() || (!scored.is(Adjustment.Flag.OVERRIDDEN) && !reasonsToRead(scored).isEmpty());
-}
+    /** Setting the points takes a submission off the list. */
+    boolean isToRead(Scored scored) {
+        return scored.isForAPerson()
+                || (!scored.is(Adjustment.Flag.OVERRIDDEN)
+                        && !reasonsToRead(scored).isEmpty());
+    }
 
     public List<SubmissionMark> reasonsToRead(Scored scored) {
         return book.marks(scored.result()).stream()
@@ -141,18 +159,20 @@ return scored.isForAPerson() || (!scored.is(Adjustment.Flag.OVERRIDDEN) && !reas
         return ReportPages.LEARNERS + "/" + book.file(learner);
     }
 
-/** To the screen for marking, or in the static report to the learner's page. */
-public String link(String learner, Exercise exercise) {
-return served.isEmpty() ? link(learner) + "#" + exercise.anchor() : "mark?exercise=" + exercise.id() + "&learner=" + URLEncoder.encode(learner, StandardCharsets.UTF_8);
-}
+    /** To the screen for marking, or in the static report to the learner's page. */
+    public String link(String learner, Exercise exercise) {
+        return served.isEmpty()
+                ? link(learner) + "#" + exercise.anchor()
+                : "mark?exercise=" + exercise.id() + "&learner=" + URLEncoder.encode(learner, StandardCharsets.UTF_8);
+    }
 
-public String link(Scored scored) {
-return link(scored.result().learner(), exercise(scored));
-}
+    public String link(Scored scored) {
+        return link(scored.result().learner(), exercise(scored));
+    }
 
-static Exercise exercise(Scored scored) {
-return new Exercise(scored.result().exercise(), scored.result().title());
-}
+    static Exercise exercise(Scored scored) {
+        return new Exercise(scored.result().exercise(), scored.result().title());
+    }
 
     public String tooltip(AttemptResult result) {
         String failed = WrongAnswers.failed(result).map(CheckResult::id).collect(Collectors.joining(", "));

@@ -92,9 +92,9 @@ public final class Gradebook {
         return info.assignments();
     }
 
-public List<String> warnings() {
-return info.warnings();
-}
+    public List<String> warnings() {
+        return info.warnings();
+    }
 
     public List<String> remarks() {
         return info.remarks();

@@ -2,8 +2,9 @@ package quorumbook.repl.grading.report;
 
 import java.util.List;
 import java.util.Optional;
-import quorumbook.repl.grading.term.Overrides;
 import quorumbook.repl.grading.rubric.Scored;
+import quorumbook.repl.grading.term.Overrides;
+
 /**
  * The present state of a class that is marked in the browser.
  *
@@ -13,4 +14,12 @@ import quorumbook.repl.grading.rubric.Scored;
  * @param downloads the names of formats
  * @param notes what to know before a gradebook is imported
  */
-public record ServedReport(List<Scored> results, ClassInfo info, Overrides overrides, Optional<String> problem, String overwritten, int changes, List<String> downloads, List<String> notes) {}
+public record ServedReport(
+        List<Scored> results,
+        ClassInfo info,
+        Overrides overrides,
+        Optional<String> problem,
+        String overwritten,
+        int changes,
+        List<String> downloads,
+        List<String> notes) {}

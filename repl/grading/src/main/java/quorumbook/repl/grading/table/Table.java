@@ -1,6 +1,5 @@
 package quorumbook.repl.grading.table;
 
-import quorumbook.lessons.text.LimitedInput;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import quorumbook.lessons.text.LimitedInput;
 
 /**
  * The rows of a CSV or xlsx file, with its encoding, separator or sheet, and header found.
@@ -26,11 +26,12 @@ public record Table<C>(Path file, String separator, List<String> header, Map<C, 
     public static <C> Table<C> read(Path file, int maxBytes, Layout<C> layout, Consumer<String> remarks)
             throws IOException {
         return of(file, LimitedInput.read(file, maxBytes), maxBytes, layout, remarks);
-}
+    }
 
-/** The same for content that was read from the file, or is to be written there. */
-public static <C> Table<C> of(Path file, byte[] bytes, int maxBytes, Layout<C> layout, Consumer<String> remarks) throws IOException {
-return new TableReader<>(file, layout, remarks).read(bytes, maxBytes);
+    /** The same for content that was read from the file, or is to be written there. */
+    public static <C> Table<C> of(Path file, byte[] bytes, int maxBytes, Layout<C> layout, Consumer<String> remarks)
+            throws IOException {
+        return new TableReader<>(file, layout, remarks).read(bytes, maxBytes);
     }
 
     /** The row's cells in the understood columns. */

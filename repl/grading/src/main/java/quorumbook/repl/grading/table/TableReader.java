@@ -16,7 +16,6 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.lessons.text.DecodedText;
-import quorumbook.lessons.text.LimitedInput;
 
 /** Finds a file's header, and accounts for every other row. */
 record TableReader<C>(Path file, Layout<C> layout, Consumer<String> remarks) {
@@ -122,7 +121,10 @@ record TableReader<C>(Path file, Layout<C> layout, Consumer<String> remarks) {
                                 .formatted(file, row.line(), header.row().line()));
             }
             int width = header.row().cells().size();
-rows.add(row.hasTextFrom(width) ? layout.joinExtraCells(row, header.columns(), width, sheet.separator()) : row);
+            rows.add(
+                    row.hasTextFrom(width)
+                            ? layout.joinExtraCells(row, header.columns(), width, sheet.separator())
+                            : row);
         }
         return new Table<>(file, sheet.separator(), header.row().cells(), header.columns(), List.copyOf(rows));
     }

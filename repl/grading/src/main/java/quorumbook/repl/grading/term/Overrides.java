@@ -1,20 +1,20 @@
 package quorumbook.repl.grading.term;
 
-import java.util.stream.Collectors;
-import quorumbook.lessons.text.DecodedText;
-import java.util.HexFormat;
-import quorumbook.lessons.text.LimitedInput;
-import quorumbook.repl.file.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import quorumbook.labs.history.Sentence;
+import quorumbook.lessons.text.DecodedText;
+import quorumbook.lessons.text.LimitedInput;
+import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.roster.People;
@@ -64,36 +64,37 @@ public final class Overrides {
         }
         if (!lines.isEmpty()) {
             assumeSeen(intakes, earlier);
-SEEN.write(store, new Seen(seen));
-}
-}
+            SEEN.write(store, new Seen(seen));
+        }
+    }
 
-/** Like {@link #record}, but only in memory. The next run comes to the same result. */
-public void assumeSeen(List<Intake> intakes, List<AttemptResult> earlier) {
-lines.values().forEach(line -> seen.computeIfAbsent(line.digest(), any -> basis(line, intakes, earlier)));
-}
+    /** Like {@link #record}, but only in memory. The next run comes to the same result. */
+    public void assumeSeen(List<Intake> intakes, List<AttemptResult> earlier) {
+        lines.values().forEach(line -> seen.computeIfAbsent(line.digest(), any -> basis(line, intakes, earlier)));
+    }
 
-/** Makes these lines count as new, and so as written for the present submissions. */
-static void confirm(List<Line> confirmed, Path out, Store store) throws IOException {
-Map<String, List<String>> stored = new TreeMap<>(SEEN.read(out).map(Seen::submissions).orElse(Map.of()));
-if (stored.keySet().removeAll(confirmed.stream().map(Line::digest).collect(Collectors.toSet()))) {
-SEEN.write(store, new Seen(stored));
-}
-}
+    /** Makes these lines count as new, and so as written for the present submissions. */
+    static void confirm(List<Line> confirmed, Path out, Store store) throws IOException {
+        Map<String, List<String>> stored =
+                new TreeMap<>(SEEN.read(out).map(Seen::submissions).orElse(Map.of()));
+        if (stored.keySet().removeAll(confirmed.stream().map(Line::digest).collect(Collectors.toSet()))) {
+            SEEN.write(store, new Seen(stored));
+        }
+    }
 
-/** Changes with any file of overrides in that folder. */
-public static String version(Path out) throws IOException {
-StringBuilder all = new StringBuilder();
-for (Path file : new OverridesFolder(out, remark -> {}).files()) {
-all.append(file).append(HexFormat.of().formatHex(LimitedInput.read(file, DecodedText.MAX_FILE_BYTES)));
-}
-return Sha256.of(all.toString());
-}
+    /** Changes with any file of overrides in that folder. */
+    public static String version(Path out) throws IOException {
+        StringBuilder all = new StringBuilder();
+        for (Path file : new OverridesFolder(out, remark -> {}).files()) {
+            all.append(file).append(HexFormat.of().formatHex(LimitedInput.read(file, DecodedText.MAX_FILE_BYTES)));
+        }
+        return Sha256.of(all.toString());
+    }
 
-public Mark mark(String learner, String exercise) {
-Line line = lines.get(List.of(learner, exercise));
-return line == null ? Mark.NONE : line.mark();
-}
+    public Mark mark(String learner, String exercise) {
+        Line line = lines.get(List.of(learner, exercise));
+        return line == null ? Mark.NONE : line.mark();
+    }
 
     private static List<String> basis(Line line, List<Intake> intakes, List<AttemptResult> earlier) {
         List<String> keys = line.person().keys();

@@ -1,10 +1,10 @@
 package quorumbook.repl.grading.term;
 
-import java.util.ArrayList;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.text.Normalizer;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -31,8 +31,8 @@ final class OverridesFile implements Layout<String> {
     private static final int LONGEST_COMMENT = 2_000;
     private static final Pattern DECIMALS = Pattern.compile("\\d\\d?(?!\\d)");
 
-/** Where an apostrophe keeps a spreadsheet from taking a cell for a formula. */
-private static final String BEFORE_FORMULA = "(?='*[=+\\-@\uff1d\uff0b\uff0d\uff20])";
+    /** Where an apostrophe keeps a spreadsheet from taking a cell for a formula. */
+    private static final String BEFORE_FORMULA = "(?='*[=+\\-@\uff1d\uff0b\uff0d\uff20])";
 
     private final Path file;
     private final People people;
@@ -49,9 +49,9 @@ private static final String BEFORE_FORMULA = "(?='*[=+\\-@\uff1d\uff0b\uff0d\uff
             String comment,
             Path file,
             long number) {
-List<String> key() {
-return List.of(person.key(), exercise);
-}
+        List<String> key() {
+            return List.of(person.key(), exercise);
+        }
 
         String where() {
             return file + ":" + number;
@@ -67,8 +67,8 @@ return List.of(person.key(), exercise);
                     comment));
         }
 
-Mark mark() {
-return new Mark(points.map(Score::plain).orElse(""), comment);
+        Mark mark() {
+            return new Mark(points.map(Score::plain).orElse(""), comment);
         }
     }
 
@@ -100,46 +100,50 @@ return new Mark(points.map(Score::plain).orElse(""), comment);
                         .isEmpty();
     }
 
-/** A comment may have commas without quotation marks, unless a part looks like decimals or like another line. */
-@Override
-public Row joinExtraCells(Row row, Map<String, Integer> columns, int width, String separator) {
-int last = width - 1;
-List<String> parts = row.cells().stream().skip(last).toList();
-boolean isProse = !parts.get(0).isEmpty() && parts.stream().noneMatch(part -> part.matches("(?s)\\d.*") || !ExerciseName.matches(part, known).isEmpty());
-if (columns.getOrDefault("comment", -1) != last || !separator.matches("[,;]") || !isProse) {
-return row;
-}
-List<String> cells = new ArrayList<>(row.cells().subList(0, last));
-cells.add(String.join(separator + " ", parts));
-return new Row(row.line(), cells);
-}
+    /** A comment may have commas without quotation marks, unless a part looks like decimals or like another line. */
+    @Override
+    public Row joinExtraCells(Row row, Map<String, Integer> columns, int width, String separator) {
+        int last = width - 1;
+        List<String> parts = row.cells().stream().skip(last).toList();
+        boolean isProse = !parts.get(0).isEmpty()
+                && parts.stream()
+                        .noneMatch(part -> part.matches("(?s)\\d.*")
+                                || !ExerciseName.matches(part, known).isEmpty());
+        if (columns.getOrDefault("comment", -1) != last || !separator.matches("[,;]") || !isProse) {
+            return row;
+        }
+        List<String> cells = new ArrayList<>(row.cells().subList(0, last));
+        cells.add(String.join(separator + " ", parts));
+        return new Row(row.line(), cells);
+    }
 
-/** The cells that are read back as this mark, also after a spreadsheet has saved them. */
-Map<String, String> cells(Mark mark, String exercise, String separator, String where) {
-String comment = comment(mark.comment().strip(), where);
-String points = mark.points().isBlank() ? "" : Score.plain(points(mark.points().strip(), exercise, where));
-if (separator.equals(";")) {
-// Such a spreadsheet takes 7.5 for a date.
-points = points.replace('.', ',');
-} else if (points.matches("\\d+") && DECIMALS.matcher(comment).lookingAt()) {
-points += ".0";
-}
-return Map.of("points", points, "comment", escaped(comment));
-}
+    /** The cells that are read back as this mark, also after a spreadsheet has saved them. */
+    Map<String, String> cells(Mark mark, String exercise, String separator, String where) {
+        String comment = comment(mark.comment().strip(), where);
+        String points =
+                mark.points().isBlank() ? "" : Score.plain(points(mark.points().strip(), exercise, where));
+        if (separator.equals(";")) {
+            // Such a spreadsheet takes 7.5 for a date.
+            points = points.replace('.', ',');
+        } else if (points.matches("\\d+") && DECIMALS.matcher(comment).lookingAt()) {
+            points += ".0";
+        }
+        return Map.of("points", points, "comment", escaped(comment));
+    }
 
-static String escaped(String text) {
-return text.replaceFirst("^" + BEFORE_FORMULA, "'");
-}
+    static String escaped(String text) {
+        return text.replaceFirst("^" + BEFORE_FORMULA, "'");
+    }
 
-private static String unescaped(String cell) {
-return cell.replaceFirst("^'" + BEFORE_FORMULA, "");
-}
+    private static String unescaped(String cell) {
+        return cell.replaceFirst("^'" + BEFORE_FORMULA, "");
+    }
 
-List<Line> read() {
-return lines(table());
-}
+    List<Line> read() {
+        return lines(table());
+    }
 
-List<Line> lines(Table<String> table) {
+    List<Line> lines(Table<String> table) {
         List<String> missing = HEADER.stream()
                 .filter(each -> !table.columns().containsKey(each))
                 .toList();

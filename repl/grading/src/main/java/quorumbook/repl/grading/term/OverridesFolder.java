@@ -32,8 +32,7 @@ record OverridesFolder(Path folder, Consumer<String> remarks) {
         for (Path file : files()) {
             List<Line> own = new OverridesFile(file, people, known, rubric, remarks).read();
             int before = lines.size();
-            own.forEach(
-                    line -> lines.merge(line.key(), line, OverridesFolder::same));
+            own.forEach(line -> lines.merge(line.key(), line, OverridesFolder::same));
             if (!file.endsWith(Overrides.FILE)) {
                 remarks.accept("%s: %d of its %d lines count. The class report names the line of each override."
                         .formatted(file, lines.size() - before, own.size()));

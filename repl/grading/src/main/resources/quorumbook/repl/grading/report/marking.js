@@ -56,10 +56,16 @@ function setUpForm() {
     send("marks", JSON.stringify({ exercise: form.dataset.exercise, learners, mark }), next);
   }
 
+  /** @param {string} id @param {(box: HTMLElement) => boolean} isAffected */
+  function warn(id, isAffected) {
+    const names = selected().filter(isAffected).map(box => box.ariaLabel);
+    find(`#${id}`).hidden = names.length === 0 || points.value.trim() === "";
+    find(`#${id} span`).textContent = names.join(", ");
+  }
+
   function showSelection() {
-    const late = selected().filter(box => box.dataset.late === "true");
-    find("#late").hidden = late.length === 0 || points.value.trim() === "";
-    find("#late span").textContent = late.map(box => box.ariaLabel).join(", ");
+    warn("late", box => box.dataset.late === "true");
+    warn("lower", box => Number(box.dataset.points) > Number(points.value.replace(",", ".")));
     find("#save-group span").textContent = String(selected().length);
     groupButton.disabled = selected().length === 0;
     all.checked = selected().length === boxes.length;
