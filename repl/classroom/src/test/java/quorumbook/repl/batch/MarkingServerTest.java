@@ -30,7 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
 class MarkingServerTest {
     private static final String TREE = "zookeeper/tree";
     private static final String HEADER = "\uFEFFstudent,exercise,points,comment\n";
-    private static final Mark SEVEN = new Mark("7.5", "Close");
+    private static final Mark NEW_MARK = new Mark("7.5", "Close");
 
     @TempDir
     Path temp;
@@ -64,7 +64,7 @@ class MarkingServerTest {
         assertThat(get("")).contains("Read 2 submissions");
         assertThat(get("mark?learner=ana&exercise=" + TREE)).contains("1 of 2 in this group", "&lt;script&gt;");
 
-        save(Mark.NONE, SEVEN, "ana", "ben");
+        save(Mark.NONE, NEW_MARK, "ana", "ben");
         assertThat(get("")).doesNotContain("Submissions to read");
         assertThat(get("download/canvas")).contains("ana,,7.50", "ben,,7.50");
         assertThat(get("learners/ana.html")).contains("Close");
@@ -79,7 +79,7 @@ class MarkingServerTest {
         String kept = "Points;Student;Exercise;Comment;Who\r\n3,5;Ben;tree;\"two\r\nlines\";Kim\r\n";
         Files.writeString(file, kept + "1;Ana;tree;;Jo");
 
-        save(new Mark("1", ""), SEVEN, "ana");
+        save(new Mark("1", ""), NEW_MARK, "ana");
         save(Mark.NONE, new Mark("", "=1+1"), "Cy-Lu");
 
         assertThat(Files.readString(file))
@@ -91,16 +91,16 @@ class MarkingServerTest {
     void aConflictOrWrongPointsChangeNobody() throws Exception {
         String byHand = HEADER + "ben,tree,3,Good, but late\n";
         Files.writeString(file, byHand);
-        assertThat(save(Mark.NONE, SEVEN, "ana", "ben")).contains("Ben was changed meanwhile", "Good, but late");
+        assertThat(save(Mark.NONE, NEW_MARK, "ana", "ben")).contains("Ben was changed meanwhile", "Good, but late");
         assertThat(save(Mark.NONE, new Mark("11", ""), "ana")).contains("from 0 to 10");
         Files.writeString(out.resolve("overrides-kim.csv"), HEADER + "ana,tree,4,\n");
-        assertThat(save(new Mark("4", ""), SEVEN, "ana")).contains("overrides-kim.csv:2");
+        assertThat(save(new Mark("4", ""), NEW_MARK, "ana")).contains("overrides-kim.csv:2");
         assertThat(Files.readString(file)).isEqualTo(byHand);
     }
 
     @Test
     void marksThatAnOlderCopyHasReplacedCanBeSavedAgain() throws Exception {
-        save(Mark.NONE, SEVEN, "ana");
+        save(Mark.NONE, NEW_MARK, "ana");
         Files.writeString(file, HEADER + "ben,tree,3,\n");
         assertThat(get("")).contains("no longer has them: Ana");
         post("restore", "");
@@ -109,11 +109,11 @@ class MarkingServerTest {
 
     @Test
     void savingTheSameMarkConfirmsItForAChangedSubmission() throws Exception {
-        save(Mark.NONE, SEVEN, "ana");
+        save(Mark.NONE, NEW_MARK, "ana");
         server.close();
         Files.writeString(temp.resolve("class/ana/tree.jsh"), "// 2");
         assertThat(serve().scores().wantsAPerson()).isTrue();
-        save(SEVEN, SEVEN, "ana");
+        save(NEW_MARK, NEW_MARK, "ana");
         server.close();
         assertThat(serve().scores().wantsAPerson()).isFalse();
     }
@@ -153,10 +153,10 @@ class MarkingServerTest {
         return finished;
     }
 
-    private String save(Mark seen, Mark mark, String... learners) throws Exception {
+    private String save(Mark before, Mark newMark, String... learners) throws Exception {
         Map<String, String> versions =
-                Stream.of(learners).collect(Collectors.toMap(each -> each, each -> seen.version()));
-        return post("marks", JsonMapper.shared().writeValueAsString(new MarkingServer.Form(TREE, versions, mark)));
+                Stream.of(learners).collect(Collectors.toMap(each -> each, each -> before.version()));
+        return post("marks", JsonMapper.shared().writeValueAsString(new MarkingServer.Form(TREE, versions, newMark)));
     }
 
     private String post(String path, String body) throws Exception {
