@@ -8,13 +8,13 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.grading.report.MarkingPages;
 import quorumbook.repl.grading.report.ReportPages;
@@ -112,20 +112,23 @@ public final class MarkingServer implements AutoCloseable {
             problem = Optional.of(files.outdatedBy(e));
         }
         Marking.State state = marking.lastValid();
-        Map<String, String> names = state.grades().names();
-        List<String> overwritten = marking.overwritten().stream()
-                .map(each -> names.get(each.learner()) + " (" + each.exercise() + ")")
-                .sorted()
-                .toList();
         return new ServedReport(
                 state.grades().results(),
                 files.info(),
                 state.group().overrides(),
                 problem,
-                Remarks.some(overwritten),
+                overwritten(),
                 marking.changes(),
                 files.downloads(),
                 files.notes());
+    }
+
+    private String overwritten() {
+        Map<String, String> names = marking.lastValid().grades().names();
+        return Remarks.some(marking.overwritten().stream()
+                .map(each -> names.get(each.learner()) + " (" + each.exercise() + ")")
+                .sorted()
+                .toList());
     }
 
     private static List<Change> changes(String json) {
@@ -183,8 +186,14 @@ public final class MarkingServer implements AutoCloseable {
 
     /** Names the files that lack the present marks. */
     public List<String> warnings() {
-        return Stream.concat(files.failure().stream(), files.info().warnings().stream())
-                .toList();
+        List<String> warnings = new ArrayList<>(files.info().warnings());
+        files.failure().ifPresent(warnings::add);
+        if (!overwritten().isEmpty()) {
+            warnings.add(Message.of(
+                    "These marks were saved here, but overrides.csv no longer has them: {0}. A spreadsheet may have saved an older copy.",
+                    overwritten()));
+        }
+        return warnings;
     }
 
     /** Waits until the files have the last change. */

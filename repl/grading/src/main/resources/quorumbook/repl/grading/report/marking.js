@@ -73,10 +73,10 @@ function setUpForm() {
 
   comment.value = form.dataset.comment ?? "";
   const draft = remembered(draftKey);
-  if (draft && (draft.learner === own.value || version(own) === "")) {
-    points.value = draft.points;
-    comment.value = draft.comment;
-  }
+  // What was typed goes along to the group's unmarked members.
+  const typed = draft && (draft.learner === own.value || version(own) === "") ? draft : {};
+  points.value = typed.points ?? points.value;
+  comment.value = typed.comment ?? comment.value;
   for (const box of boxes) box.checked = remembered(choiceKey(box)) ?? box.checked;
 
   form.addEventListener("input", event => {
@@ -87,7 +87,7 @@ function setUpForm() {
         sessionStorage.setItem(choiceKey(box), String(box.checked));
       }
     } else {
-      sessionStorage.setItem(draftKey, JSON.stringify({ learner: own.value, points: points.value, comment: comment.value }));
+      sessionStorage.setItem(draftKey, JSON.stringify(Object.assign(typed, { learner: own.value, [target.name]: target.value })));
     }
     showSelection();
   });
