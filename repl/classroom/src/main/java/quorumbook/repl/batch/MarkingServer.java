@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.grading.report.MarkingPages;
 import quorumbook.repl.grading.report.ReportPages;
@@ -38,6 +39,7 @@ public final class MarkingServer implements AutoCloseable {
 
     private final PageGuard guard = new PageGuard(Secrets.create());
     private final ScheduledExecutorService renewer = Executors.newSingleThreadScheduledExecutor();
+    private final Translator translator;
     private final Path out;
     private final Marking marking;
     private final MarkingOutputs files;
@@ -51,15 +53,16 @@ public final class MarkingServer implements AutoCloseable {
     public MarkingServer(GradeRun run, GradeRun.Finished finished, Store store) throws IOException {
         StoredAttempts attempts = new StoredAttempts(store, run.request().book()).withRefusalsOf(run.intakes());
         GradeOutputs outputs = new GradeOutputs(run.request(), attempts);
+        translator = run.request().book().translator();
         out = run.request().out();
         marking = new Marking(run, store);
         files = new MarkingOutputs(marking, outputs, run.intakes(), finished);
         ClassScores unmarked = files.score(marking.lastValid().group().with(Overrides.none()));
-        pages = new MarkingPages(
+        pages = translated(() -> new MarkingPages(
                 unmarked.grades().results(),
                 files.info().withMarks(unmarked.marks()),
                 attempts::stored,
-                outputs.known());
+                outputs.known()));
         server = WebServer.start(this::install);
         renewer.scheduleWithFixedDelay(files::renew, 2, 2, TimeUnit.SECONDS);
     }
@@ -74,15 +77,16 @@ public final class MarkingServer implements AutoCloseable {
         Assets.serve(config, guard, MarkingPages.class, "report.css", "marking.css", "marking.js");
         for (String path : List.of("", ReportPages.INDEX)) {
             config.routes.get(
-                    guard.path(path), request -> request.contentType(HTML).result(pages.index(report())));
+                    guard.path(path),
+                    request -> request.contentType(HTML).result(translated(() -> pages.index(report()))));
         }
         config.routes.get(
                 guard.path("mark"),
                 request -> request.contentType(HTML)
-                        .result(pages.submission(
+                        .result(translated(() -> pages.submission(
                                         report(),
                                         String.valueOf(request.queryParam("learner")),
-                                        String.valueOf(request.queryParam("exercise")))
+                                        String.valueOf(request.queryParam("exercise"))))
                                 .orElseThrow(NotFoundResponse::new)));
         config.routes.get(guard.path(ReportPages.LEARNERS + "/<file>"), this::feedback);
         config.routes.get(guard.path("download/{format}"), this::download);
@@ -175,8 +179,15 @@ public final class MarkingServer implements AutoCloseable {
         }
     }
 
-    private static void say(Context request, String message) {
-        request.contentType(TEXT).result(Translator.current().text(message));
+    /** The pages have the language of {@code --lang}, although the terminal of {@code grade} is English. */
+    private <T> T translated(Supplier<T> work) {
+        try (Translator.Scope ignored = translator.selectForThread()) {
+            return work.get();
+        }
+    }
+
+    private void say(Context request, String message) {
+        request.contentType(TEXT).result(translator.text(message));
     }
 
     /** Those of the files that were written last. */
