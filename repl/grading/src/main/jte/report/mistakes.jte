@@ -5,7 +5,7 @@
 <section aria-labelledby="mistakes">
     <h2 id="mistakes">${Texts.of("Which wrong answers were given")}</h2>
     @if(page.known().isPresent())
-        <p class="about">${Texts.of("A wrong answer has a name if the same checks fail with the same evidence as in the bundle of answers. Names and numbers that are drawn anew for each attempt are not compared.")}</p>
+        <p class="about">${Texts.of("Submissions are grouped by their failed checks and evidence. Names and numbers that are drawn anew for each attempt are not compared.")}</p>
     @else
         <p class="about">${Texts.of("Wrong answers have no names here: the project's folder answers, which has them, was left out or cannot be read.")}</p>
     @endif

@@ -63,7 +63,7 @@ class EnduranceIT extends WorkbookWithPage {
 
     private final Random random = new Random(Integer.getInteger("seed", 1));
     private final List<Long> millis = new ArrayList<>();
-private final List<Long> cpuMillis = new ArrayList<>();
+    private final List<Long> cpuMillis = new ArrayList<>();
     private final List<String> report = new ArrayList<>();
 
     private record Usage(long heapKb, long classes, long threads, long files) {}
@@ -109,17 +109,22 @@ private final List<Long> cpuMillis = new ArrayList<>();
             assertThat(shown("edition()")).contains("balast");
         }
         long begun = System.nanoTime();
-Duration cpuBefore = cpu();
+        Duration cpuBefore = cpu();
         save(exercise, text, round);
         assertThat(shown(round % 2 == 0 ? typedInPage("edition()", round) : "edition()"))
                 .contains("==> " + round);
         millis.add(Duration.ofNanos(System.nanoTime() - begun).toMillis());
-cpuMillis.add(cpu().minus(cpuBefore).toMillis()); }
+        cpuMillis.add(cpu().minus(cpuBefore).toMillis());
+    }
 
-/** It depends less on the machine's load than the elapsed time does. */
-private static Duration cpu() { return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO); }
+    /** It depends less on the machine's load than the elapsed time does. */
+    private static Duration cpu() {
+        return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
+    }
 
-private static long medianOfLatest(List<Long> values) { return values.stream().skip(values.size() - WARM_UP).sorted().toList().get(WARM_UP / 2); }
+    private static long medianOfLatest(List<Long> values) {
+        return values.stream().skip(values.size() - WARM_UP).sorted().toList().get(WARM_UP / 2);
+    }
 
     /** Every second round uses the page's editor. */
     private void save(String exercise, String text, int round) throws Exception {
@@ -204,8 +209,9 @@ private static long medianOfLatest(List<Long> values) { return values.stream().s
                 : Pattern.compile("sid=").matcher(shown("zk cons")).results().count();
         Sample sample = new Sample(
                 own, learner, number(histogram, "(\\d+) +\\d+ +com.sun.tools.javac.api.JavacTaskImpl "), sessions);
-        
-        report.add("round %d in %s: %d ms, %d ms of CPU, %s".formatted(round, exercise, medianOfLatest(millis), medianOfLatest(cpuMillis), sample));
+
+        report.add("round %d in %s: %d ms, %d ms of CPU, %s"
+                .formatted(round, exercise, medianOfLatest(millis), medianOfLatest(cpuMillis), sample));
         Files.write(Path.of("target/endurance.txt"), report);
         return sample;
     }
