@@ -32,10 +32,12 @@
                         <b>${Plain.cut(check.verdict() == Outcome.FAIL ? screen.receipt().headline(check).text() : check.claim())}</b>
                         <span class="about">${screen.shown().points().sentenceFor(check.id()).orElse("")}</span>
                     </p>
-                    <dl>
-                        @template.report.row("expected", check.expected())
-                        @template.report.row("actual", check.actual())
-                    </dl>
+                    @if(!screen.repeatsEvidence(check))
+                        <dl>
+                            @template.report.row("expected", check.expected())
+                            @template.report.row("actual", check.actual())
+                        </dl>
+                    @endif
                     <p class="about">${Plain.cut(check.why())}</p>
                 </div>
             @endfor

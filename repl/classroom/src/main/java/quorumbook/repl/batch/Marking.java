@@ -82,11 +82,11 @@ final class Marking {
     }
 
     /**
-     * Takes back the last change, except where someone has edited its lines since. Returns the number of marks.
+     * Takes back the last change, except where someone has edited its lines since. Returns what it has changed.
      *
      * @param seen the number of {@link #changes} that the page knew
      */
-    synchronized int undo(int seen) throws IOException {
+    synchronized List<Change> undo(int seen) throws IOException {
         if (history.isEmpty() || seen != history.size()) {
             throw new IllegalArgumentException(
                     Message.of("Another page has made a change meanwhile. Reload this one."));
@@ -98,7 +98,7 @@ final class Marking {
                 .toList();
         editor.apply(changes);
         history.removeLast();
-        return changes.size();
+        return changes;
     }
 
     /** What restores the marks that have gone back to an earlier state, as when a spreadsheet saves an old copy of the file. */

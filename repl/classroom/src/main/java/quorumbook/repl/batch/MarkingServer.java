@@ -92,10 +92,7 @@ public final class MarkingServer implements AutoCloseable {
         config.routes.get(guard.path("download/{format}"), this::download);
         config.routes.post(guard.path("marks"), request -> save(request, changes(request.body())));
         config.routes.post(guard.path("restore"), request -> save(request, marking.overwritten()));
-        config.routes.post(
-                guard.path("undo"),
-                request -> say(
-                        request, Message.of("Marks taken back: {0}.", marking.undo(Integer.parseInt(request.body())))));
+        config.routes.post(guard.path("undo"), this::undo);
         config.routes.exception(
                 IllegalArgumentException.class,
                 (wrong, request) -> say(request.status(HttpStatus.CONFLICT), String.valueOf(wrong.getMessage())));
@@ -144,7 +141,30 @@ public final class MarkingServer implements AutoCloseable {
 
     private void save(Context request, List<Change> changes) throws IOException {
         marking.save(changes);
-        say(request, Message.of("Marks saved in overrides.csv: {0}.", changes.size()));
+        say(request, Message.of("Saved in overrides.csv for {0}.", learnersOf(changes)));
+    }
+
+    private void undo(Context request) throws IOException {
+        List<Change> undone = marking.undo(Integer.parseInt(request.body()));
+        if (undone.isEmpty()) {
+            say(
+                    request,
+                    Message.of("Nothing was taken back, because those lines of overrides.csv have been edited since."));
+            return;
+        }
+        // Saving has moved on to another learner, who must not get the mark that is typed next.
+        request.header(
+                "Location",
+                MarkingPages.link(undone.get(0).learner(), undone.get(0).exercise()));
+        say(request, Message.of("The change for {0} is taken back.", learnersOf(undone)));
+    }
+
+    private String learnersOf(List<Change> changes) {
+        if (changes.size() != 1) {
+            return Message.of("{0} learners", changes.size());
+        }
+        String learner = changes.get(0).learner();
+        return marking.lastValid().grades().names().getOrDefault(learner, learner);
     }
 
     private void feedback(Context request) throws IOException {

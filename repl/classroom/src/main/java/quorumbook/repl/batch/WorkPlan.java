@@ -104,7 +104,7 @@ record WorkPlan(List<Paper> papers, List<NotRun> unjudged, List<Paper> replaced)
                 .filter(each -> each.getValue().size() > 1)
                 .map(
                         each -> String.join(", ", each.getValue()) + ": they handed in " + each.getKey()
-                                + ", which is one attempt. All but one may have copied it, if they are no pair and not one person.")
+                                + ", which is one attempt. Unless they work together or are the same person, all but one may have copied it.")
                 .toList();
     }
 

@@ -75,6 +75,16 @@ class MarkingServerTest {
     }
 
     @Test
+    void anUndoNamesItsLearnerAndOpensTheirSubmission() throws Exception {
+        save(Mark.NONE, NEW_MARK, "ben");
+
+        var reply = LocalClass.request("POST", server.address().resolve("undo"), "1");
+
+        assertThat(reply.body()).isEqualTo("The change for Ben is taken back.");
+        assertThat(get(reply.headers().firstValue("Location").orElseThrow())).contains("<h1><bdi>Ben</bdi>");
+    }
+
+    @Test
     void aSpreadsheetsFileKeepsItsSeparatorItsColumnsAndItsLines() throws Exception {
         String kept = "Points;Student;Exercise;Comment;Who\r\n3,5;Ben;tree;\"two\r\nlines\";Kim\r\n";
         Files.writeString(file, kept + "1;Ana;tree;;Jo");

@@ -39,7 +39,7 @@ class WorkPlanTest {
 
         assertThat(plan.shared(List.of()))
                 .containsExactly("ana, ben: they handed in zookeeper/node-kinds of draw 42, which is one attempt. "
-                        + "All but one may have copied it, if they are no pair and not one person.");
+                        + "Unless they work together or are the same person, all but one may have copied it.");
     }
 
     @Test

@@ -1,7 +1,5 @@
 package quorumbook.repl.grading.report;
 
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -161,9 +159,7 @@ public record ClassPage(
 
     /** To the screen for marking, or in the static report to the learner's page. */
     public String link(String learner, Exercise exercise) {
-        return served.isEmpty()
-                ? link(learner) + "#" + exercise.anchor()
-                : "mark?exercise=" + exercise.id() + "&learner=" + URLEncoder.encode(learner, StandardCharsets.UTF_8);
+        return served.isEmpty() ? link(learner) + "#" + exercise.anchor() : MarkingPages.link(learner, exercise.id());
     }
 
     public String link(Scored scored) {

@@ -1,5 +1,7 @@
 package quorumbook.repl.grading.report;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +49,11 @@ public final class MarkingPages {
                         .map(each -> new MarkingScreen(page(report), groups, group, each, stored.apply(each.result()))))
                 .findFirst()
                 .map(screen -> Document.render("report/marking.jte", screen));
+    }
+
+    /** The relative address of a submission's screen. */
+    public static String link(String learner, String exercise) {
+        return "mark?exercise=" + exercise + "&learner=" + URLEncoder.encode(learner, StandardCharsets.UTF_8);
     }
 
     private ClassPage page(ServedReport report) {

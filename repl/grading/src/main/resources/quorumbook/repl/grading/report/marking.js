@@ -30,7 +30,7 @@ async function send(path, body, next = location.pathname + location.search) {
     if (response.ok) {
       if (path === "marks") sessionStorage.removeItem(draftKey);
       sessionStorage.setItem("status", message);
-      location.assign(next);
+      location.assign(response.headers.get("Location") ?? next);
       return;
     }
     statusLine.textContent = `${statusLine.dataset.textRefused} ${message}`;
