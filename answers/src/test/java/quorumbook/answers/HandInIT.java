@@ -90,8 +90,10 @@ class HandInIT {
     @Test
     void namesAndAddressesFromTheScreenSurviveAnotherAttemptAndARestart() throws Exception {
         Outcome outcome = compare("zookeeper/tree", 7, learner -> {
-            String version = learner.evaluate("0 * 7");
+            String ofEarlierAttempt = learner.evaluate("6 * 7");
             learner.type("/retry");
+            assertThat(learner.type(ofEarlierAttempt)).contains("cannot find symbol");
+            String version = learner.evaluate("0 * 7");
             String address =
                     learner.session().attempt().cluster().client(NodeId.zk(1)).toString();
             learner.type("var own = new ZooKeeper(\"" + address + "\", 10_000, event -> {});");
