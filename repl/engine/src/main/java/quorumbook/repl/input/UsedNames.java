@@ -11,7 +11,6 @@ import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreeScanner;
 import java.util.EnumSet;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -35,8 +34,6 @@ final class UsedNames extends TreeScanner<@Nullable Void, Set<String>> {
     /** What every object has. A class within the text has its own. */
     static final Set<String> OF_THE_INSTANCE = Set.of("this", "super", "getClass(", "wait(", "notify(", "notifyAll(");
 
-    private static final String WRAPPER = "$W";
-
     private final Set<String> used = new HashSet<>();
 
     private UsedNames() {}
@@ -44,15 +41,12 @@ final class UsedNames extends TreeScanner<@Nullable Void, Set<String>> {
     /** A call such as {@code f(a, b)} gives {@code f(} and {@code f(2}. In text with a syntax error, every word counts. */
     static Set<String> in(String java) {
         String code = java.startsWith("import ") ? ParsedMembers.blankHeader(java) : java;
-        for (String wrapper :
-                List.of("class $W {%s\n;}", "class $W {{%s\n;}}", "class $W { Object w = %s\n;}", "%s\n;")) {
-            FileStructure parsed = FileStructure.parse(wrapper.replace("%s", ParsedMembers.withVarAsAType(code)));
-            if (parsed.isValid()) {
-                UsedNames names = new UsedNames();
-                names.scan(parsed.types(), new HashSet<>());
-                names.used.remove(ParsedMembers.VAR);
-                return names.used;
-            }
+        Optional<ParsedSnippet> parsed = ParsedSnippet.of(code);
+        if (parsed.isPresent()) {
+            UsedNames names = new UsedNames();
+            names.scan(parsed.get().types(), new HashSet<>());
+            names.used.remove(ParsedMembers.VAR);
+            return names.used;
         }
         return new JavaWords(java)
                 .names()
@@ -108,7 +102,7 @@ final class UsedNames extends TreeScanner<@Nullable Void, Set<String>> {
     /** The members of a class hide what is outside it, wherever in the class they are declared. */
     private static Set<String> withMembers(Set<String> local, ClassTree type) {
         Set<String> names = new HashSet<>(local);
-        if (!type.getSimpleName().contentEquals(WRAPPER)) {
+        if (!type.getSimpleName().contentEquals(ParsedSnippet.WRAPPER)) {
             names.addAll(OF_THE_INSTANCE);
             for (Tree member : type.getMembers()) {
                 if (member instanceof VariableTree field) {

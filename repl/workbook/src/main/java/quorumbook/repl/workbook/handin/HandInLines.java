@@ -13,6 +13,7 @@ import quorumbook.repl.attempt.Fact;
 import quorumbook.repl.attempt.Typed;
 import quorumbook.repl.attempt.TypedLines;
 import quorumbook.repl.input.Language;
+import quorumbook.repl.input.RequiredConstants;
 
 /**
  * Decides what a hand-in, and the file for {@code /restore}, keep of an attempt. The session only records the lines that can affect

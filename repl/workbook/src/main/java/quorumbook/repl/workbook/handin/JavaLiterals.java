@@ -11,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import quorumbook.repl.input.JavaScanner;
+import quorumbook.repl.input.RequiredConstants;
 
 /**
  * Writes values in the literals of Java as expressions: {@code "/shop-4f2a/x"} becomes {@code (given("app") +

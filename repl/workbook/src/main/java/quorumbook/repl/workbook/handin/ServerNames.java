@@ -13,6 +13,7 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.repl.attempt.Fact;
 import quorumbook.repl.attempt.Typed;
 import quorumbook.repl.input.Language;
+import quorumbook.repl.input.RequiredConstants;
 
 /**
  * Writes the addresses and the session id of one cluster in a form that means the same on any other. A tool gets an address such as

@@ -145,6 +145,15 @@ class HandInLinesTest {
     }
 
     @Test
+    void aLabelIsFoundInAStatementAndBehindAConditionalExpression() {
+        String constant = "final String KIND = true ? \"red-77\" : \"\"";
+        String statement = "switch (kind) { case 1 > 0 ? KIND : \"\" -> f(\"red-77\"); }";
+
+        assertThat(HandInLines.withGivenNames(List.of(constant, statement), GIVEN))
+                .containsExactly(constant, "switch (kind) { case 1 > 0 ? KIND : \"\" -> f(given(\"apple\")); }");
+    }
+
+    @Test
     void aTextBlockGetsAddressesAndValuesAsArgumentsAndKeepsItsLines() {
         List<String> lines = kept(new Typed("f(\"\"\"\n  localhost:10019\\t5%\n  red-77\"\"\")"));
 
