@@ -25,13 +25,14 @@ import quorumbook.repl.workbook.program.ProgramFile;
 
 /**
  * Edits and calls programs round after round, in the page and at the prompt, and counts what is retained. {@code -Drounds=1000} and
- * {@code -Dseed=N} make the long run, which changes the exercise every 100 rounds. It writes its measurements to {@code target/endurance.txt}.
+ * {@code -Dseed=N} make the long run, which changes the exercise every 100 rounds, or as {@code -Drounds-per-exercise} says (11 or more).
+ * It writes its measurements to {@code target/endurance.txt}.
  */
 @Tag("ci")
 @Isolated("It counts the objects of the whole JVM.")
 class EnduranceIT extends WorkbookWithPage {
     private static final int ROUNDS = Integer.getInteger("rounds", 20);
-    private static final int ROUNDS_PER_EXERCISE = 100;
+    private static final int ROUNDS_PER_EXERCISE = Integer.getInteger("rounds-per-exercise", 100);
     private static final int WARM_UP = 10;
     private static final String AS_SNIPPETS = "zookeeper/java-client";
     private static final List<String> EXERCISES = List.of(
@@ -91,6 +92,10 @@ class EnduranceIT extends WorkbookWithPage {
         Sample last = samples.get(samples.size() - 1);
         // One version has about twenty compilers, one for each member and shell.
         assertThat(last.compilers()).as("%s", report).isLessThan(first.compilers() + 60);
+        // The other track's compiler and a spare one each open about 33 jars, once.
+        assertThat(last.workbook().files())
+                .as("%s", report)
+                .isLessThan(first.workbook().files() + 100);
         assertThat(last.sessions()).as("%s", report).isLessThanOrEqualTo(first.sessions() + 2);
         assertThat(last.learner().threads())
                 .as("%s", report)
