@@ -47,7 +47,7 @@ public final class Predefined {
 
     /**
      * A new predefined variable needs a constant here and its name in {@link #NAMES}. {@code Preloader} declares it,
-     * {@link #namesAClient} must know it, and {@code HelpCommand} lists its help page.
+     * {@link #CLIENTS} must name it, and {@code HelpCommand} lists its help page.
      */
     public static final PredefinedVariable ZK = new PredefinedVariable(
             "zk", "org.apache.zookeeper.ZooKeeper zk;", "zk = quorumbook.agent.GivenZooKeeper.open();");
@@ -64,18 +64,19 @@ public final class Predefined {
     /** Begins the ids that JShell gives to our snippets. The learner's have numbers. */
     public static final String SNIPPET_ID_PREFIX = "s";
 
-    private static final Set<String> CLIENTS = Set.of(
-            "zk",
-            "admin",
-            "producer",
-            "consumer",
-            "ZooKeeper",
-            "ZooKeeperAdmin",
-            "Admin",
-            "AdminClient",
-            "KafkaProducer",
-            "KafkaConsumer",
-            "KafkaShareConsumer");
+    /** Each kind of client by its most general type, with the words that name it in a snippet. */
+    private static final Map<String, List<String>> CLIENTS = Map.of(
+            "org.apache.zookeeper.ZooKeeper", List.of("zk", "ZooKeeper", "ZooKeeperAdmin"),
+            "org.apache.curator.framework.CuratorFramework", List.of(),
+            "org.apache.kafka.clients.admin.Admin", List.of("admin", "Admin", "AdminClient"),
+            "org.apache.kafka.clients.producer.Producer", List.of("producer", "KafkaProducer"),
+            "org.apache.kafka.clients.consumer.Consumer", List.of("consumer", "KafkaConsumer"),
+            "org.apache.kafka.clients.consumer.ShareConsumer", List.of("KafkaShareConsumer"));
+
+    public static final Set<String> CLIENT_TYPES = CLIENTS.keySet();
+
+    private static final Set<String> CLIENT_WORDS =
+            CLIENTS.values().stream().flatMap(List::stream).collect(Collectors.toUnmodifiableSet());
 
     private static final Connections BOTH = new Connections("zookeeper", "kafka", Map.of());
 
@@ -121,7 +122,7 @@ public final class Predefined {
 
     /** For snippets, which JShell compiles without telling their types. In a program, javac's types decide. */
     public static boolean namesAClient(String snippet) {
-        return new JavaWords(snippet).names().anyMatch(CLIENTS::contains);
+        return new JavaWords(snippet).names().anyMatch(CLIENT_WORDS::contains);
     }
 
     public static List<String> allImports() {

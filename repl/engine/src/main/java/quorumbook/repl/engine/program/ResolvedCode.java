@@ -35,6 +35,7 @@ import javax.tools.DiagnosticCollector;
 import javax.tools.JavaFileObject;
 import org.jspecify.annotations.Nullable;
 import quorumbook.agent.protocol.GeneratedNames;
+import quorumbook.repl.engine.Predefined;
 import quorumbook.repl.engine.source.SourceCompiler;
 import quorumbook.repl.input.Declaration;
 import quorumbook.repl.input.JavaFile;
@@ -42,13 +43,6 @@ import quorumbook.repl.input.JavaParsing;
 
 /** What each part of a program uses and does, from the names and types that javac has resolved. The program may have errors. */
 final class ResolvedCode {
-    private static final Set<String> CLIENTS = Set.of(
-            "org.apache.zookeeper.ZooKeeper",
-            "org.apache.curator.framework.CuratorFramework",
-            "org.apache.kafka.clients.admin.Admin",
-            "org.apache.kafka.clients.producer.Producer",
-            "org.apache.kafka.clients.consumer.Consumer",
-            "org.apache.kafka.clients.consumer.ShareConsumer");
     private static final Set<String> EXECUTORS = Set.of("java.util.concurrent.Executor", "java.util.Timer");
 
     /** What code does, with the members of the JDK and the predefined methods that do it. */
@@ -197,7 +191,7 @@ final class ResolvedCode {
                 TypeMirror type = variable.asType();
                 boolean isValue =
                         type.getKind().isPrimitive() || isAmong(type, Set.of("java.lang.String", "java.time.Duration"));
-                if (!isValue && !isAmong(type, CLIENTS) && !isAmong(type, EXECUTORS)) {
+                if (!isValue && !isAmong(type, Predefined.CLIENT_TYPES) && !isAmong(type, EXECUTORS)) {
                     add(Effect.HOLDS_OBJECT);
                 }
             }
@@ -214,7 +208,7 @@ final class ResolvedCode {
                 member.ifPresent(each.used()::add);
                 member.filter(any -> isAssigned).ifPresent(each.assigned()::add);
             }
-            if (!(element instanceof TypeElement) && isAmong(trees.getTypeMirror(path), CLIENTS)) {
+            if (!(element instanceof TypeElement) && isAmong(trees.getTypeMirror(path), Predefined.CLIENT_TYPES)) {
                 add(Effect.USES_CLIENT);
             }
             if (element.getEnclosingElement() instanceof TypeElement owner && isAmong(owner.asType(), Effect.OWNERS)) {

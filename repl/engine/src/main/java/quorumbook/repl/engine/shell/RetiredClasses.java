@@ -22,7 +22,7 @@ import quorumbook.agent.protocol.GeneratedNames;
  * bytes equal those of an earlier version, it loads nothing, and relies on a class whose code we have ended.
  */
 final class RetiredClasses {
-    /** JShell's latest bytes, by the outermost class. */
+    /** JShell's latest bytes, by the outermost class. No entry is removed, because JShell keeps the same arrays and may reuse any name. */
     private final Map<String, Map<String, byte[]>> classes = new HashMap<>();
 
     private final Map<String, Integer> generations = new HashMap<>();

@@ -245,8 +245,9 @@ public final class LearnerProgram {
     /** What an editor shows for a text without errors: its warnings, and each other line that no worker runs. Any thread may call it. */
     public List<CompileProblem> marks(String text) {
         List<CompileProblem> marks = new ArrayList<>(warnings(text));
-        marks.addAll(snippetWarnings(text));
-        for (TrialLine each : compiler().trialLines(text, helpersFor(text))) {
+        List<String> usable = helpersFor(text);
+        marks.addAll(compiler().snippetWarnings(file.name(), text, usable));
+        for (TrialLine each : compiler().trialLines(text, usable)) {
             if (marks.stream().noneMatch(mark -> mark.line() == each.line())) {
                 marks.add(each.markIn(text));
             }
