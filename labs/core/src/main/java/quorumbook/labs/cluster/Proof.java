@@ -11,6 +11,9 @@ import java.util.List;
  * @param evidence what was seen, one sentence each: {@code "process 4711 is gone"}, {@code "127.0.0.1:21001 refuses"}
  */
 public record Proof(NodeId node, String verb, Instant at, List<String> evidence) {
+    /** The template of the evidence that an address accepts no connections. */
+    public static final String PORT_IS_CLOSED = "{0} refuses";
+
     public Proof {
         evidence = List.copyOf(evidence);
         if (evidence.isEmpty()) {

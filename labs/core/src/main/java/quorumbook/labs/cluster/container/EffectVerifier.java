@@ -12,6 +12,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.cluster.Trouble;
 import quorumbook.labs.text.Texts;
 
@@ -48,7 +49,7 @@ final class EffectVerifier {
         List<String> evidence = new ArrayList<>();
         evidence.add(Texts.of("container {0} has exited with code {1}{2}", node.name(), code, how));
         if (!answers(node)) {
-            evidence.add(Texts.of("{0} refuses", address(node)));
+            evidence.add(Texts.of(Proof.PORT_IS_CLOSED, address(node)));
         }
         return evidence;
     }

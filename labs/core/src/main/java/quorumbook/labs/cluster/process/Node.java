@@ -15,6 +15,7 @@ import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.PortTaken;
+import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.cluster.Trouble;
 import quorumbook.labs.cluster.config.NodeFiles;
 import quorumbook.labs.machine.Resource;
@@ -146,7 +147,7 @@ final class Node {
         pids.remove(gone);
         List<String> evidence = new ArrayList<>(List.of(how));
         if (Ports.refuses(ports.address().client().port())) {
-            evidence.add(Texts.of("{0} refuses", ports.address().client()));
+            evidence.add(Texts.of(Proof.PORT_IS_CLOSED, ports.address().client()));
         }
         return evidence;
     }

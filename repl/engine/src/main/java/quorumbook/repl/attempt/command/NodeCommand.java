@@ -129,7 +129,7 @@ record NodeCommand(Command command) implements CommandHandler<AttemptSession> {
     /** The history keeps that evidence, but a learner would take it for an error. */
     private static boolean isAboutClosedPort(String evidence) {
         return Texts.sourceOf(evidence)
-                .filter(source -> source.template().equals("{0} refuses"))
+                .filter(source -> source.template().equals(Proof.PORT_IS_CLOSED))
                 .isPresent();
     }
 }
