@@ -14,6 +14,8 @@ import quorumbook.labs.probe.GroupStatus;
  * acts on a rebalance. So it makes one part of the member's loop slow, and keeps it supplied with records, until the partitions have moved.
  */
 public final class BusyMember {
+    static final String ALL_SHARED = "the running members share all partitions";
+
     private static final Duration SLOW_REQUEST = Duration.ofMillis(500);
 
     /** Lets asynchronous commits that have queued up behind a slow one pass. */
@@ -192,7 +194,7 @@ public final class BusyMember {
                 owned -> owned.size() == members
                         && owned.stream().noneMatch(List::isEmpty)
                         && owned.stream().mapToInt(List::size).sum() == records.partitions(),
-                "the running members share all partitions",
+                ALL_SHARED,
                 "the members own {0}");
     }
 

@@ -12,6 +12,8 @@ import quorumbook.labs.history.Note;
 
 /** Checks for exercises that run the learner's program. {@link TreeChecks} has those for state. */
 public final class Checks {
+    static final String CALLABLE = "the lab can call {0}";
+
     /** The last two are the names that compare-and-set, lock and acks used in history format 1. */
     private static final List<Note<String>> NOT_CALLABLE =
             List.of(TrialNotes.NOT_CALLABLE, Note.text("not runnable"), Note.text("increment cannot be called"));
@@ -35,10 +37,8 @@ public final class Checks {
     /** Ends the check as failed if the last trial called something that the learner has not defined. */
     public static void requireCallable(Evidence evidence, String signatures) {
         whyNotCallable(evidence.lastTrial()).ifPresent(why -> {
-            throw stopWith(evidence.expected("the lab can call {0}", signatures)
-                    .see("/edit")
-                    .at(why)
-                    .actual("{0}", why.value()));
+            throw stopWith(
+                    evidence.expected(CALLABLE, signatures).see("/edit").at(why).actual("{0}", why.value()));
         });
     }
 

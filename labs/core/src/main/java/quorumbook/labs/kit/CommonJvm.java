@@ -6,6 +6,8 @@ import quorumbook.labs.program.NotRunnableException;
 
 /** Puts all later workers of a case into one JVM, in which the lab can run Java of its own while their calls go on. */
 public final class CommonJvm {
+    static final String KEEPS_RUNNING = "the JVM keeps running";
+
     private final Case run;
     private final Worker lab;
 
@@ -19,7 +21,7 @@ public final class CommonJvm {
     /** Returns the result as text, and records nothing. If the program has ended the JVM, the case fails. */
     public synchronized String evaluate(Call call) throws NotRunnableException, InterruptedException {
         Event.Called called = lab.start(call).driver().awaitUnrecorded();
-        run.expect(called.end() != Event.CallEnd.EXITED, "the JVM keeps running", "the JVM {0}", called.value());
+        run.expect(called.end() != Event.CallEnd.EXITED, KEEPS_RUNNING, "the JVM {0}", called.value());
         if (called.end() != Event.CallEnd.RETURNED) {
             throw new ClusterException(Message.of(
                     "The lab's own call of {0} did not return. Is the machine busy? {1}",

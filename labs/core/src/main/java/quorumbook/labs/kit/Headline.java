@@ -11,7 +11,10 @@ import quorumbook.labs.Check;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.search.ConflictingCalls;
 import quorumbook.labs.search.Counterexample;
+import quorumbook.labs.search.ThreadRaces;
+import quorumbook.labs.search.inject.CaseContext;
 import quorumbook.labs.search.inject.Convergence;
 import quorumbook.labs.text.Texts;
 
@@ -29,30 +32,25 @@ public record Headline(String text, boolean showsExpected) {
 
     /** For the expectations of the kit's own helpers, which can fail in any check that uses them. */
     private static final Map<String, String> SHARED = Map.ofEntries(
-            Map.entry("the lab can call {0}", "The check could not call your code."),
-            Map.entry("{0}(…) works", "Your code threw an exception."),
-            Map.entry("the JVM keeps running", "The JVM ended while your code was running."),
-            Map.entry("your program sends no requests", "Your code kept sending requests while nothing changed."),
-            Map.entry("your program learns of changes from a watch", "Your code did not set a watch."),
-            Map.entry(
-                    "an older report cannot come after a newer one",
-                    "Two threads of your code reported at the same time."),
+            Map.entry(Checks.CALLABLE, "The check could not call your code."),
+            Map.entry(CaseContext.CALL_WORKS, "Your code threw an exception."),
+            Map.entry(CommonJvm.KEEPS_RUNNING, "The JVM ended while your code was running."),
+            Map.entry(Polling.NO_REQUESTS, "Your code kept sending requests while nothing changed."),
+            Map.entry(Polling.USES_A_WATCH, "Your code did not set a watch."),
+            Map.entry(ThreadRaces.ORDERED_REPORTS, "Two threads of your code reported at the same time."),
             Map.entry(Convergence.STAYS, "Your code replaced a right result with a wrong one."),
-            Map.entry("the calls are linearizable", "Your code returned results that are not linearizable."),
-            Map.entry("the list of processed values", "Your code did not process exactly the expected records."),
-            Map.entry("the committed offset of each partition", "Your code did not commit the expected offsets."),
-            Map.entry("each record is processed", "Your consumers left some records unprocessed."),
+            Map.entry(ConflictingCalls.EXPECTED.template(), "Your code returned results that are not linearizable."),
+            Map.entry(WorkerGroup.PROCESSED_VALUES, "Your code did not process exactly the expected records."),
+            Map.entry(WorkerGroup.COMMITTED_OFFSETS, "Your code did not commit the expected offsets."),
+            Map.entry(ReportingGroup.ALL_PROCESSED, "Your consumers left some records unprocessed."),
             Map.entry(CommitRules.NOT_PAST, "Your code committed past a record that it had not processed."),
             Map.entry(CommitRules.NOT_BACK, "Your code moved a committed offset back."),
             Map.entry(CommitRules.NOT_TWICE, "Your code processed some records twice."),
+            Map.entry(BusyMember.ALL_SHARED, "The group did not become stable with all members and partitions."),
             Map.entry(
-                    "the running members share all partitions",
-                    "The group did not become stable with all members and partitions."),
-            Map.entry(
-                    "the evicted member joins again, or its method throws",
-                    "Your consumer stopped without an exception after it was evicted."),
-            Map.entry("all brokers run", "Not all brokers are running."),
-            Map.entry("the application runs", "The application is not running."));
+                    KafkaFaults.REJOINS_OR_THROWS, "Your consumer stopped without an exception after it was evicted."),
+            Map.entry(TopicService.BROKERS_RUN, "Not all brokers are running."),
+            Map.entry(TopicService.APPLICATION_RUNS, "The application is not running."));
 
     /** @throws IllegalArgumentException unless the check has failed */
     public static Headline of(Report report, Report.Judged judged) {

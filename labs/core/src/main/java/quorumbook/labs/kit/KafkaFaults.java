@@ -20,6 +20,8 @@ import quorumbook.labs.search.inject.Injector;
  * or an eviction once more.
  */
 public final class KafkaFaults {
+    static final String REJOINS_OR_THROWS = "the evicted member joins again, or its method throws";
+
     /** More than the usual limits of three, five or ten retries. */
     public static final int MANY_FAILURES = 12;
 
@@ -233,7 +235,7 @@ public final class KafkaFaults {
                 members -> !wasMember
                         || members.stream()
                                 .anyMatch(member -> !member.partitions().isEmpty()),
-                "the evicted member joins again, or its method throws",
+                REJOINS_OR_THROWS,
                 "it has not joined, and its caller has got no exception");
     }
 

@@ -17,6 +17,9 @@ import quorumbook.labs.worker.Timeouts;
 
 /** Finds out whether a program sends requests while nothing changes. */
 public final class Polling {
+    static final String NO_REQUESTS = "your program sends no requests";
+    static final String USES_A_WATCH = "your program learns of changes from a watch";
+
     /** Longer than the interval of a program that polls once a second. */
     public static final Duration SILENCE = Timeouts.SILENCE;
 
@@ -98,7 +101,7 @@ public final class Polling {
             run.pauseForProgram(attempt == 0 ? SILENCE : Idle.MOMENT, "late requests end");
         }
         run.violated(
-                Sentence.of("your program sends no requests"),
+                Sentence.of(NO_REQUESTS),
                 Sentence.of("it keeps sending requests; wait for a watch instead"),
                 Optional.empty());
     }
@@ -122,7 +125,7 @@ public final class Polling {
                 Worker.REACTION_TIMEOUT,
                 () -> run.requests(worker).stream().anyMatch(Event.Requested::watch),
                 Boolean::booleanValue,
-                "your program learns of changes from a watch",
+                USES_A_WATCH,
                 "none of its requests has set a watch");
     }
 }

@@ -24,6 +24,8 @@ import quorumbook.labs.kit.CommitRules.Violation;
  * record. Every wait also enforces the {@link CommitRules}. Only the scenario's thread uses it.
  */
 public class ReportingGroup implements KafkaFaults.Service {
+    static final String ALL_PROCESSED = "each record is processed";
+
     private static final int MAX_SHOWN = 6;
     private static final int RECORDS_PER_APPEND = 3;
 
@@ -90,7 +92,7 @@ public class ReportingGroup implements KafkaFaults.Service {
                             .limit(MAX_SHOWN)
                             .toList(),
                     missing -> missing.isEmpty() || excused.getAsBoolean() || progress() > before,
-                    "each record is processed",
+                    ALL_PROCESSED,
                     "these are missing: {0}");
         }
         enforceRules();

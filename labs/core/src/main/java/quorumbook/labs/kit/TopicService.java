@@ -19,6 +19,9 @@ import quorumbook.labs.probe.TopicProbe;
 
 /** What Kafka drills share: an {@link Application} works on the given {@code topic}, whose records must survive the repair. */
 public final class TopicService {
+    static final String BROKERS_RUN = "all brokers run";
+    static final String APPLICATION_RUNS = "the application runs";
+
     private static final Duration BROKER_START = Duration.ofSeconds(60);
     private static final int COMPARED_PER_PARTITION = 100;
     private static final Note<List<String>> DOWN = Note.words("not running", " ");
@@ -117,15 +120,11 @@ public final class TopicService {
     public static Judge runsAnd(Judge judge) {
         return evidence -> {
             if (!evidence.get(DOWN).isEmpty()) {
-                return evidence.expected("all brokers run")
-                        .see("/cluster")
-                        .actual("not running: {0}", evidence.get(DOWN));
+                return evidence.expected(BROKERS_RUN).see("/cluster").actual("not running: {0}", evidence.get(DOWN));
             }
             return evidence.get(APP_RUNS)
                     ? ifInspected(judge).judge(evidence)
-                    : evidence.expected("the application runs")
-                            .see("/start app")
-                            .actual("it is stopped");
+                    : evidence.expected(APPLICATION_RUNS).see("/start app").actual("it is stopped");
         };
     }
 

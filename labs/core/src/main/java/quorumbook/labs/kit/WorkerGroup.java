@@ -31,6 +31,9 @@ import quorumbook.labs.text.Texts;
 
 /** A Kafka consumer group whose members are workers. They call {@code report("processed", value)} for each record. */
 public final class WorkerGroup {
+    static final String PROCESSED_VALUES = "the list of processed values";
+    static final String COMMITTED_OFFSETS = "the committed offset of each partition";
+
     public static final String PROCESSED = "processed";
 
     private static final Note<String> STATE = Note.text("group ");
@@ -155,7 +158,7 @@ public final class WorkerGroup {
     /** The same, but the wait also ends well once {@code excused} holds, for example after a disturbance has killed the member. */
     public void awaitProcessed(List<String> values, BooleanSupplier excused) throws InterruptedException {
         await(
-                "the list of processed values",
+                PROCESSED_VALUES,
                 Message.of("{0}", values),
                 Worker.CALL_TIMEOUT,
                 () -> Message.of(
@@ -169,7 +172,7 @@ public final class WorkerGroup {
     public void awaitCommitted(String topic, List<Long> offsets, Duration timeout, BooleanSupplier excused)
             throws InterruptedException {
         await(
-                "the committed offset of each partition",
+                COMMITTED_OFFSETS,
                 byPartition(offsets),
                 timeout,
                 () -> byPartition(

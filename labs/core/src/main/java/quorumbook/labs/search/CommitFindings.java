@@ -63,8 +63,8 @@ final class CommitFindings {
                                 commit.index,
                                 Texts.of(
                                         isAutomatic(commit)
-                                                ? "this auto commit is past {0} (p{1}@{2}), which is not finished"
-                                                : "this commits past {0} (p{1}@{2}), which is not finished",
+                                                ? Causes.AUTO_COMMIT_PAST_UNFINISHED
+                                                : Causes.COMMIT_PAST_UNFINISHED,
                                         item.value(),
                                         item.partition(),
                                         item.offset()))))
@@ -84,7 +84,7 @@ final class CommitFindings {
                         steps.get(index).worker().equals(steps.get(index + 1).worker()))
                 .filter(index -> namedRecords().stream()
                         .anyMatch(item -> isReportOf(item, steps.get(index + 1)) && reports(item) > 1))
-                .mapToObj(index -> new Cause(index, Texts.of("this commit fails, but the processing goes on")))
+                .mapToObj(index -> new Cause(index, Texts.of(Causes.IGNORED_COMMIT_FAILURE)))
                 .findFirst();
     }
 
@@ -103,9 +103,7 @@ final class CommitFindings {
                 if (committed > item.offset() && commit.offset <= item.offset()) {
                     found = Optional.of(new Cause(
                             commit.index,
-                            Texts.of(
-                                    "this moves the committed offset of p{0} back from {1} to {2}",
-                                    commit.partition, committed, commit.offset)));
+                            Texts.of(Causes.COMMIT_MOVES_BACK, commit.partition, committed, commit.offset)));
                 }
                 committed = commit.offset;
             }

@@ -18,7 +18,6 @@ import quorumbook.labs.text.Texts;
 
 /** Finds the step that made a case's state wrong, and the related ones. A step is marked only for what the history proves of it. */
 final class Findings {
-    private static final String NO_REACTION = "your program does nothing after this event";
     private static final Pattern READ_DATA = Pattern.compile("\"(.+)\" v\\d+");
 
     private final List<Step> steps;
@@ -101,8 +100,7 @@ final class Findings {
                 .filter(index -> failure instanceof Event.Awaited wait
                         && wait.worker().equals(steps.get(index).worker()))
                 .filter(index -> steps.get(index).isExpiry() && !Steps.isFollowedByRequest(steps.get(index), steps))
-                .mapToObj(
-                        index -> new Cause(index, Texts.of("an expired client stays closed, and its watches are gone")))
+                .mapToObj(index -> new Cause(index, Texts.of(Causes.IGNORED_EXPIRY)))
                 .findFirst();
     }
 
@@ -113,12 +111,12 @@ final class Findings {
                 && steps.get(last).event() instanceof Event.Notified watch
                 && watch.type().equals("NodeDeleted")
                 && values.isExpected(watch.worker());
-        return isIgnored ? Optional.of(new Cause(last, Texts.of(NO_REACTION))) : Optional.empty();
+        return isIgnored ? Optional.of(new Cause(last, Texts.of(Causes.IGNORED_EVENT))) : Optional.empty();
     }
 
     /** Such a cause does not say where the program waits instead. */
     static boolean isIgnoredEvent(Step cause) {
-        return cause.isExpiry() || cause.note().equals(NO_REACTION);
+        return cause.isExpiry() || cause.note().equals(Causes.IGNORED_EVENT);
     }
 
     /** In a transaction, sending again is how a program recovers. */
@@ -160,15 +158,15 @@ final class Findings {
 
     private String whyNotRead(Step sign, int read) {
         if (DefaultWatcher.got(sign)) {
-            return Texts.of("watch=true selects the client's default watcher, and no getData follows");
+            return Texts.of(Causes.DEFAULT_WATCHER);
         }
         boolean wasNotified = steps.stream()
                 .skip(read)
                 .anyMatch(step -> step.event() instanceof Event.Notified && lastRead(step) == read);
         int number = steps.get(read).number();
         return sign.event() instanceof Event.Requested exists && exists.watch() && !wasNotified
-                ? Texts.of("this watch comes too late for the change after request {0}", number)
-                : Texts.of("no getData follows, so the result keeps the data of request {0}", number);
+                ? Texts.of(Causes.LATE_WATCH, number)
+                : Texts.of(Causes.MISSING_READ, number);
     }
 
     /** The index of the worker's last getData of the znode that a watch event or an exists is about; else -1. */

@@ -36,7 +36,6 @@ record ZnodeFindings(List<Step> steps, FailureValues values, Event failure) {
         };
     }
 
-    /** The worker is an argument of the note for the sake of headlines. */
     private Optional<String> secondCreate(int index, Event.Requested create) {
         int first =
                 lastBefore(index, create.worker(), each -> each.operation().equals("create") && isNamed(each.reply()));
@@ -44,9 +43,7 @@ record ZnodeFindings(List<Step> steps, FailureValues values, Event failure) {
                 && steps.get(first + 1).event() instanceof Event.Intervened lab
                 && lab.cause() == Event.Intervention.DISCONNECTION;
         return replyWasLost && isNamed(create.reply())
-                ? Optional.of(Texts.of(
-                        "request {0} was applied, so this creates a second znode",
-                        steps.get(first).number(), create.worker()))
+                ? Optional.of(Texts.of(Causes.SECOND_CREATE, steps.get(first).number(), create.worker()))
                 : Optional.empty();
     }
 
@@ -76,8 +73,8 @@ record ZnodeFindings(List<Step> steps, FailureValues values, Event failure) {
         int number = steps.get(read).number();
         return Optional.of(
                 data.group(2).equals("-1")
-                        ? Texts.of("version -1 overwrites any change since request {0}", number)
-                        : Texts.of("this version is newer than the data that request {0} read", number));
+                        ? Texts.of(Causes.ANY_VERSION, number)
+                        : Texts.of(Causes.NEWER_VERSION, number));
     }
 
     private static boolean mayChangeZnodeOf(Event.Requested write, Step step) {

@@ -20,6 +20,8 @@ import quorumbook.labs.worker.ScenarioContext;
 
 /** The history of one case, how it fails, and its timeouts, which count from the last disturbance. */
 public final class CaseContext extends ScenarioContext {
+    public static final String CALL_WORKS = "{0}(…) works";
+
     private final CaseEnd end;
     private final Injector injector;
     private final int timeoutDivisor;

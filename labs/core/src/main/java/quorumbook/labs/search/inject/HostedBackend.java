@@ -34,7 +34,7 @@ record HostedBackend(CaseContext context, CaseSetting setting, CaseTraffic traff
     public void failedOnConnection(Event.Called failed, WorkerProxy proxy) {
         context.expect(
                 !proxy.links().areIntact(),
-                "{0}(…) works",
+                CaseContext.CALL_WORKS,
                 "it threw {1}, although its connections to connectString() are open",
                 failed.method(),
                 failed.value());

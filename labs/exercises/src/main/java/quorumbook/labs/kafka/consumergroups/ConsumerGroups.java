@@ -11,6 +11,7 @@ import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.WorkerGroup;
+import quorumbook.labs.search.Causes;
 
 /** The members of a group share a topic's partitions, which move in a rebalance under either protocol. */
 public final class ConsumerGroups extends Exercise {
@@ -97,9 +98,7 @@ public final class ConsumerGroups extends Exercise {
                         "only the values of records are reported as processed",
                         "Your code reported something that is not the value of a record.")
                 .onFailure("a new owner continues where the old one was", "Your consumers processed a record twice.")
-                .onFailure(
-                        "this moves the committed offset of p{0} back from {1} to {2}",
-                        "Your code moved a committed offset back.")
+                .onFailure(Causes.COMMIT_MOVES_BACK, "Your code moved a committed offset back.")
                 .onFailure(
                         "two members share the partitions, and each reports its own",
                         "Your consumers did not report the partitions that they own.")

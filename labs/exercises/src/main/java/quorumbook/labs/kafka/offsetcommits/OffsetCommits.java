@@ -11,6 +11,7 @@ import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.ReportingGroup;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.WorkerGroup;
+import quorumbook.labs.search.Causes;
 
 /** Whether a consumer commits before or after processing decides whether a crash loses records or repeats them. */
 public final class OffsetCommits extends Exercise {
@@ -106,14 +107,12 @@ public final class OffsetCommits extends Exercise {
                         "the next consumer processes all that the first one has not finished",
                         "Your code lost records in a crash.")
                 .onFailure(
-                        "this auto commit is past {0} (p{1}@{2}), which is not finished",
+                        Causes.AUTO_COMMIT_PAST_UNFINISHED,
                         "An automatic commit included records that your code had not finished.")
                 .onFailure(
-                        "this commits past {0} (p{1}@{2}), which is not finished",
-                        "Your code committed past a record that it had not processed.")
+                        Causes.COMMIT_PAST_UNFINISHED, "Your code committed past a record that it had not processed.")
                 .onFailure(
-                        "this commit fails, but the processing goes on",
-                        "Your code processed records although their commit had failed.");
+                        Causes.IGNORED_COMMIT_FAILURE, "Your code processed records although their commit had failed.");
     }
 
     private static CommitScenarios least(Case run) throws Exception {

@@ -17,6 +17,7 @@ import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Recovery;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.ZooKeeperFaults;
+import quorumbook.labs.search.Causes;
 
 /** Versions as compare-and-set: the learner's {@code increment} competes with other clients, and loses its connection. */
 public final class CompareAndSet extends Exercise {
@@ -131,11 +132,9 @@ public final class CompareAndSet extends Exercise {
                 .onFailure(
                         "each write adds 1", "Your code wrote a value that was not the counter's current value plus 1.")
                 .onFailure(
-                        "version -1 overwrites any change since request {0}",
-                        "Your code overwrote another client's update by writing with version -1.")
+                        Causes.ANY_VERSION, "Your code overwrote another client's update by writing with version -1.")
                 .onFailure(
-                        "this version is newer than the data that request {0} read",
-                        "Your code wrote with a newer version, but had not read the newer value.")
+                        Causes.NEWER_VERSION, "Your code wrote with a newer version, but had not read the newer value.")
                 .onFailure(
                         "each call that returns has added 1",
                         "The counter did not grow by 1 for each call that returned.");

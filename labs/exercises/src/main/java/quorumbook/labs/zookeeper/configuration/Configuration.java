@@ -5,6 +5,7 @@ import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.ZooKeeperFaults;
+import quorumbook.labs.search.Causes;
 
 /** Configuration that is pushed to all instances, and is never a mix of two revisions or out of date. */
 public final class Configuration extends Exercise {
@@ -87,9 +88,7 @@ public final class Configuration extends Exercise {
     private static Builder withHeadlines(Builder exercise) {
         return exercise.onFailure(
                         "the last report(\"config\", …)", "Your subscriber did not report the current settings.")
-                .onFailure(
-                        "an expired client stays closed, and its watches are gone",
-                        "Your code stopped reading after its session had expired.")
+                .onFailure(Causes.IGNORED_EXPIRY, "Your code stopped reading after its session had expired.")
                 .onFailure("the last report", "Your subscriber did not report the current settings.")
                 .onFailure("exactly one of them gets true", "Two publishers of the same revision got the same result.")
                 .onFailure(

@@ -5,6 +5,7 @@ import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.ZooKeeperFaults;
+import quorumbook.labs.search.Causes;
 
 /** A lock without the herd effect. Instances of the learner's program queue for it while replies are lost and holders fail. */
 public final class Lock extends Exercise {
@@ -86,12 +87,8 @@ public final class Lock extends Exercise {
                 .onFailure(
                         "{1} has one znode, and watches its predecessor or acquires the lock",
                         "An instance is stuck in the queue.")
-                .onFailure(
-                        "your program does nothing after this event",
-                        "An instance kept waiting after its watch had fired.")
-                .onFailure(
-                        "request {0} was applied, so this creates a second znode",
-                        "After a lost reply, {1} created a second znode.")
+                .onFailure(Causes.IGNORED_EVENT, "An instance kept waiting after its watch had fired.")
+                .onFailure(Causes.SECOND_CREATE, "After a lost reply, {1} created a second znode.")
                 .onFailure("it has {0} znodes in the queue: {1}", "An instance has {0} znodes in the queue.")
                 .onFailure("it has no znode in the queue", "An instance waits without a znode in the queue.")
                 .onFailure("it watches only its own znode", "An instance waits for its own znode.")

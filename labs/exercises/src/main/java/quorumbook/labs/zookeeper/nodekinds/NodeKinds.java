@@ -192,9 +192,7 @@ public final class NodeKinds extends Exercise {
                                 "you predicted the number that follows a deleted one",
                                 SuffixChecks::afterDelete)
                         .onFailure("The steps before or after your answer differ from the task.")
-                        .onFailure(
-                                "{0} was numbered by hand: the server would have given out {1}",
-                                "You numbered a znode by hand.")
+                        .onFailure(SuffixChecks.NUMBERED_BY_HAND, "You numbered a znode by hand.")
                         .onFailure("{0} was still there then", "You answered before you had deleted the newest znode.")
                         .onFailure(
                                 "the last one then was {0}, which is not sequential",
@@ -208,9 +206,7 @@ public final class NodeKinds extends Exercise {
                         .onFailure(
                                 "the last one then was {0}, a sequential one",
                                 "The last znode before your answer was sequential.")
-                        .onFailure(
-                                "{0} was numbered by hand: the server would have given out {1}",
-                                "You numbered a znode by hand.")
+                        .onFailure(SuffixChecks.NUMBERED_BY_HAND, "You numbered a znode by hand.")
                         .after(kept),
                 check(
                                 four,

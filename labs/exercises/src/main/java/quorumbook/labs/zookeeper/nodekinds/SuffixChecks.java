@@ -8,6 +8,8 @@ import quorumbook.labs.kit.Prediction;
 
 /** The predictions of sequence numbers. Each must be locked in at the right point, and be followed by its experiment. */
 final class SuffixChecks {
+    static final String NUMBERED_BY_HAND = "{0} was numbered by hand: the server would have given out {1}";
+
     private SuffixChecks() {}
 
     static Verdict afterDelete(Evidence evidence) {
@@ -52,8 +54,7 @@ final class SuffixChecks {
             return failure.actual("nothing has been created since");
         }
         if (siblings.isNumberedByHand(next)) {
-            return failure.actual(
-                    "{0} was numbered by hand: the server would have given out {1}", name.get(), Siblings.suffix(next));
+            return failure.actual(NUMBERED_BY_HAND, name.get(), Siblings.suffix(next));
         }
         return siblings.isSequential(next)
                 ? prediction.compare(

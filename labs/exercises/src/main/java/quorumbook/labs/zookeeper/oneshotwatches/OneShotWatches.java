@@ -6,6 +6,7 @@ import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.ZooKeeperFaults;
+import quorumbook.labs.search.Causes;
 
 /** A watch fires once. The learner's {@code follow(path)} must still end up with the newest value, without polling. */
 public final class OneShotWatches extends Exercise {
@@ -73,18 +74,10 @@ public final class OneShotWatches extends Exercise {
     private static Builder withHeadlines(Builder exercise) {
         return exercise.onFailure(
                         "the last value reported", "Your code's latest report is not the znode's current value.")
-                .onFailure(
-                        "this watch comes too late for the change after request {0}",
-                        "Your code missed a change between its read and its watch.")
-                .onFailure(
-                        "an expired client stays closed, and its watches are gone",
-                        "Your code stopped reading after its session had expired.")
-                .onFailure(
-                        "watch=true selects the client's default watcher, and no getData follows",
-                        "The default watcher got a change, and your code did not read it.")
-                .onFailure(
-                        "no getData follows, so the result keeps the data of request {0}",
-                        "Your code did not read the znode again after a change.")
+                .onFailure(Causes.LATE_WATCH, "Your code missed a change between its read and its watch.")
+                .onFailure(Causes.IGNORED_EXPIRY, "Your code stopped reading after its session had expired.")
+                .onFailure(Causes.DEFAULT_WATCHER, "The default watcher got a change, and your code did not read it.")
+                .onFailure(Causes.MISSING_READ, "Your code did not read the znode again after a change.")
                 .onFailure(
                         "one watch is on the znode after you have reported its newest value",
                         "Your code left {0} watches on the znode instead of one.")

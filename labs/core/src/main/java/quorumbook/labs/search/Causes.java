@@ -1,0 +1,25 @@
+package quorumbook.labs.search;
+
+/** The templates of those notes on a case's cause for which exercises declare headlines. */
+public final class Causes {
+    public static final String COMMIT_PAST_UNFINISHED = "this commits past {0} (p{1}@{2}), which is not finished";
+    public static final String AUTO_COMMIT_PAST_UNFINISHED =
+            "this auto commit is past {0} (p{1}@{2}), which is not finished";
+    public static final String COMMIT_MOVES_BACK = "this moves the committed offset of p{0} back from {1} to {2}";
+    public static final String IGNORED_COMMIT_FAILURE = "this commit fails, but the processing goes on";
+
+    public static final String IGNORED_EXPIRY = "an expired client stays closed, and its watches are gone";
+    public static final String IGNORED_EVENT = "your program does nothing after this event";
+    public static final String DEFAULT_WATCHER =
+            "watch=true selects the client's default watcher, and no getData follows";
+    public static final String LATE_WATCH = "this watch comes too late for the change after request {0}";
+    public static final String MISSING_READ = "no getData follows, so the result keeps the data of request {0}";
+
+    /** A headline may name the worker, which is {1}. */
+    public static final String SECOND_CREATE = "request {0} was applied, so this creates a second znode";
+
+    public static final String ANY_VERSION = "version -1 overwrites any change since request {0}";
+    public static final String NEWER_VERSION = "this version is newer than the data that request {0} read";
+
+    private Causes() {}
+}
