@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
@@ -20,10 +19,6 @@ import quorumbook.repl.workbook.search.SearchIndex;
 
 /** Renders the book for the live page, where a link to a lesson is its id after a {@code #}. Thread-safe. */
 final class LessonHtml {
-    /** A short last sentence such as "Write `yes` or `no`.", in any language. The page has radio buttons instead. */
-    private static final Pattern HOW_TO_TYPE_YES_OR_NO =
-            Pattern.compile("(?<=[?？])[^`]{1,10}`yes`[^`]{1,8}`no`[^`]{0,6}$");
-
     private final LessonLinks links;
     private Optional<Lesson> lastLesson = Optional.empty();
     private Map<Block, String> lastHtml = Map.of();
@@ -66,8 +61,7 @@ final class LessonHtml {
             return Markdown.code(run.language().word(), run.source().strip());
         }
         if (block instanceof Block.Predict predict) {
-            return markdown.html(
-                    HOW_TO_TYPE_YES_OR_NO.matcher(predict.question()).replaceFirst(""));
+            return markdown.html(predict.question());
         }
         if (block instanceof Block.UngradedPredict guess) {
             return Templates.render("web/guess.jte", guess.question().withTexts(markdown::inline));
