@@ -291,6 +291,13 @@ public final class AttemptSession {
         checking.forgetReport();
     }
 
+    /** The locked-in answer to the question, unless it came too late to count. */
+    public Optional<String> answerThatCounts(String question) {
+        return attemptNow()
+                .filter(attempt -> attempt.wasAnsweredInTime(question))
+                .flatMap(attempt -> attempt.lockedIn(question));
+    }
+
     /** Says how the report differs from the one before. The {@link #lastResult} also has the news that the search has shown. */
     public Page compare(Report report, CheckProgress.LastCase lastCase, Page news) {
         return checking.compare(report, lastCase, news);

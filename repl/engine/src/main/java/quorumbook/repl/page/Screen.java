@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import quorumbook.repl.i18n.Translator;
 
 /** Takes what there is to show. Safe from any thread. */
 public interface Screen {
@@ -36,6 +37,14 @@ public interface Screen {
     /** Like {@link #ask}, for a question that "y" or "n" answers. */
     default Optional<String> askYesOrNo(String prompt) {
         return ask(prompt);
+    }
+
+    /** Asks whether to go on after a warning. Only "y" and "yes" confirm. */
+    default boolean askToContinue() {
+        return askYesOrNo(Translator.current().text("Continue? [y/N] "))
+                .orElse("")
+                .strip()
+                .matches("(?i)y|yes");
     }
 
     /** Whether the running input came from the live page, so that nobody may be looking at the terminal. */

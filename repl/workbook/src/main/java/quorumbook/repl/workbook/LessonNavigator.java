@@ -14,7 +14,6 @@ import quorumbook.repl.attempt.PromptVerdict;
 import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.attempt.StartDeclinedException;
 import quorumbook.repl.course.Book;
-import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
@@ -336,11 +335,7 @@ public final class LessonNavigator {
                         ? "Working here ends your unfinished attempt at {0} and clears its servers. Your lines are saved, and /restore runs them again when you return."
                         : "{0} stays solved. Working here ends your later attempt at it and clears its servers. Your lines are saved, and /restore runs them again when you return.",
                 book.syllabus().shortName(lesson.id())))));
-        if (screen.isAttended()
-                && !screen.askYesOrNo(Translator.current().text("Continue? [y/N] "))
-                        .orElse("")
-                        .strip()
-                        .matches("(?i)y|yes")) {
+        if (screen.isAttended() && !screen.askToContinue()) {
             throw new StartDeclinedException(howToReturn(lesson));
         }
         lesson.autosave().saveFiles();

@@ -112,9 +112,7 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
     public static Page questions(AttemptSession session) {
         Page.Writing page = Page.writing();
         session.lab().questions().forEach((id, question) -> {
-            String lockedIn = session.attemptNow()
-                    .filter(attempt -> attempt.wasAnsweredInTime(id))
-                    .flatMap(attempt -> attempt.lockedIn(id))
+            String lockedIn = session.answerThatCounts(id)
                     .map(answer -> Message.of("  Locked in: {0}", answer))
                     .orElse("");
             page.indented(2, Span.code(id), Span.plain(Message.of("  {0}", question)), Span.good(lockedIn));

@@ -10,7 +10,6 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.StartDeclinedException;
-import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
@@ -49,9 +48,7 @@ final class PredictionGuard {
                 "You have not locked in an answer to {0}. After this step it is too late, and you would have to start again with /reset.",
                 missing);
         session.screen().show(Page.of(Span.warning(warning)));
-        Optional<String> reply =
-                session.screen().askYesOrNo(Translator.current().text("Continue? [y/N] "));
-        if (!reply.orElse("").strip().matches("(?i)y|yes")) {
+        if (!session.screen().askToContinue()) {
             throw new StartDeclinedException(Message.of("The step was not run. /predict shows the questions."));
         }
         confirmedIn = Optional.of(attempt);

@@ -79,7 +79,6 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
             return reply;
         }
         if (!passed) {
-
             Page offer = FailureOffer.make(workbook, BrowserLauncher.hasDesktop());
             return new Reply(reply.page().then(offer), reply.turn(), reply.scripts());
         }

@@ -74,7 +74,6 @@ final class CompareCommand implements CommandHandler<Workbook> {
                 .orElse(0L);
         RecordedAnswers answers = RecordedAnswers.of(book, id);
         Page.Writing page = Page.writing();
-
         Optional<String> own = solution.map(text -> passedVersion(workbook, lab, text));
         page.line(Span.title("Your solution"));
         own.ifPresentOrElse(

@@ -147,10 +147,7 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
                 question,
                 choices,
                 session.lab().exampleAnswer(session.given(), question).orElse(""),
-                session.attemptNow()
-                        .filter(attempt -> attempt.wasAnsweredInTime(question))
-                        .flatMap(attempt -> attempt.lockedIn(question))
-                        .orElse(""),
+                session.answerThatCounts(question).orElse(""),
                 session.lastResult().flatMap(last -> Measurements.resultOf(question, last.report()))));
     }
 }

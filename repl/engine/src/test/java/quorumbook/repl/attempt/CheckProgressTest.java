@@ -1,4 +1,4 @@
-package quorumbook.repl.attempt.command;
+package quorumbook.repl.attempt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,7 +12,6 @@ import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
-import quorumbook.repl.attempt.CheckProgress;
 import quorumbook.repl.attempt.CheckProgress.LastCase;
 
 class CheckProgressTest {
