@@ -21,7 +21,7 @@
                 @if(claim.details().isEmpty())
                     <div title="${claim.text()}">${claim.text()}</div>
                 @else
-                    <details name="evidence">
+                    <details name="evidence" data-has-case="${claim.hasCase()}">
                         <summary>${claim.text()}</summary>
                         <dl>
                             @for(var detail : claim.details())

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.ComparedReport;
+import quorumbook.repl.page.failure.FailedCheck;
 
 /**
  * The check that is running, or else the last one.
@@ -21,8 +22,8 @@ public record CheckPanel(
         boolean hasExtended,
         Optional<String> repairAdvice) {
     static CheckPanel of(WorkbookMonitor monitor, AttemptSession session, PagePrompt prompt, List<Frame> frames) {
-        Optional<String> withCase =
-                monitor.failure().map(shown -> shown.page().check().headline());
+        Optional<FailedCheck> withCase =
+                monitor.failure().map(shown -> shown.page().check());
         Optional<ComparedReport> last = session.lastResult();
         return new CheckPanel(
                 monitor.passedClaims(),

@@ -19,6 +19,7 @@ import quorumbook.repl.attempt.ComparedReport;
 import quorumbook.repl.attempt.command.Timelines;
 import quorumbook.repl.page.Part;
 import quorumbook.repl.page.Span;
+import quorumbook.repl.page.failure.FailedCheck;
 import quorumbook.repl.page.timeline.FailureDetails;
 
 /** The last check, with a link from each failed claim to its frame. */
@@ -38,9 +39,10 @@ public record CheckView(String outcome, String summary, List<Span> progress, Lis
 
     /**
      * @param ended when the check ended, for a failure that names no event
-     * @param withCase the headline of the check whose failing case the page has
+     * @param withCase the check whose failing case the page has
      */
-    static CheckView of(ComparedReport result, List<Frame> frames, Optional<Instant> ended, Optional<String> withCase) {
+    static CheckView of(
+            ComparedReport result, List<Frame> frames, Optional<Instant> ended, Optional<FailedCheck> withCase) {
         Report report = result.report();
         String summary = switch (report.outcome()) {
             case PASS ->
@@ -59,7 +61,8 @@ public record CheckView(String outcome, String summary, List<Span> progress, Lis
         return new CheckView(report.outcome().name().toLowerCase(Locale.ROOT), summary, progress, claims);
     }
 
-    private static Claim claim(Report report, Report.Judged judged, OptionalLong frame, Optional<String> withCase) {
+    private static Claim claim(
+            Report report, Report.Judged judged, OptionalLong frame, Optional<FailedCheck> withCase) {
         String text = judged.check().claim();
         Verdict verdict = judged.verdict();
         if (verdict instanceof Verdict.Fail fail) {
@@ -70,7 +73,7 @@ public record CheckView(String outcome, String summary, List<Span> progress, Lis
                     headline.text(),
                     details(report, fail, headline),
                     frame,
-                    withCase.equals(Optional.of(headline.text())));
+                    withCase.map(FailedCheck::events).equals(Optional.of(fail.events())));
         }
         if (verdict instanceof Verdict.Unknown unknown) {
             return new Claim(

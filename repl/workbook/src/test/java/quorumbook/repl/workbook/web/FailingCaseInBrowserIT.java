@@ -21,6 +21,21 @@ class FailingCaseInBrowserIT extends PageInBrowser {
     }
 
     @Test
+    void besideTheEvidenceOfAnotherCheckTheCaseHasItsOwnHeadline() throws Exception {
+        workbook.navigator().open(LessonId.of("zookeeper/sessions"));
+        dialogue.submitAll(
+                workbook.book().starter(LessonId.of("zookeeper/sessions")).orElseThrow() + "\n/check");
+        showPage();
+
+        awaitText("#checks details[open]", "You have not answered");
+        await(element(".failure .verdict") + "?.offsetParent");
+        assertThat(text(".failure .verdict h2")).contains("keepRegistered");
+
+        clickOn("#checks [data-has-case] summary");
+        await("!" + element(".failure .verdict") + ".offsetParent");
+    }
+
+    @Test
     void theFailingCaseHasItsOwnViewWithTheOpenedFileAndItsState() throws Exception {
         var file = Files.writeString(folder.resolve("lock.jsh"), """
                 // It never looks at the queue.
