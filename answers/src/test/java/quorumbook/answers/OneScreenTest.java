@@ -17,6 +17,7 @@ import quorumbook.labs.history.HistoryFile;
 import quorumbook.labs.search.Counterexample;
 import quorumbook.repl.attempt.CheckProgress;
 import quorumbook.repl.attempt.command.Measurements;
+import quorumbook.repl.attempt.command.NextSteps;
 import quorumbook.repl.attempt.command.ScreenVerdict;
 import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.page.Page;
@@ -42,7 +43,7 @@ class OneScreenTest {
                 Page above = new CheckProgress()
                         .next(report, CheckProgress.LastCase.UNKNOWN)
                         .then(Measurements.of(answer.lab(), report));
-                Page page = above.then(ScreenVerdict.of(report, any -> List.of(100), above));
+                Page page = above.then(ScreenVerdict.of(report, any -> List.of(100), NextSteps.USUAL, above));
                 failures++;
                 if (new PageWriter(Look.plain()).rows(page, 80).size() + ROWS_AROUND > ROWS) {
                     tooLong.add(answer.id());

@@ -1,9 +1,7 @@
 package quorumbook.repl.attempt.command;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import quorumbook.labs.Report;
 import quorumbook.labs.SearchListener;
 import quorumbook.labs.Verdict;
@@ -11,7 +9,6 @@ import quorumbook.labs.kit.Drill;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.page.Page;
-import quorumbook.repl.page.Part;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.timeline.Moment;
 import quorumbook.repl.page.timeline.Timeline;
@@ -24,7 +21,7 @@ public final class CheckCommand implements CommandHandler<AttemptSession> {
         boolean details = words.first().equals("details");
         if (repeatsLastReport(session, words)) {
             Report latest = session.latestReport().orElseThrow();
-            return Reply.done(Verdicts.page(latest, moments(session, latest)));
+            return Reply.done(Verdicts.page(latest, moments(session, latest), NextSteps.of(session)));
         }
         Page.Writing news = Page.writing();
         SearchFeedback feedback = new SearchFeedback(
@@ -36,34 +33,19 @@ public final class CheckCommand implements CommandHandler<AttemptSession> {
                 session.checkListener()::claimPassed,
                 session.lastFailedCase(),
                 session::setLastFailedCase);
-        session.attempt().bench().followSearches(session.screen().isAttended() ? feedback : SearchListener.NONE);
+        boolean isAttended = session.screen().isAttended();
+        session.attempt().bench().followSearches(isAttended ? feedback : SearchListener.NONE);
         Report report = session.check();
         Page progress = session.compare(report, feedback.lastCase(), news.done());
-        Page above =
-                (session.screen().isAttended() ? progress : Page.empty()).then(Measurements.of(session.lab(), report));
+        Page above = (isAttended ? progress : Page.empty()).then(Measurements.of(session.lab(), report));
+        Function<Report.Judged, List<Integer>> moments = moments(session, report);
+        NextSteps next = NextSteps.of(session);
         Page page = above.then(
-                details || !session.screen().isAttended()
-                        ? Verdicts.page(report, moments(session, report))
+                details || !isAttended
+                        ? Verdicts.page(report, moments, next)
                         : ScreenVerdict.of(
-                                report,
-                                moments(session, report),
-                                news.page(above).done()));
-        return report.outcome() == Verdict.Outcome.PASS
-                ? Reply.done(page.then(debrief(session)))
-                : Reply.failed(
-                        ResetReasons.of(session.attempt(), Optional.empty()).isPresent()
-                                ? withResetForHint(page)
-                                : page);
-    }
-
-    /** No hint can repair such an attempt. */
-    private static Page withResetForHint(Page verdict) {
-        UnaryOperator<Span> replace = span -> span.equals(Span.code("/hint")) ? Span.code("/reset") : span;
-        return new Page(verdict.parts().stream()
-                .map(part -> part instanceof Part.Line line
-                        ? new Part.Line(line.spans().stream().map(replace).toList(), line.indent(), line.file())
-                        : part)
-                .toList());
+                                report, moments, next, news.page(above).done()));
+        return report.outcome() == Verdict.Outcome.PASS ? Reply.done(page.then(debrief(session))) : Reply.failed(page);
     }
 
     private static Page debrief(AttemptSession session) {

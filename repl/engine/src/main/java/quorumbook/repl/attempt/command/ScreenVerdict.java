@@ -30,10 +30,12 @@ public final class ScreenVerdict {
     private final Optional<Judged> first;
     private final FailureDetails details;
     private final Function<Judged, List<Integer>> moments;
+    private final NextSteps next;
 
-    private ScreenVerdict(Report report, Function<Judged, List<Integer>> moments) {
+    private ScreenVerdict(Report report, Function<Judged, List<Integer>> moments, NextSteps next) {
         this.report = report;
         this.moments = moments;
+        this.next = next;
         this.first = report.judged().stream()
                 .filter(each ->
                         each.verdict().outcome() == report.outcome() && report.outcome() != Verdict.Outcome.PASS)
@@ -46,8 +48,8 @@ public final class ScreenVerdict {
      * @param moments the numbers of the moments of the timeline in which a claim broke
      * @param above what else this check shows
      */
-    public static Page of(Report report, Function<Judged, List<Integer>> moments, Page above) {
-        ScreenVerdict verdict = new ScreenVerdict(report, moments);
+    public static Page of(Report report, Function<Judged, List<Integer>> moments, NextSteps next, Page above) {
+        ScreenVerdict verdict = new ScreenVerdict(report, moments, next);
         // One more row follows a failed extended check, and says where the repair is taught.
         int room = ROWS - rows(above) - (report.extended().isPresent() ? 1 : 0);
         Page list = verdict.everyCheck();
@@ -91,7 +93,7 @@ public final class ScreenVerdict {
         }
         return page.page(Verdicts.caseCount(report))
                 .gap()
-                .page(Verdicts.closing(report))
+                .page(Verdicts.closing(report, next))
                 .done();
     }
 
@@ -158,7 +160,7 @@ public final class ScreenVerdict {
         return page.line(
                         Verdicts.outcome(report),
                         Span.plain(" "),
-                        Span.code("/hint"),
+                        next.afterFailure(),
                         Span.plain(" helps."),
                         Span.plain(" "),
                         Span.code("/check details"),

@@ -27,24 +27,21 @@ import quorumbook.repl.page.timeline.FailureDetails;
 
 /** How a report looks: each claim with its verdict; what failed with expected, actual and the command that shows it. */
 public final class Verdicts {
-    /** The live page leaves it out, because it has a button for that. */
-    public static final Span NEXT = Span.plain(" Type /next to continue.");
-
     private static final int INDENT = 12;
     private static final String TIMELINE = "/timeline";
 
     private Verdicts() {}
 
     public static Page page(Report report) {
-        return page(report, judged -> List.of());
+        return page(report, judged -> List.of(), NextSteps.USUAL);
     }
 
     /** @param moments the numbers of the moments of the timeline in which a claim broke */
-    static Page page(Report report, Function<Judged, List<Integer>> moments) {
+    static Page page(Report report, Function<Judged, List<Integer>> moments, NextSteps next) {
         return Page.writing()
                 .page(claims(report, (judged, details) -> seeAtPrompt(judged, details, moments.apply(judged))))
                 .gap()
-                .page(closing(report))
+                .page(closing(report, next))
                 .done();
     }
 
@@ -230,12 +227,14 @@ public final class Verdicts {
         }
     }
 
-    static Page closing(Report report) {
+    static Page closing(Report report, NextSteps next) {
         switch (report.outcome()) {
             case PASS:
-                return Page.of(outcome(report), NEXT);
+                return next.hasNextButton()
+                        ? Page.of(outcome(report))
+                        : Page.of(outcome(report), Span.plain(" Type /next to continue."));
             case FAIL:
-                return Page.of(outcome(report), Span.plain(" "), Span.code("/hint"), Span.plain(" helps."));
+                return Page.of(outcome(report), Span.plain(" "), next.afterFailure(), Span.plain(" helps."));
             default:
                 return Page.of(outcome(report));
         }

@@ -11,6 +11,7 @@ import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
+import quorumbook.repl.page.Page;
 
 class VerdictsTest {
     private static final Report REPORT = new Report(
@@ -23,8 +24,29 @@ class VerdictsTest {
 
     @Test
     void aFailPointsAtTheMomentsInWhichItBroke() {
-        assertThat(Verdicts.page(REPORT, judged -> List.of(14, 31)).plainText())
+        assertThat(Verdicts.page(REPORT, judged -> List.of(14, 31), NextSteps.USUAL)
+                        .plainText())
                 .contains("  see       zk ls /  or  /timeline 14\n");
+    }
+
+    @Test
+    void anAttemptThatCannotPassIsPointedToResetInBothForms() {
+        NextSteps next = new NextSteps(true, false);
+
+        assertThat(Verdicts.page(REPORT, judged -> List.of(), next).plainText()).contains("Not yet. /reset helps.");
+        assertThat(ScreenVerdict.of(REPORT, judged -> List.of(), next, Page.empty())
+                        .plainText())
+                .contains("Not yet. /reset helps.");
+    }
+
+    @Test
+    void aPassNamesTheNextCommandOnlyWhereThereIsNoButton() {
+        Report.Judged passed = new Report.Judged(REPORT.judged().get(0).check(), Verdict.pass(""));
+        Report solved = new Report(REPORT.lab(), 1, List.of(passed), REPORT.history());
+
+        assertThat(Verdicts.closing(solved, NextSteps.USUAL).plainText()).contains("Type /next");
+        assertThat(Verdicts.closing(solved, new NextSteps(false, true)).plainText())
+                .isEqualToIgnoringNewLines("Solved.");
     }
 
     @Test

@@ -4,6 +4,7 @@ import java.util.List;
 import quorumbook.labs.Lab;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.command.CommandHandler;
+import quorumbook.repl.attempt.command.NextSteps;
 import quorumbook.repl.attempt.command.PredictCommand;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.ScreenVerdict;
@@ -45,7 +46,7 @@ final class TaskCommand implements CommandHandler<Workbook> {
         session.latestReport()
                 .ifPresentOrElse(
                         report -> page.line(Span.title("Your last check"))
-                                .page(ScreenVerdict.of(report, any -> List.of(), Page.empty())),
+                                .page(ScreenVerdict.of(report, any -> List.of(), NextSteps.of(session), Page.empty())),
                         () -> page.line(Span.plain("You have not checked this attempt yet.")));
         return Reply.done(page.page(workbook.lesson().programSummary()).done());
     }

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import quorumbook.repl.attempt.command.Command;
-import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.page.MirroredScreen;
@@ -70,7 +69,6 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
     private Stream<OutputLine> lines(Part part) {
         if (part instanceof Part.Line line) {
             List<Piece> pieces = line.spans().stream()
-                    .filter(span -> !span.equals(Verdicts.NEXT))
                     .flatMap(span -> Piece.of(span).stream())
                     .toList();
             return Stream.of(new OutputLine.Text(

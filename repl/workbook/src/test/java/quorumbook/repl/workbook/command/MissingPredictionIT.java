@@ -43,8 +43,8 @@ class MissingPredictionIT extends AtThePrompt {
 
         assertThat(attended.text()).contains("zk2 started", "does not count").doesNotContain("Locked in");
 
-        dialogue.submitAll("/check");
-        assertThat(attended.text()).contains("/reset helps").doesNotContain("/hint helps");
+        dialogue.submitAll("/check\n/check details\n/task");
+        assertThat(attended.text()).contains("/reset helps", "Your last check").doesNotContain("/hint helps");
     }
 
     @Test

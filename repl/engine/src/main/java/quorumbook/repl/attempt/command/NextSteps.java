@@ -1,0 +1,26 @@
+package quorumbook.repl.attempt.command;
+
+import java.util.Optional;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.page.Span;
+
+/**
+ * Chooses the command that the last line of a verdict suggests.
+ *
+ * @param needsReset whether the attempt can no longer pass, so that no hint would help
+ * @param hasNextButton whether the learner is in the live page
+ */
+public record NextSteps(boolean needsReset, boolean hasNextButton) {
+    public static final NextSteps USUAL = new NextSteps(false, false);
+
+    public static NextSteps of(AttemptSession session) {
+        boolean needsReset = session.attemptNow()
+                .flatMap(attempt -> ResetReasons.of(attempt, Optional.empty()))
+                .isPresent();
+        return new NextSteps(needsReset, session.screen().isInPage());
+    }
+
+    Span afterFailure() {
+        return Span.code(needsReset ? "/reset" : "/hint");
+    }
+}
