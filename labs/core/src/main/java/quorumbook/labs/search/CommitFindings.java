@@ -36,7 +36,8 @@ final class CommitFindings {
         return outsideATransaction()
                 .or(this::pastALostRecord)
                 .or(this::backBeforeAProcessedRecord)
-                .or(this::ignoredRefusal);
+                .or(this::ignoredRefusal)
+                .or(this::shortOfAProcessedRecord);
     }
 
     /** Only one that skips a failed result; another does no harm by itself. */
@@ -93,6 +94,27 @@ final class CommitFindings {
                 .filter(item -> reports(item) > 0)
                 .flatMap(item -> lastStepBack(item).stream())
                 .findFirst();
+    }
+
+    /** The failure has found the offset of the last commit, and the record at that offset was processed. */
+    private Optional<Cause> shortOfAProcessedRecord() {
+        if (commits.isEmpty()) {
+            return Optional.empty();
+        }
+        CommitStep last = commits.get(commits.size() - 1);
+        if (!values.actual().strip().equals(Long.toString(last.offset))) {
+            return Optional.empty();
+        }
+        return calls("poll")
+                .flatMap(poll -> poll.call().records().stream())
+                .filter(item -> item.partition() == last.partition && item.offset() == last.offset)
+                .filter(item -> reports(item) > 0)
+                .findFirst()
+                .map(item -> new Cause(
+                        last.index,
+                        Texts.of(
+                                "this last commit does not include {0} (p{1}@{2}), which was processed",
+                                item.value(), item.partition(), item.offset())));
     }
 
     private Optional<Cause> lastStepBack(ClientCall.Item item) {
