@@ -81,8 +81,13 @@ final class ScreenOutput implements Output {
 
     @Override
     public void event(String sentence) {
-        if (!hidesConnectionEvents || !sentence.matches("WATCHER::.*type:None.*")) {
-            screen.happened(Page.of(Span.strong(sentence)));
+        screen.happened(Page.of(Span.strong(sentence)));
+    }
+
+    @Override
+    public void connectionEvent(String sentence) {
+        if (!hidesConnectionEvents) {
+            event(sentence);
         }
     }
 

@@ -27,4 +27,9 @@ public interface Output {
 
     /** An asynchronous event, such as a watch that fired. It may come at any time. */
     void event(String sentence);
+
+    /** An event that only reports a change of a client's connection. */
+    default void connectionEvent(String sentence) {
+        event(sentence);
+    }
 }

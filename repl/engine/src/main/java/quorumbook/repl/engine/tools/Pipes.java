@@ -131,6 +131,11 @@ public final class Pipes implements Output {
         screen.event(sentence);
     }
 
+    @Override
+    public void connectionEvent(String sentence) {
+        screen.connectionEvent(sentence);
+    }
+
     /** One pipeline's filters. Text arrives on the thread that reads the tool's JVM, which must not get an exception. */
     private static final class Flow {
         private final List<LineFilter> filters;

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.apache.zookeeper.AsyncCallback.ChildrenCallback;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.WatchedEvent;
+import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.cli.CliCommand;
 import org.apache.zookeeper.cli.CliException;
 import quorumbook.labs.Bench;
@@ -385,8 +386,14 @@ public final class ZkTool implements AutoCloseable {
     }
 
     private void happened(WatchedEvent event) {
-        if (printsWatches) {
-            output.event("WATCHER:: " + event);
+        if (!printsWatches) {
+            return;
+        }
+        String line = "WATCHER:: " + event;
+        if (event.getType() == Watcher.Event.EventType.None) {
+            output.connectionEvent(line);
+        } else {
+            output.event(line);
         }
     }
 }
