@@ -111,10 +111,7 @@ final class CommitFindings {
                 .filter(item -> reports(item) > 0)
                 .findFirst()
                 .map(item -> new Cause(
-                        last.index,
-                        Texts.of(
-                                "this last commit does not include {0} (p{1}@{2}), which was processed",
-                                item.value(), item.partition(), item.offset())));
+                        last.index, Texts.of("this last commit leaves out {0}, which was processed", item.value())));
     }
 
     private Optional<Cause> lastStepBack(ClientCall.Item item) {

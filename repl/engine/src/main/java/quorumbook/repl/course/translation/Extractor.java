@@ -118,7 +118,8 @@ public final class Extractor {
             }
         }
         java.values().forEach(texts -> extractor.add("messages/exercises", texts));
-        for (LessonId id : book.syllabus().core()) {
+        for (Syllabus.Entry entry : book.syllabus().corePath()) {
+            LessonId id = entry.id();
             if (book.lesson(id).source().startsWith(root) && book.lab(id).isPresent()) {
                 extractor.addWrongAnswers(book.answers(id).resolve(id + "/wrong"));
             }
