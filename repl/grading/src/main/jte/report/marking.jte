@@ -4,8 +4,6 @@
 @import quorumbook.repl.grading.report.Standing
 @import quorumbook.repl.grading.result.Outcome
 @import quorumbook.repl.grading.rubric.Score
-@import quorumbook.repl.input.JavaSources
-@import quorumbook.repl.page.failure.SourcePanel
 @param MarkingScreen screen
 !{var page = screen.page();}
 !{var result = screen.shown().result();}
@@ -14,11 +12,7 @@
     <main class="marking">
         <section>
             <h1><bdi>${page.name(result.learner())}</bdi> <code>${result.exercise()}</code></h1>
-            <ol class="listing" aria-label="${Texts.of("Submitted code")}">
-                @for(var line : screen.receipt().submission().orElse("").lines().toList())
-                    <li value="${JavaSources.beginsFile(line.strip()) ? "0" : null}">@for(var token : SourcePanel.tokens(line))<code data-style="${token.style()}">${token.text()}</code>@endfor</li>
-                @endfor
-            </ol>
+            @template.report.code(screen.receipt().submission().orElse(""))
         </section>
         <section class="findings" tabindex="0">
             <p><b>${Texts.of("From the grader: {0}", Score.of(screen.shown()).share())}</b> <a href="${page.link(result.learner())}#${screen.group().exercise().anchor()}">${Texts.of("The learner's feedback")}</a></p>

@@ -34,6 +34,7 @@ public final class ExercisePart {
     private static final int MOST_LINKS = 5;
     private static final int MOST_LIMITS = 5;
     private static final int MOST_OUTPUT = 20_000;
+    private static final int MOST_CODE = 40_000;
 
     private final Scored scored;
     private final AttemptResult result;
@@ -48,9 +49,7 @@ public final class ExercisePart {
         this.scored = scored;
         this.result = scored.result();
         this.stored = stored;
-        this.checks = result.checks().stream()
-                .map(check -> Stored.withTemplates(check, stored.translatable()))
-                .toList();
+        this.checks = stored.checksOf(result);
         this.timeline = stored.history().map(this::timeline).filter(each -> !each.isEmpty());
         for (CheckResult check : checks(Outcome.FAIL)) {
             stored.failurePage(exercise.id(), check).ifPresent(page -> failingCases.put(check, page));
@@ -111,7 +110,7 @@ public final class ExercisePart {
     }
 
     public Optional<String> submission() {
-        return stored.submission();
+        return stored.submission().map(code -> Plain.cut(code, MOST_CODE));
     }
 
     /** The failing case of the check; empty if it has none. */

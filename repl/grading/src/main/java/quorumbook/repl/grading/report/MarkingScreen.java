@@ -46,9 +46,8 @@ public record MarkingScreen(
     }
 
     public List<CheckResult> checksNotPassed() {
-        return shown.result().checks().stream()
+        return receipt.checksOf(shown.result()).stream()
                 .filter(check -> check.verdict() != Outcome.PASS)
-                .map(check -> Stored.withTemplates(check, receipt.translatable()))
                 .toList();
     }
 

@@ -46,6 +46,13 @@ public record Stored(
                 .orElse(check);
     }
 
+    /** The result's checks, in translatable form. */
+    List<CheckResult> checksOf(AttemptResult result) {
+        return result.checks().stream()
+                .map(check -> withTemplates(check, translatable))
+                .toList();
+    }
+
     /** Those that the page of the class may repeat. */
     Stream<String> translatableTexts(AttemptResult result) {
         return Stream.concat(
