@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -17,7 +19,7 @@ import quorumbook.repl.grading.intake.Identity;
 
 /** The formats of {@code --format}. Those that the grades folder already has are renewed, so that none keeps old points. */
 public record Exports(GradeRequest request, ClassScores scores, StoredAttempts attempts) {
-    /** Marks a file for Canvas that would lose its headings and scale if it were renewed without the roster. */
+    /** Marks a file that would lose its headings and scale if it were renewed without the roster. */
     private static final String NEEDS_ROSTER = ".needs-roster";
 
     public static List<String> names() {
@@ -27,10 +29,18 @@ public record Exports(GradeRequest request, ClassScores scores, StoredAttempts a
         return names;
     }
 
-    List<String> toWrite() {
-        return Stream.concat(request.formats().names().stream(), existing().filter(this::canWrite))
+    /** Writes those of the request, and renews the others. Returns what {@link #write} returns for each, by its name. */
+    Map<String, Path> writeAll(Consumer<String> notes, GradeListener.Step step) throws IOException {
+        List<String> wanted = Stream.concat(
+                        request.formats().names().stream(), existing().filter(this::canWrite))
                 .distinct()
                 .toList();
+        Map<String, Path> written = new LinkedHashMap<>();
+        for (String name : wanted) {
+            step.next(Message.of("writing the format {0}", name));
+            written.put(name, write(name, notes));
+        }
+        return written;
     }
 
     /** A warning for each file that cannot be renewed. */
@@ -76,10 +86,10 @@ public record Exports(GradeRequest request, ClassScores scores, StoredAttempts a
             Leftovers.remove(folder, files);
             return files.size() == 1 ? files.get(0) : folder;
         }
-        GradebookFormat.Written written =
-                gradebook(name).orElseThrow().write(folder, scores.grades(), scores.exercises());
+        GradebookFormat gradebook = gradebook(name).orElseThrow();
+        GradebookFormat.Written written = gradebook.write(folder, scores.grades(), scores.exercises());
         List<Path> files = new ArrayList<>(List.of(written.file()));
-        if (name.equals("canvas") && request.roster().isPresent()) {
+        if (gradebook.takesColumnsFromRoster() && request.roster().isPresent()) {
             files.add(AtomicFiles.write(folder.resolve(NEEDS_ROSTER), ""));
         }
         Leftovers.remove(folder, files);

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import quorumbook.labs.kit.Message;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.grading.format.VerdictTable;
 import quorumbook.repl.grading.gradebook.ClassGrades;
@@ -50,9 +49,15 @@ public record GradeOutputs(GradeRequest request, StoredAttempts attempts) {
     }
 
     Written write(ClassScores scores, List<String> remarks, GradeListener.Step step) throws IOException {
-        ClassInfo info = info(scores, remarks);
+        List<Path> files = new ArrayList<>(writeReports(scores, remarks, step));
+        List<String> ofExports = new ArrayList<>();
+        files.addAll(exports(scores).writeAll(ofExports::add, step).values());
+        return new Written(files, notes(scores, ofExports));
+    }
+
+    List<String> notes(ClassScores scores, List<String> ofExports) {
         List<String> notes = new ArrayList<>(scores.notes());
-        List<Path> files = files(scores, info, notes, step);
+        notes.addAll(ofExports);
         long open = scores.grades().open();
         long unknown = scores.grades().results().stream()
                 .filter(each ->
@@ -65,14 +70,18 @@ public record GradeOutputs(GradeRequest request, StoredAttempts attempts) {
         }
         if (open > 0) {
             notes.add("Points are open in %d of the results; %s says why. You can set them in %s."
-                    .formatted(open, files.get(0), request.out().resolve(Overrides.FILE)));
+                    .formatted(
+                            open,
+                            request.out().resolve(ReportPages.INDEX),
+                            request.out().resolve(Overrides.FILE)));
         }
-        notes.addAll(info.warnings());
-        return new Written(files, notes);
+        notes.addAll(exports(scores).outdated());
+        return notes;
     }
 
-    private List<Path> files(ClassScores scores, ClassInfo info, List<String> notes, GradeListener.Step step)
-            throws IOException {
+    /** Writes everything but the formats of {@link Exports}. */
+    List<Path> writeReports(ClassScores scores, List<String> remarks, GradeListener.Step step) throws IOException {
+        ClassInfo info = info(scores, remarks);
         Path out = request.out();
         ClassGrades grades = scores.grades();
         GradebookFormat.Exercises exercises = scores.exercises();
@@ -90,11 +99,6 @@ public record GradeOutputs(GradeRequest request, StoredAttempts attempts) {
                     .ifPresent(files::add);
         }
         files.add(VerdictTable.write(out, scored.stream().map(Scored::result).toList()));
-        Exports exports = exports(scores);
-        for (String format : exports.toWrite()) {
-            step.next(Message.of("writing the format {0}", format));
-            files.add(exports.write(format, notes::add));
-        }
         return files;
     }
 

@@ -4,10 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.kit.Message;
@@ -15,7 +14,10 @@ import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.report.ClassInfo;
 import quorumbook.repl.grading.store.Store;
 
-/** Keeps the files of the grades folder in step with the marks. That takes seconds, so a change does not wait for it. */
+/**
+ * Keeps the files of the grades folder in step with the marks. That takes seconds, so a change does not wait for it. The exports and the
+ * pages are renewed separately, so that a download does not wait for the pages of a large class.
+ */
 final class MarkingOutputs {
     private static final GradeListener.Step SILENT = (done, all) -> {};
 
@@ -23,18 +25,67 @@ final class MarkingOutputs {
     private final GradeOutputs outputs;
     private final List<Intake> intakes;
     private final Remarks ofTheRun;
+    private final Renewal exports = new Renewal(this::writeExports);
+    private final Renewal pages = new Renewal(this::writePages);
     private volatile ClassScores scores;
     private volatile List<String> notes;
-    private volatile Optional<String> failure = Optional.empty();
 
-    /** Empty at first, because the overrides may have been edited during the judging. */
-    private String writtenVersion = "";
+    // Guarded by this. Empty at first, because the overrides may have been edited during the judging.
+    private String scoredVersion = "";
+
+    // Guarded by exports.
+    private Exported exported;
+
+    /** @param files by the name of their format */
+    private record Exported(ClassScores scores, Map<String, Path> files, List<String> notes) {}
+
+    private interface Writer {
+        void write(Marking.State state) throws IOException;
+    }
+
+    /** Files that are written again whenever the marks have changed. */
+    private final class Renewal {
+        private final Writer writer;
+        private String writtenVersion = "";
+        private volatile Optional<String> failure = Optional.empty();
+
+        Renewal(Writer writer) {
+            this.writer = writer;
+        }
+
+        synchronized void renew() {
+            try {
+                Marking.State state = marking.current();
+                if (!state.version().equals(writtenVersion)) {
+                    // A failure leaves files of both versions.
+                    writtenVersion = "";
+                    writer.write(state);
+                    writtenVersion = state.version();
+                }
+                failure = Optional.empty();
+            } catch (IOException | RuntimeException e) {
+                boolean isExpected = e instanceof IOException || e instanceof IllegalArgumentException;
+                if (!isExpected && failure.isEmpty()) {
+                    Unexpected.log("The grades folder could not be renewed.", e);
+                }
+                failure = Optional.of(outdatedBy(e));
+            }
+        }
+
+        synchronized void requirePresent() {
+            renew();
+            if (failure.isPresent()) {
+                throw new IllegalArgumentException(failure.get());
+            }
+        }
+    }
 
     MarkingOutputs(Marking marking, GradeOutputs outputs, List<Intake> intakes, GradeRun.Finished finished) {
         this.marking = marking;
         this.outputs = outputs;
         this.intakes = intakes;
         scores = finished.scores();
+        exported = new Exported(scores, Map.of(), List.of());
         notes = finished.written().notes();
         List<String> lines = new ArrayList<>(finished.remarks().lines());
         lines.removeAll(scores.findings());
@@ -42,29 +93,38 @@ final class MarkingOutputs {
         ofTheRun = new Remarks(finished.remarks().file(), lines);
     }
 
-    /** Returns once the files have the present marks, or else says why they do not. */
-    synchronized Optional<String> renew() {
-        try {
-            Marking.State state = marking.current();
-            if (!state.version().equals(writtenVersion)) {
-                // A failure leaves files of both versions.
-                writtenVersion = "";
-                scores = score(state.group());
-                Store store = outputs.attempts().store();
-                Remarks remarks = ofTheRun.and(state.remarks(), store);
-                notes = outputs.write(scores, remarks.lines(), SILENT).notes();
-                remarks.and(scores.findings(), store);
-                writtenVersion = state.version();
-            }
-            failure = Optional.empty();
-        } catch (IOException | RuntimeException e) {
-            boolean isExpected = e instanceof IOException || e instanceof IllegalArgumentException;
-            if (!isExpected && failure.isEmpty()) {
-                Unexpected.log("The grades folder could not be renewed.", e);
-            }
-            failure = Optional.of(outdatedBy(e));
+    /** Returns once the files have the present marks, or else {@link #failure} says why they do not. */
+    void renew() {
+        exports.renew();
+        pages.renew();
+    }
+
+    /** @throws IllegalArgumentException if the pages cannot be given the present marks */
+    void requirePresentPages() {
+        pages.requirePresent();
+    }
+
+    private void writeExports(Marking.State state) throws IOException {
+        ClassScores present = scoresOf(state);
+        List<String> ofExports = new ArrayList<>();
+        exported = new Exported(present, outputs.exports(present).writeAll(ofExports::add, SILENT), ofExports);
+        notes = outputs.notes(present, ofExports);
+    }
+
+    private void writePages(Marking.State state) throws IOException {
+        ClassScores present = scoresOf(state);
+        Store store = outputs.attempts().store();
+        Remarks remarks = ofTheRun.and(state.remarks(), store);
+        outputs.writeReports(present, remarks.lines(), SILENT);
+        remarks.and(present.findings(), store);
+    }
+
+    private synchronized ClassScores scoresOf(Marking.State state) throws IOException {
+        if (!state.version().equals(scoredVersion)) {
+            scores = score(state.group());
+            scoredVersion = state.version();
         }
-        return failure;
+        return scores;
     }
 
     String outdatedBy(Exception cause) {
@@ -85,11 +145,18 @@ final class MarkingOutputs {
                 .toList();
     }
 
-    synchronized Path export(String format) throws IOException {
-        Set<String> all = new LinkedHashSet<>(notes);
-        Path written = outputs.exports(scores).write(format, all::add);
-        notes = List.copyOf(all);
-        return Files.isDirectory(written) ? written.resolve("gradebook.csv") : written;
+    /** @throws IllegalArgumentException if the file cannot be given the present marks */
+    Path export(String format) throws IOException {
+        synchronized (exports) {
+            exports.requirePresent();
+            Path written = exported.files().get(format);
+            if (written == null) {
+                written = outputs.exports(exported.scores()).write(format, exported.notes()::add);
+                exported.files().put(format, written);
+                notes = outputs.notes(exported.scores(), exported.notes());
+            }
+            return Files.isDirectory(written) ? written.resolve("gradebook.csv") : written;
+        }
     }
 
     ClassInfo info() {
@@ -108,6 +175,6 @@ final class MarkingOutputs {
     }
 
     Optional<String> failure() {
-        return failure;
+        return exports.failure.or(() -> pages.failure);
     }
 }

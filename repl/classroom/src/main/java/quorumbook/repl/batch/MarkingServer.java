@@ -173,7 +173,7 @@ public final class MarkingServer implements AutoCloseable {
         if (!file.startsWith(folder) || !Files.isRegularFile(file)) {
             throw new NotFoundResponse();
         }
-        requirePresentMarks();
+        files.requirePresentPages();
         // The file has a policy of its own, which allows its inline style.
         request.header("Content-Security-Policy", "connect-src 'none'; form-action 'none'; frame-ancestors 'none'")
                 .contentType(HTML)
@@ -185,18 +185,10 @@ public final class MarkingServer implements AutoCloseable {
         if (!files.downloads().contains(format)) {
             throw new NotFoundResponse();
         }
-        requirePresentMarks();
         Path file = files.export(format);
         request.header("Content-Disposition", "attachment; filename=" + format + "-" + file.getFileName())
                 .contentType("application/octet-stream")
                 .result(Files.newInputStream(file));
-    }
-
-    private void requirePresentMarks() {
-        Optional<String> failure = files.renew();
-        if (failure.isPresent()) {
-            throw new IllegalArgumentException(failure.get());
-        }
     }
 
     /** The pages have the language of {@code --lang}, although the terminal of {@code grade} is English. */

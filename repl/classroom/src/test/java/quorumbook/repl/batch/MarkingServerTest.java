@@ -129,6 +129,20 @@ class MarkingServerTest {
     }
 
     @Test
+    void aDownloadHasThePresentMarksEvenIfThePagesCannotBeWritten() throws Exception {
+        Path page = out.resolve("index.html");
+        // After this request, nothing is written in the background until the next change.
+        get("learners/ana.html");
+        Files.delete(page);
+        Files.createDirectories(page.resolve("in-the-way"));
+
+        save(Mark.NONE, NEW_MARK, "ana");
+
+        assertThat(get("download/canvas")).contains("ana,,7.50");
+        assertThat(get("learners/ana.html")).contains("are outdated");
+    }
+
+    @Test
     void aRunRenewsEarlierExportsOrNamesThem() throws Exception {
         get("download/canvas");
         server.close();
