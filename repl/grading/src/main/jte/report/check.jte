@@ -20,14 +20,18 @@
     <dl>
         @if(failed)
             !{var hint = Plain.cut(PromptAdvice.hint(check.hint().orElse("")).strip());}
-            @if(part.headline(check).showsExpected())
-                @template.report.row("expected", check.expected())
+            @if(part.repeatsEvidence(check))
+                @template.report.row("actual", Texts.of("the same as for an earlier check"))
+            @else
+                @if(part.headline(check).showsExpected())
+                    @template.report.row("expected", check.expected())
+                @endif
+                @template.report.row("actual", PromptAdvice.actual(check.actual()))
+                <%-- A dd shows its white space, so each stays on one line. --%>
+                @for(var detail : part.details(check))
+                    <div><dt>${detail.label()}</dt><dd>${detail.text()}</dd></div>
+                @endfor
             @endif
-            @template.report.row("actual", PromptAdvice.actual(check.actual()))
-            <%-- A dd shows its white space, so each stays on one line. --%>
-            @for(var detail : part.details(check))
-                <div><dt>${detail.label()}</dt><dd>${detail.text()}</dd></div>
-            @endfor
             @if(!hint.isEmpty())
                 <div class="hint"><dt>${Texts.of("hint")}</dt><dd>@for(var span : HintWords.of(hint))@if(span.isCode())<code>${span.text()}</code>@else${span.text()}@endif@endfor</dd></div>
             @endif

@@ -94,6 +94,10 @@ public final class ExercisePart {
                 .toList();
     }
 
+    public boolean repeatsEvidence(CheckResult check) {
+        return check.repeatsFailureIn(checks);
+    }
+
     public Headline headline(CheckResult failed) {
         return stored.headline(failed);
     }

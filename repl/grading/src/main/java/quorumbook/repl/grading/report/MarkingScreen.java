@@ -51,13 +51,8 @@ public record MarkingScreen(
                 .toList();
     }
 
-    /** One compile error fails several checks with the same words. */
     public boolean repeatsEvidence(CheckResult check) {
-        return check.verdict() == Outcome.FAIL
-                && checksNotPassed().stream()
-                        .takeWhile(earlier -> !earlier.id().equals(check.id()))
-                        .anyMatch(earlier -> earlier.expected().equals(check.expected())
-                                && earlier.actual().equals(check.actual()));
+        return check.repeatsFailureIn(checksNotPassed());
     }
 
     /** At first, a group's mark is for its unmarked members on the list to read, or for all unmarked ones if none was listed. */

@@ -59,6 +59,14 @@ public record CheckResult(
         return new CheckResult(id, claim, verdict, why, expected, actual, see, hint, needs, events, shares, share);
     }
 
+    /** Whether a check before this one has failed with the same words, as each does after one compile error. */
+    public boolean repeatsFailureIn(List<CheckResult> checks) {
+        return verdict == Outcome.FAIL
+                && checks.stream()
+                        .takeWhile(earlier -> !earlier.id.equals(id))
+                        .anyMatch(earlier -> earlier.expected.equals(expected) && earlier.actual.equals(actual));
+    }
+
     /** Whether trouble has kept the grader from deciding its verdict or its partial share. */
     public boolean needsAnotherRun() {
         return verdict == Outcome.UNKNOWN || partial.filter(PartialShare::open).isPresent();

@@ -55,6 +55,17 @@ class ReportPagesTest {
     }
 
     @Test
+    void aLearnerReadsOneCompileErrorOnce() throws Exception {
+        String error = "cannot find symbol: zookeper";
+        List<Path> files = write(new Handmade("ada", TREE)
+                .fail("one", "the lab can call put", error)
+                .fail("two", "the lab can call put", error)
+                .done());
+
+        assertThat(text(files.get(1))).containsOnlyOnce(error).contains("the same as for an earlier check");
+    }
+
+    @Test
     void aStoredRefusalIsTranslatedOnBothPages() throws Exception {
         String reason = Texts.of("{0} is locked with a password.", "tree.jsh");
         try (Translator.Scope ignored = Checkout.BOOK.languages().load("zh").selectForThread()) {
