@@ -39,7 +39,11 @@ public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWater
         }
     }
 
-    public record Row(NodeId broker, Status status, Map<Long, Cell> cells) {}
+    public record Row(NodeId broker, Status status, Map<Long, Cell> cells) {
+        boolean differs() {
+            return cells.values().stream().anyMatch(Cell::isMissingOnLeader);
+        }
+    }
 
     /** Keeps each row's last record and first difference. The other columns go to the newest records. */
     public LogGrid narrowedTo(int columns) {
@@ -81,15 +85,12 @@ public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWater
     }
 
     public boolean hasDifferences() {
-        return rows.stream().flatMap(row -> row.cells().values().stream()).anyMatch(Cell::isMissingOnLeader);
+        return rows.stream().anyMatch(Row::differs);
     }
 
     /** Whether a replica still has a record that its leader does not have. */
     public boolean hasDiverged() {
-        return rows.stream()
-                .filter(row -> row.status() != Status.DISCARDED)
-                .flatMap(row -> row.cells().values().stream())
-                .anyMatch(Cell::isMissingOnLeader);
+        return rows.stream().anyMatch(row -> row.status() != Status.DISCARDED && row.differs());
     }
 
     public String legend() {

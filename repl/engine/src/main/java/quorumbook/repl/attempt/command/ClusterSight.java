@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -19,7 +20,6 @@ import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.history.Event;
-import quorumbook.labs.observe.BrokerMetadata;
 import quorumbook.labs.observe.CurrentEpochs;
 import quorumbook.labs.observe.FourLetterWords;
 import quorumbook.labs.observe.Observation;
@@ -103,27 +103,18 @@ record ClusterSight(
                 brokers.put(number, addresses.get(node));
             }
         });
-        if (observation.servers().stream().anyMatch(server -> server.condition() == Condition.PAUSED)) {
-            return withoutAdminClient(brokers);
-        }
+        // The admin client may send its request to a paused broker.
+        boolean anyPaused = observation.servers().stream().anyMatch(server -> server.condition() == Condition.PAUSED);
         try {
-            return new Topics(PartitionLook.all(attempt.bench().admin(), brokers, KAFKAS_PATIENCE), Optional.empty());
-        } catch (ExecutionException | TimeoutException e) {
+            List<PartitionSight> partitions = anyPaused
+                    ? PartitionLook.withoutRecords(brokers, KAFKAS_PATIENCE)
+                    : PartitionLook.all(attempt.bench().admin(), brokers, KAFKAS_PATIENCE);
+            return new Topics(partitions, Optional.empty());
+        } catch (ExecutionException | TimeoutException | IOException e) {
             String why = e instanceof TimeoutException
                     ? Texts.of("not within {0} s", KAFKAS_PATIENCE.toSeconds())
-                    : "" + e.getCause();
+                    : String.valueOf(Objects.requireNonNullElse(e.getCause(), e));
             return new Topics(List.of(), Optional.of(Texts.of("The brokers did not describe their topics: {0}.", why)));
-        }
-    }
-
-    /** The admin client may send its request to the paused broker. */
-    private static Topics withoutAdminClient(Map<Integer, Endpoint> brokers) {
-        try {
-            BrokerMetadata metadata =
-                    BrokerMetadata.of(brokers.values().iterator().next(), KAFKAS_PATIENCE);
-            return new Topics(metadata.withOffsets(brokers, KAFKAS_PATIENCE), Optional.empty());
-        } catch (IOException e) {
-            return new Topics(List.of(), Optional.of(Texts.of("The brokers did not describe their topics: {0}.", e)));
         }
     }
 

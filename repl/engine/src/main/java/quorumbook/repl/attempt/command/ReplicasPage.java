@@ -56,14 +56,14 @@ final class ReplicasPage {
                             partition.leader().isPresent()
                                     ? partition.name()
                                     : Texts.of("{0} has no leader", partition.name())));
-            page.page(
-                    grid == null
-                            ? Page.of(
-                                    Span.warning(
-                                            "This log is too large or cannot be read. /cluster alone shows each replica's offsets."))
-                            : of(grid));
+            if (grid == null) {
+                page.line(Span.warning(
+                        "This log is too large or cannot be read. /cluster alone shows each replica's offsets."));
+                continue;
+            }
+            page.page(of(grid));
             session.replicas().discards().stream()
-                    .filter(each -> each.partition().equals(partition.name()) && grid != null && grid.hasDifferences())
+                    .filter(each -> each.partition().equals(partition.name()) && grid.hasDifferences())
                     .forEach(each -> page.line(Span.warning(each.sentence())));
         }
         if (found.size() > MAX_PARTITIONS) {
