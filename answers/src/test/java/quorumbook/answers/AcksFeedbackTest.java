@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.Report;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
 import quorumbook.labs.kafka.acks.Acks;
 import quorumbook.repl.attempt.command.Measurements;
 import quorumbook.repl.attempt.command.Timelines;
@@ -23,12 +24,35 @@ class AcksFeedbackTest {
 
     @Test
     void aRightAndAWrongPredictionBothHaveTheirResult() throws IOException {
-        assertThat(Measurements.resultOf("acks-all", report("answer")).orElseThrow())
+        assertThat(Measurements.resultOf(lab, "acks-all", report("answer")).orElseThrow())
                 .matches("with acks=all, 0 of .*; [1-9]\\d+ more were never acknowledged, because .*");
         Report wrong = report("believes-that-one-is-safe");
-        assertThat(Measurements.resultOf("acks-1", wrong).orElseThrow()).startsWith("with acks=1");
+        assertThat(Measurements.resultOf(lab, "acks-1", wrong).orElseThrow()).startsWith("with acks=1");
         assertThat(wrong.judged())
                 .allMatch(each -> Timelines.eventsToShow(wrong, each).isEmpty());
+    }
+
+    @Test
+    void aWrongPredictionLeavesTheResultsOfTheOthers() throws IOException {
+        Report wrong = report("believes-that-one-is-safe");
+
+        assertThat(Measurements.resultOf(lab, "acks-0", wrong).orElseThrow()).startsWith("with acks=0");
+        assertThat(Measurements.resultOf(lab, "acks-all", wrong).orElseThrow()).contains("never acknowledged");
+        assertThat(Measurements.of(lab, wrong).plainText())
+                .containsSubsequence("acks-0 yes", "with acks=0", "acks-1 no", "acks-all no", "with acks=all");
+    }
+
+    @Test
+    void noResultGivesAwayAnOpenQuestion() throws IOException {
+        History answered = report("believes-that-one-is-safe").history();
+        List<Event> events = answered.events().stream()
+                .filter(event -> !(event instanceof Event.Predicted answer
+                        && answer.question().equals("acks-all")))
+                .toList();
+        Report open = Report.of(lab, new History(answered.given(), events));
+
+        assertThat(Measurements.resultOf(lab, "acks-all", open)).isEmpty();
+        assertThat(Measurements.of(lab, open).plainText()).isBlank();
     }
 
     @Test

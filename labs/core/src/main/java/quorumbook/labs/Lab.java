@@ -179,6 +179,14 @@ public interface Lab {
         return List.of();
     }
 
+    /**
+     * What the last trial measured for a question, whatever was answered. A check ends at the first wrong answer, so its verdict lacks
+     * the results for the other questions. It is asked only after such a verdict, and only if every question has an answer.
+     */
+    default Optional<String> measuredResult(History history, String question) {
+        return Optional.empty();
+    }
+
     /** Whether checks compare timings, so that unknown is the right verdict for any answer on a noisy machine. */
     default boolean comparesTimings() {
         return false;

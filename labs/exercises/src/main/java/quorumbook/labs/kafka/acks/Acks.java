@@ -7,6 +7,7 @@ import quorumbook.labs.Bench;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.KRaft;
+import quorumbook.labs.history.History;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Evidence;
@@ -14,7 +15,6 @@ import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
-import quorumbook.labs.kit.Replication;
 import quorumbook.labs.kit.Verdicts;
 import quorumbook.labs.observe.Members;
 import quorumbook.labs.observe.Observation;
@@ -79,6 +79,15 @@ public final class Acks extends Exercise {
                 .ifSkipped(PREDICTED.id(), Acks::usualLosses));
     }
 
+    @Override
+    public Optional<String> measuredResult(History history, String question) {
+        List<Round> rounds = Round.all(Evidence.of(history).lastTrial());
+        return SETTINGS.stream()
+                .filter(acks -> !rounds.isEmpty() && question(acks).id().equals(question))
+                .map(acks -> AcksChecks.result(rounds, acks))
+                .findFirst();
+    }
+
     /** Without a majority of the controllers, no election is under way that one could wait for. */
     @Override
     public boolean hasSettled(Bench bench, Members members, Observation seen) {
@@ -110,7 +119,7 @@ public final class Acks extends Exercise {
     }
 
     private static boolean lacksQuorum(Bench bench) {
-        return Replication.nodesDown(bench).size() > 1;
+        return new ReplicaProbe(bench).brokersDown().size() > 1;
     }
 
     /** The rounds need a program that works. Without one, the answers are compared with what the rounds always show. */

@@ -83,21 +83,28 @@ final class AcksChecks {
                     "the fault lost nothing with acks={0}, so it shows nothing",
                     acks);
         }
-        return firstFailureOf(Acks.SETTINGS, acks -> {
-            int lost = rounds.stream().mapToInt(round -> round.lost(acks)).sum();
-            int acknowledged =
-                    rounds.stream().mapToInt(round -> round.acknowledged(acks)).sum();
-            String result =
-                    Message.of("with acks={0}, {1} of {2} acknowledged records were lost", acks, lost, acknowledged);
-            if (acks.equals("all")) {
-                result = Message.of(
-                        "{0}; {1} more were never acknowledged, because the leader waited for the paused followers",
-                        result,
-                        rounds.stream()
-                                .mapToInt(round -> round.unacknowledged(acks))
-                                .sum());
-            }
-            return Acks.question(acks).answer(trial).compare(lost > 0, "{0}", result);
-        });
+        return firstFailureOf(
+                Acks.SETTINGS,
+                acks -> Acks.question(acks).answer(trial).compare(lost(rounds, acks) > 0, "{0}", result(rounds, acks)));
+    }
+
+    /** What the lab's producer with that setting lost in all rounds. */
+    static String result(List<Round> rounds, String acks) {
+        String losses = Message.of(
+                "with acks={0}, {1} of {2} acknowledged records were lost",
+                acks,
+                lost(rounds, acks),
+                rounds.stream().mapToInt(round -> round.acknowledged(acks)).sum());
+        if (!acks.equals("all")) {
+            return losses;
+        }
+        return Message.of(
+                "{0}; {1} more were never acknowledged, because the leader waited for the paused followers",
+                losses,
+                rounds.stream().mapToInt(round -> round.unacknowledged(acks)).sum());
+    }
+
+    private static int lost(List<Round> rounds, String acks) {
+        return rounds.stream().mapToInt(round -> round.lost(acks)).sum();
     }
 }

@@ -8,6 +8,7 @@ import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
 import quorumbook.labs.kit.ExperimentResult;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.i18n.Translator;
@@ -22,11 +23,11 @@ public final class Measurements {
 
     /** To go above the verdict; empty if nothing was measured. */
     public static Page of(Lab lab, Report report) {
-        return figures(lab, report).then(results(report));
+        return figures(lab, report).then(results(lab, report));
     }
 
-    /** What the check measured for that question, whether the answer was right or wrong. Empty if it did not compare the answer. */
-    public static Optional<String> resultOf(String question, Report report) {
+    /** What the check measured for that question, whether the answer was right or wrong. Empty if it measured nothing. */
+    public static Optional<String> resultOf(Lab lab, String question, Report report) {
         for (Report.Judged judged : report.judged()) {
             boolean isAboutQuestion = report.evidence(judged).stream()
                     .anyMatch(event -> event instanceof Event.Predicted answer
@@ -35,7 +36,7 @@ public final class Measurements {
                 return Optional.of(wrong.actual());
             }
         }
-        return experiments(report)
+        return Stream.concat(experiments(report), besideWrongAnswer(lab, report))
                 .filter(result -> result.question().equals(question))
                 .map(ExperimentResult::text)
                 .findFirst();
@@ -47,10 +48,38 @@ public final class Measurements {
                 .distinct();
     }
 
-    /** Only after a pass. A failure needs the screen, and has the result for a wrong answer in its verdict. */
-    private static Page results(Report report) {
-        List<ExperimentResult> results = experiments(report).toList();
-        if (results.isEmpty() || report.outcome() != Verdict.Outcome.PASS) {
+    /** Nothing while a question is open, because the result for one question can give away the answer to another. */
+    private static Stream<ExperimentResult> besideWrongAnswer(Lab lab, Report report) {
+        History history = report.history();
+        boolean hasWrongAnswer = report.judged().stream().anyMatch(each -> isWrongAnswer(report, each));
+        boolean areAllAnswered = lab.questions().keySet().stream()
+                .allMatch(question -> history.prediction(question)
+                        .filter(last -> lab.isReadable(history.given(), question, last.answer()))
+                        .isPresent());
+        if (!hasWrongAnswer || !areAllAnswered) {
+            return Stream.empty();
+        }
+        return lab.questions().keySet().stream()
+                .flatMap(question ->
+                        lab
+                                .measuredResult(history, question)
+                                .map(text -> new ExperimentResult(question, text))
+                                .stream());
+    }
+
+    private static boolean isWrongAnswer(Report report, Report.Judged judged) {
+        return report.evidence(judged).stream().anyMatch(Event.Predicted.class::isInstance);
+    }
+
+    /** Any other failure than a wrong answer needs the screen. */
+    private static Page results(Lab lab, Report report) {
+        boolean hasRoom = report.judged().stream()
+                .allMatch(each -> !(each.verdict() instanceof Verdict.Fail) || isWrongAnswer(report, each));
+        List<ExperimentResult> results = (report.outcome() == Verdict.Outcome.PASS
+                        ? experiments(report)
+                        : besideWrongAnswer(lab, report))
+                .toList();
+        if (results.isEmpty() || !hasRoom) {
             return Page.empty();
         }
         Page.Writing page = Page.writing();

@@ -148,6 +148,6 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
                 choices,
                 session.lab().exampleAnswer(session.given(), question).orElse(""),
                 session.answerThatCounts(question).orElse(""),
-                session.lastResult().flatMap(last -> Measurements.resultOf(question, last.report()))));
+                session.lastResult().flatMap(last -> Measurements.resultOf(session.lab(), question, last.report()))));
     }
 }
