@@ -26,17 +26,18 @@ record ReplicaLog(String topicId, NavigableMap<Long, LogRecord> records, long en
     private static final int MAX_SEGMENTS = 8;
     private static final int MAX_VALUE = 40;
 
-    record LogRecord(long offset, int epoch, String value) {}
+    record LogRecord(long offset, int epoch, long timestamp, String value) {}
 
     /**
      * Finds each segment by the end of the one before, because listing a container's folder would copy its large index files.
      *
      * @param folder the first {@link #MAX_BYTES} of a file in the partition's folder
      * @param reportedEnd what the broker has said, if it answers
+     * @param earlier the reading before, which saves reading the topic's id while both have the same first record
      * @return empty if the log is too large
      */
-    static Optional<ReplicaLog> read(Function<String, Optional<byte[]>> folder, OptionalLong reportedEnd) {
-        String topicId = text(folder.apply("partition.metadata"));
+    static Optional<ReplicaLog> read(
+            Function<String, Optional<byte[]>> folder, OptionalLong reportedEnd, ReplicaLog earlier) {
         NavigableMap<Long, LogRecord> records = new TreeMap<>();
         long end = 0;
         Optional<byte[]> segment = folder.apply(segmentName(end));
@@ -58,12 +59,16 @@ record ReplicaLog(String topicId, NavigableMap<Long, LogRecord> records, long en
                 for (Record record : batch) {
                     boolean hasValue = record.hasValue() && !batch.isControlBatch();
                     String value = hasValue ? Bytes.preview(record.value(), MAX_VALUE) : "";
-                    records.put(record.offset(), new LogRecord(record.offset(), batch.partitionLeaderEpoch(), value));
+                    records.put(
+                            record.offset(),
+                            new LogRecord(record.offset(), batch.partitionLeaderEpoch(), record.timestamp(), value));
                 }
             }
             boolean isLast = end == start || end >= reportedEnd.orElse(Long.MAX_VALUE);
             segment = isLast ? Optional.empty() : folder.apply(segmentName(end));
         }
+        boolean isSameTopic = !records.isEmpty() && records.firstEntry().equals(earlier.records.firstEntry());
+        String topicId = isSameTopic ? earlier.topicId : text(folder.apply("partition.metadata"));
         return Optional.of(new ReplicaLog(topicId, records, end));
     }
 

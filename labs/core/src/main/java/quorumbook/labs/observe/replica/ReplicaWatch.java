@@ -24,11 +24,12 @@ import quorumbook.labs.observe.ReplicaSight;
 
 /** Reads the replicas' files of one attempt whenever it is asked to, within limits of time and size. Thread-safe. */
 public final class ReplicaWatch {
+    public static final int MAX_PARTITIONS = 48;
+
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
     /** Retention and compaction change the files, but no offset that we poll. */
     private static final Duration MAX_AGE = Duration.ofSeconds(15);
 
-    private static final int MAX_PARTITIONS = 48;
     private static final int MAX_DISCARDS = 100;
 
     @FunctionalInterface
@@ -39,7 +40,13 @@ public final class ReplicaWatch {
     /** @param grids by the partition's name; none for a log that is too large, or cannot be read */
     public record Look(List<PartitionSight> partitions, Map<String, LogGrid> grids, boolean hasAnswer) {}
 
+    /** @param state what was known of the replica then; its files are read again when that changes */
+    private record Reading(ReplicaLog log, List<Object> state, Instant at) {
+        static final Reading NONE = new Reading(ReplicaLog.NONE, List.of(), Instant.EPOCH);
+    }
+
     private static final class Tracked {
+        final Map<Integer, Reading> readings = new HashMap<>();
         final PartitionLogs logs = new PartitionLogs();
         Optional<LogGrid> grid = Optional.empty();
         List<Object> stateWhenRead = List.of();
@@ -63,19 +70,21 @@ public final class ReplicaWatch {
     public synchronized Look look(Observation observation, Predicate<PartitionSight> wanted, Duration budget) {
         boolean hasAnswer = askBrokers(observation);
         Instant now = Instant.now();
+        Map<NodeId, Condition> conditions = cluster.conditions();
+        Predicate<PartitionSight> isUnchanged =
+                sight -> List.of(sight, conditions).equals(tracked(sight).stateWhenRead);
         List<PartitionSight> chosen = partitions.stream()
                 .filter(wanted)
                 .limit(MAX_PARTITIONS)
-                .sorted(Comparator.comparing(sight -> tracked(sight).readAt))
+                .sorted(Comparator.<PartitionSight, Boolean>comparing(isUnchanged::test)
+                        .thenComparing(sight -> tracked(sight).readAt))
                 .toList();
-        Map<NodeId, Condition> conditions = cluster.conditions();
         Map<String, LogGrid> grids = new TreeMap<>();
         for (PartitionSight sight : chosen) {
             Tracked partition = tracked(sight);
-            List<Object> state = List.of(sight, conditions);
-            boolean isDue = !state.equals(partition.stateWhenRead) || partition.readAt.isBefore(now.minus(MAX_AGE));
+            boolean isDue = !isUnchanged.test(sight) || isOld(partition.readAt);
             if (isDue && Instant.now().isBefore(now.plus(budget))) {
-                partition.stateWhenRead = state;
+                partition.stateWhenRead = List.of(sight, conditions);
                 partition.readAt = now;
                 try {
                     partition.grid = read(sight, partition);
@@ -83,12 +92,20 @@ public final class ReplicaWatch {
                     Unexpected.logFailedPoll("a replica's log cannot be read", e);
                     partition.grid = Optional.empty();
                 }
+                if (partition.grid.isEmpty()) {
+                    // A reading that stopped halfway may have left a follower newer than its leader.
+                    partition.readings.clear();
+                }
             }
             partition.grid.ifPresent(grid -> grids.put(sight.name(), grid));
         }
         hasDiverged =
                 tracked.values().stream().flatMap(each -> each.grid.stream()).anyMatch(LogGrid::hasDiverged);
         return new Look(partitions, grids, hasAnswer);
+    }
+
+    private static boolean isOld(Instant reading) {
+        return reading.isBefore(Instant.now().minus(MAX_AGE));
     }
 
     /** Without an answer, the partitions that we know still have their files. */
@@ -119,11 +136,23 @@ public final class ReplicaWatch {
         List<ReplicaSight> replicas = new ArrayList<>(sight.replicas());
         replicas.sort(Comparator.comparing(sight::isLedBy));
         Map<Integer, ReplicaLog> logs = new HashMap<>();
+        boolean hasRead = false;
         for (ReplicaSight replica : replicas) {
             NodeId broker = NodeId.kafka(replica.broker());
+            Reading last = partition.readings.getOrDefault(replica.broker(), Reading.NONE);
+            List<Object> state = List.of(replica.logEnd(), replica.inSync(), sight.leader(), cluster.condition(broker));
+            boolean mayHaveTruncated = hasDiverged && replica.logEnd().isPresent();
+            boolean mayBeOvertaken = hasRead && sight.isLedBy(replica);
+            // Docker starts a process for each file that it copies out of a container.
+            if (state.equals(last.state()) && !isOld(last.at()) && !mayHaveTruncated && !mayBeOvertaken) {
+                logs.put(replica.broker(), last.log());
+                continue;
+            }
+            hasRead = true;
             Optional<ReplicaLog> log = ReplicaLog.read(
                     file -> cluster.dataFileStart(broker, sight.name() + "/" + file, ReplicaLog.MAX_BYTES),
-                    replica.logEnd());
+                    replica.logEnd(),
+                    last.log());
             if (log.isEmpty()) {
                 partition.tooLargeFrom = longest.orElse(0);
             }
@@ -131,6 +160,7 @@ public final class ReplicaWatch {
                 return Optional.empty();
             }
             logs.put(replica.broker(), log.get());
+            partition.readings.put(replica.broker(), new Reading(log.get(), state, Instant.now()));
         }
         discards.addAll(partition.logs.update(
                 sight, logs, record -> acknowledgements.include(sight, record.offset(), record.value())));

@@ -21,10 +21,15 @@ import quorumbook.labs.observe.ReplicaSight;
 class PartitionLogsTest {
     private final PartitionLogs logs = new PartitionLogs();
     private String topicId = "first";
+    private long writtenAt = 1;
     private LogGrid grid = new LogGrid(List.of(), List.of(), OptionalLong.empty());
 
     /** Each digit is the epoch of a record, and a dot is an offset without one. */
     private ReplicaLog log(String epochs) {
+        return log(epochs, ReplicaLog.NONE);
+    }
+
+    private ReplicaLog log(String epochs, ReplicaLog earlier) {
         ByteBuffer segment = ByteBuffer.allocate(10_000);
         for (int offset = 0; offset < epochs.length(); offset++) {
             if (epochs.charAt(offset) != '.') {
@@ -32,7 +37,7 @@ class PartitionLogsTest {
                                 (long) offset,
                                 Compression.NONE,
                                 epochs.charAt(offset) - '0',
-                                new SimpleRecord("v".getBytes(UTF_8)))
+                                new SimpleRecord(writtenAt, "v".getBytes(UTF_8)))
                         .buffer());
             }
         }
@@ -44,7 +49,7 @@ class PartitionLogsTest {
                 ("0\n1\n0 " + start).getBytes(UTF_8),
                 "0".repeat(19) + start + ".log",
                 Arrays.copyOf(segment.array(), segment.position()));
-        return ReplicaLog.read(name -> Optional.ofNullable(files.get(name)), OptionalLong.empty())
+        return ReplicaLog.read(name -> Optional.ofNullable(files.get(name)), OptionalLong.empty(), earlier)
                 .orElseThrow();
     }
 
@@ -97,8 +102,18 @@ class PartitionLogsTest {
     }
 
     @Test
+    void theTopicsIdIsReadAgainOnlyIfTheFirstRecordIsAnother() {
+        ReplicaLog earlier = log("0");
+        topicId = "second";
+        assertThat(log("00", earlier).topicId()).isEqualTo("first");
+        writtenAt = 2;
+        assertThat(log("00", earlier).topicId()).isEqualTo("second");
+    }
+
+    @Test
     void aLargeSegmentIsNotParsed() {
-        assertThat(ReplicaLog.read(any -> Optional.of(new byte[ReplicaLog.MAX_BYTES]), OptionalLong.empty()))
+        assertThat(ReplicaLog.read(
+                        any -> Optional.of(new byte[ReplicaLog.MAX_BYTES]), OptionalLong.empty(), ReplicaLog.NONE))
                 .isEmpty();
     }
 }

@@ -7,6 +7,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import quorumbook.labs.observe.PartitionSight;
 import quorumbook.labs.observe.ReplicaSight;
+import quorumbook.labs.observe.replica.ReplicaWatch;
 import quorumbook.labs.text.Texts;
 
 /**
@@ -15,7 +16,7 @@ import quorumbook.labs.text.Texts;
  * @param hidden how many more there are
  */
 record Partitions(List<Partition> shown, int hidden) {
-    static final int MAX_SHOWN = 48;
+    static final int MAX_SHOWN = ReplicaWatch.MAX_PARTITIONS;
     static final Partitions NONE = new Partitions(List.of(), 0);
 
     /**
