@@ -18,6 +18,15 @@
     <link rel="stylesheet" href="prompt.css">
     <link rel="stylesheet" href="editor.css">
     <link rel="stylesheet" href="panels.css">
+    <%-- Chromium cancels its requests when a container joins a network. This is inline, because a file could be cancelled too. --%>
+    <script nonce="${document.nonce()}">
+        addEventListener('error', ({ target }) => {
+            if (!(target instanceof HTMLScriptElement)) return;
+            const failures = Number(sessionStorage.getItem('failed-scripts')) + 1;
+            sessionStorage.setItem('failed-scripts', failures);
+            if (failures <= 20) setTimeout(() => location.reload(), 1000);
+        }, { capture: true });
+    </script>
     <script id="modules" type="importmap" nonce="${document.nonce()}">$unsafe{document.importMap()}</script>
     <script type="module" src="figure.js"></script>
     <script type="module" src="failure.js"></script>
