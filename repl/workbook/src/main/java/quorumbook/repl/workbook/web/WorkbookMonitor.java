@@ -23,6 +23,8 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
     private static final Duration FILES_GAP = Duration.ofMillis(80);
     private static final Duration REQUESTS_GAP = Duration.ofMillis(150);
     private static final Duration MAX_GAP = Duration.ofSeconds(1);
+    /** A replica truncates its log just after a change that has made a poll slow, such as its broker's start. */
+    private static final Duration MAX_PARTITIONS_GAP = Duration.ofMillis(300);
     /** A poll that took long waits this many times as long, which bounds its share of a processor. */
     private static final int BACKOFF = 3;
 
@@ -59,7 +61,7 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
         repeat("workbook", WORKBOOK_GAP, this::follow);
         repeat("files", FILES_GAP, this::pollFiles);
         repeat("watches", REQUESTS_GAP, gated(AttemptMonitor::pollWatches));
-        repeat("partitions", REQUESTS_GAP, gated(AttemptMonitor::pollPartitions));
+        repeat("partitions", REQUESTS_GAP, MAX_PARTITIONS_GAP, gated(AttemptMonitor::pollPartitions));
         repeat("groups", REQUESTS_GAP, gated(AttemptMonitor::pollGroups));
     }
 
@@ -144,12 +146,16 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
     }
 
     private void repeat(String name, Duration gap, RequestGate.Poll poll) {
-        Thread thread = DaemonThreads.unstarted("web-" + name, () -> loop(gap, poll));
+        repeat(name, gap, MAX_GAP, poll);
+    }
+
+    private void repeat(String name, Duration gap, Duration maxGap, RequestGate.Poll poll) {
+        Thread thread = DaemonThreads.unstarted("web-" + name, () -> loop(gap, maxGap, poll));
         threads.add(thread);
         thread.start();
     }
 
-    private void loop(Duration gap, RequestGate.Poll poll) {
+    private void loop(Duration gap, Duration maxGap, RequestGate.Poll poll) {
         try {
             long pause;
             do {
@@ -157,7 +163,7 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
                 long begun = System.nanoTime();
                 try {
                     poll.run();
-                    pause = Math.max(pause, Math.min(MAX_GAP.toNanos(), BACKOFF * (System.nanoTime() - begun)));
+                    pause = Math.max(pause, Math.min(maxGap.toNanos(), BACKOFF * (System.nanoTime() - begun)));
                 } catch (InterruptedException e) {
                     throw e;
                 } catch (Exception e) {
