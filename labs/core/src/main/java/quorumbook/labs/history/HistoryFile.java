@@ -17,6 +17,18 @@ import tools.jackson.core.JacksonException;
 /**
  * A history kept as JSON lines: one that says what follows, then one per event. It can be read after a crash in the middle of
  * a line, and by every later version.
+ *
+ * <p>These notes divide a history, so their names must not change:
+ *
+ * <ul>
+ *   <li>{@code trial revision} says which version of the trial wrote it, and so which judges a replay uses. Without it, that is 1.
+ *   <li>{@code extended check begun} ends the evidence of the ordinary checks.
+ *   <li>{@code scoring run begun} follows a grader's failed trial. After it, each {@code checks tried for points} begins the events that
+ *       decide those checks, and a second trial follows {@code trial repeated for points}.
+ * </ul>
+ *
+ * <p>A {@code predicted} event after its deadline is ignored, unless its situation has {@code corrects an earlier answer}. The events that only
+ * explain a failure come last, whatever their time.
  */
 public final class HistoryFile {
     /** What this version writes. Adding kinds and optional fields leaves it as it is; changing their meaning does not. */

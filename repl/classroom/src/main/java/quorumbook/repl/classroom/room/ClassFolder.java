@@ -8,7 +8,22 @@ import java.util.stream.Stream;
 import quorumbook.labs.io.LockFile;
 import quorumbook.repl.file.PrivateFiles;
 
-/** The layout of a class's folder, locked for this process. The system releases the lock however the process ends. */
+/**
+ * The layout of a class's folder, locked for this process. The system releases the lock however the process ends. {@code private/} has:
+ *
+ * <ul>
+ *   <li>{@code settings.json} with the join code, the page's secret and port, and the password of the TLS key in {@code server.p12};
+ *   <li>{@code learners/ID.json} with a learner's name, folder, progress, raised hand and the hash of the token;
+ *   <li>{@code messages.json} with the teacher's last ten messages, and the last ten answers to each workbook;
+ *   <li>{@code register.json} with the renamed, merged and removed workbooks, and whether joining is closed;
+ *   <li>{@code arrivals/LEARNER.json} with the exercise, SHA-256 and time of each version;
+ *   <li>{@code feedback/ASSIGNMENT.json} with the released grades, and the workbooks that may read each.
+ * </ul>
+ *
+ * <p>Each JSON file has a {@code version}, and a file of another version is neither read nor replaced. Files are synced and then renamed, so a
+ * crash leaves the old content or the new. If a learner's file cannot be read, that is reported, and the class starts without that learner.
+ * The tests read examples in {@code classroom-1}.
+ */
 public final class ClassFolder implements AutoCloseable {
     static final String SUBMISSIONS = "submissions";
     static final String EARLIER = "earlier";
