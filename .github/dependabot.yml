@@ -9,7 +9,7 @@ updates:
       # Its own patches are proposed through kafka_2.12 in pom.xml.
       - labs/servers/kafka-3/**
     groups:
-      servers: # Run .ci/upgrade on this pull request: see docs/testing.md.
+      servers: # Run .ci/upgrade on this pull request: see docs/contributing/testing.md.
         patterns: ['org.apache.kafka:*', 'org.apache.zookeeper:*']
       libraries:
         patterns: ['*']

@@ -146,7 +146,7 @@ class LiveSampleTest {
                 .isPositive()
                 .isLessThanOrEqualTo(LiveSample.CHANGED_MODEL_SECONDS);
         assertThat(seconds(sample, test -> true, "") - seconds(sample, test -> true, "long"))
-                .as("the total that docs/testing.md states")
+                .as("the total that keeps .ci/run under an hour")
                 .isLessThanOrEqualTo(690);
         assertThat(sample.changedButLeftOut()).isNotEmpty();
         LiveSample.ROTATION_SECONDS.forEach((kind, budget) -> assertThat(

@@ -88,14 +88,12 @@ class SiteTest {
     @Test
     @Tag("slow")
     void anEditionWithoutAnswersWritesTheSameSite(@TempDir Path home) throws IOException {
-        for (String folder : List.of("lessons", "docs")) {
-            try (Stream<Path> files = Files.walk(Answers.HOME.resolve(folder))) {
-                for (Path file : files.filter(each -> each.toString().matches(".*\\.(md|po|yaml|jsh|jsonl?)"))
-                        .toList()) {
-                    Path copy = home.resolve(Answers.HOME.relativize(file));
-                    Files.createDirectories(copy.resolveSibling(""));
-                    Files.copy(file, copy);
-                }
+        try (Stream<Path> files = Files.walk(Answers.HOME.resolve("lessons"))) {
+            for (Path file : files.filter(each -> each.toString().matches(".*\\.(md|po|yaml|jsh|jsonl?)"))
+                    .toList()) {
+                Path copy = home.resolve(Answers.HOME.relativize(file));
+                Files.createDirectories(copy.resolveSibling(""));
+                Files.copy(file, copy);
             }
         }
         Map<String, String> students = siteOf(home);

@@ -27,7 +27,7 @@ import quorumbook.repl.net.http.Secrets;
 import quorumbook.repl.page.timeline.Browser;
 import quorumbook.repl.testing.Checkout;
 
-/** The teacher's page in Chromium. It leaves screenshots in {@code target/screenshots}; docs/classroom.md shows one. */
+/** The teacher's page in Chromium. It leaves screenshots in {@code target/screenshots}; docs/teaching/classroom.md shows one. */
 class TeacherPageIT {
     private static final Path SCREENSHOTS = Checkout.HOME.resolve("repl/classroom/target/screenshots");
     private static Browser browser;

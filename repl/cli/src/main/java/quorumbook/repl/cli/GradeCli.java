@@ -45,7 +45,7 @@ import quorumbook.repl.runtime.Program;
         footer = {
             "",
             "A submission is a folder, a zip or a git checkout of one learner, with a",
-            "file such as zookeeper/tree.jsh for each exercise. See docs/grading.md.",
+            "file such as zookeeper/tree.jsh for each exercise. See docs/teaching/grading.md.",
             "",
             "After an interruption, repeat the command to continue. It keeps the results in",
             "--out, and retries those that an error of Quorumbook left open. Changing --time,",

@@ -43,7 +43,7 @@ final class NewCli implements Callable<Integer> {
         page.gap()
                 .line(Span.plain("Open it with   "), Span.code(Platform.LAUNCHER + " --course " + quoted))
                 .line(Span.plain("Test it with   "), Span.code(Platform.LAUNCHER + " prove --course " + quoted))
-                .line(Span.plain("docs/courses.md shows how to add an exercise."));
+                .line(Span.plain("docs/authoring/course.md shows how to add an exercise."));
         PlainScreen.ofStandardStreams().show(page.done());
         return 0;
     }

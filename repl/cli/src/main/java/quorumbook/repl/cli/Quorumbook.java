@@ -56,7 +56,7 @@ import quorumbook.repl.workbook.web.LivePage;
         footer = {
             "",
             "Without a command, the workbook opens where you left it. To start the course",
-            "again or to uninstall, see docs/installing.md."
+            "again or to uninstall, see docs/learning/install.md."
         })
 public final class Quorumbook implements Callable<Integer> {
     static final int USAGE = 3;

@@ -22,7 +22,7 @@ import quorumbook.repl.net.ListenOptions;
 import quorumbook.repl.page.timeline.Browser;
 import quorumbook.repl.testing.Checkout;
 
-/** The term of docs/term.md, with real workbooks, servers and a browser. For the second week the class runs with a later clock. */
+/** The term of docs/teaching/classroom.md, with real workbooks, servers and a browser. For the second week the class runs with a later clock. */
 class TwoWeeksIT {
     private final ZonedDateTime start = ZonedDateTime.now(ZoneId.of("UTC"));
 

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import quorumbook.lessons.LessonId;
 
-/** Reads the rows of {@code docs/questions.md}, which every edition has. */
+/** Reads the rows of {@code lessons/questions.md}, which every edition has. */
 public final class CommonQuestions {
-    private static final Pattern LESSON = Pattern.compile("\\.\\./lessons/([a-z0-9/-]+)\\.md");
+    private static final Pattern LESSON = Pattern.compile("]\\(([a-z0-9/-]+)\\.md\\)");
 
     /** @param english one line of Markdown */
     public record Entry(String english, List<LessonId> lessons) {}
@@ -17,7 +17,7 @@ public final class CommonQuestions {
     private CommonQuestions() {}
 
     public static List<Entry> in(Path home) throws IOException {
-        return Files.readAllLines(home.resolve("docs/questions.md")).stream()
+        return Files.readAllLines(home.resolve("lessons/questions.md")).stream()
                 .filter(line -> line.startsWith("|") && LESSON.matcher(line).find())
                 .map(row -> new Entry(
                         row.substring(1, row.indexOf('|', 1)).strip(),

@@ -85,7 +85,7 @@ final class CourseCompiler {
                     .toList();
             if (!compiled || !errors.isEmpty()) {
                 throw new CourseException(String.join("\n", errors)
-                        + "\nCorrect the course's Java. docs/kit.md lists the kit's classes and their packages.");
+                        + "\nCorrect the course's Java. docs/authoring/kit.md leads to the kit's Javadoc, which lists its classes.");
             }
         }
     }

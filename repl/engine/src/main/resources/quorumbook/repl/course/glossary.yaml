@@ -1880,4 +1880,4 @@
   text: >-
     These environment variables move Quorumbook's data folder, which has your progress and all your code, and its state
     folder, which has caches and logs. `./quorumbook doctor` shows where both are. To start the whole course again, exit
-    and rename the data folder. To uninstall, delete both folders and Quorumbook's own; see `docs/installing.md`.
+    and rename the data folder. To uninstall, delete both folders and Quorumbook's own; see `docs/learning/install.md`.

@@ -28,7 +28,7 @@ class ImagesTest {
 
     @Test
     void areAllNamedInTheManualForWhoIsOffline() throws IOException {
-        String manual = Files.readString(Path.of(System.getProperty("quorumbook.home"), "docs/runtimes.md"));
+        String manual = Files.readString(Path.of(System.getProperty("quorumbook.home"), "docs/learning/install.md"));
 
         assertThat(Images.configured(Map.of(), name -> Optional.empty()).all())
                 .map(image -> image.substring(MIRROR.length()))

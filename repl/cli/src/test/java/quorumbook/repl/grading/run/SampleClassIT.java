@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of docs/grading.md, and compares their output with what that page shows. */
+/** Runs the commands of docs/teaching/grading.md, and compares their output with what that page shows. */
 class SampleClassIT {
     private static final Path HOME = Path.of(System.getProperty("quorumbook.home"));
 
@@ -53,7 +53,7 @@ class SampleClassIT {
 
     private static List<String> blocks(String language) throws Exception {
         return Pattern.compile("(?s)```" + language + "\n(.*?)```")
-                .matcher(Files.readString(HOME.resolve("docs/grading.md")))
+                .matcher(Files.readString(HOME.resolve("docs/teaching/grading.md")))
                 .results()
                 .map(block -> block.group(1))
                 .toList();

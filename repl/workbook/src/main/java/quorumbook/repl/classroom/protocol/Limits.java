@@ -2,7 +2,7 @@ package quorumbook.repl.classroom.protocol;
 
 import java.time.Duration;
 
-/** The limits that docs/classroom.md states. Lengths of text are in Unicode code points. */
+/** The limits of a class; docs/teaching/classroom.md states those that a teacher can meet. Lengths of text are in Unicode code points. */
 public final class Limits {
     public static final int LEARNERS = 500;
     public static final int WRONG_JOINS_PER_MINUTE = 10;
