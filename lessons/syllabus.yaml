@@ -1,4 +1,4 @@
-# The order of the lessons, and the only place where it is written. docs/courses.md describes the format.
+# The order of the lessons, and the only place where it is written. docs/authoring/course.md describes the format.
 # A track is a folder beside this file; a lesson is a Markdown file in it: zookeeper/tree is zookeeper/tree.md.
 # Difficulty and minutes are estimates for a learner who has done the earlier lessons.
 

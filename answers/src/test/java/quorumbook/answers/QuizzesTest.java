@@ -42,7 +42,7 @@ class QuizzesTest {
         Lesson lesson = lesson(lab);
 
         assertThat(lesson.questions())
-                .as("the quiz blocks of %s; see docs/quizzes.md", lesson.source())
+                .as("the quiz blocks of %s; see docs/authoring/lessons.md", lesson.source())
                 .hasSizeBetween(2, 4)
                 .anyMatch(question -> question.recording().isPresent());
         assertThat(lesson.answerNotes())
