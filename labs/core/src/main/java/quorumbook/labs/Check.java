@@ -69,7 +69,10 @@ public record Check(
         return onFailure(ANY_EXPECTATION, headline);
     }
 
-    /** The same for one way to fail. {@code expectation} is the template of what was expected or found, whose placeholders the headline may use. */
+    /**
+     * The same for one way to fail. {@code expectation} is the template of what was expected or found, whose placeholders the
+     * headline may use. For a wait, it is the subject; {@code {0}} is then the expected value, and {@code {1}} the actual one.
+     */
     public Check onFailure(String expectation, String headline) {
         Map<String, String> all = new HashMap<>(headlines);
         all.put(expectation, headline);

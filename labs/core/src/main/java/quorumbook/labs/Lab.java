@@ -17,7 +17,10 @@ import quorumbook.labs.observe.Members;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.Settling;
 
-/** One exercise as the machine sees it: its cluster, its values, its beginning, what to look at in the end, what to claim. */
+/**
+ * One exercise as the machine sees it: its cluster, its values, its beginning, what to look at in the end, what to claim.
+ * Extend the kit's {@code Exercise} instead of implementing this interface, which keeps working for existing courses.
+ */
 public interface Lab {
     /** The default of {@link #trafficMegabytes}. */
     int TRAFFIC_MEGABYTES = 128;
@@ -36,7 +39,11 @@ public interface Lab {
         return Set.of();
     }
 
-    /** What {@code /config} may change in this exercise, at the prompt and in a submission. */
+    /**
+     * What {@code /config} may change in this exercise, at the prompt and in a submission. Return
+     * {@link EditableSettings#ZOOKEEPER}, {@link EditableSettings#KAFKA} or {@link EditableSettings#NONE}, with any further
+     * keys.
+     */
     default EditableSettings editableSettings() {
         return EditableSettings.NONE;
     }
@@ -49,12 +56,18 @@ public interface Lab {
         return 0;
     }
 
-    /** The sandbox's limit on the traffic of one attempt, in which large requests to ZooKeeper count 16 times. */
+    /**
+     * The sandbox's limit on the traffic of one attempt, in which large requests to ZooKeeper count 16 times. The default is
+     * 128. Override it if a right answer writes megabytes.
+     */
     default int trafficMegabytes() {
         return TRAFFIC_MEGABYTES;
     }
 
-    /** The space that the trial needs on the servers' disk, if it is more than a few megabytes. With less, it is not run. */
+    /**
+     * The space that the trial needs on the servers' disk, if it is more than a few megabytes. With less, it is not run. Its
+     * checks are then unknown, and name the limit.
+     */
     default int diskMegabytes() {
         return 0;
     }
@@ -91,8 +104,9 @@ public interface Lab {
     default void supply(Bench bench, NodeId server) {}
 
     /**
-     * Whether a right answer is right for the values that the learner saw, and for no others: it is judged with these. Only
-     * for a lab that draws no fault from its seed, since nobody is to choose those.
+     * Whether a right answer is right for the values that the learner saw, and for no others: it is judged with these. Only for
+     * a lab that draws no fault from its seed, since nobody is to choose those. An exercise with questions is always judged in
+     * this way.
      */
     default boolean isForOneDraw() {
         return !questions().isEmpty();
@@ -119,15 +133,19 @@ public interface Lab {
         return Settling.isOver(members, seen);
     }
 
-    /** Whether the learner may go on, once {@code /await} has seen the servers settle. */
+    /**
+     * Whether the learner may go on, once {@code /await} has seen the servers settle. {@code /await} waits up to 20 s more for
+     * it.
+     */
     default boolean isAtRest(Bench bench) throws Exception {
         return true;
     }
 
     /**
-     * For an exercise that judges whether the learner has waited: records the state of the servers, and tells whether {@code /await}
-     * has nothing left to wait for. It is called before each saved command, and after each Kafka tool or Java input. If it returns
-     * true, a hand-in has {@code /await} before that line, so one observation decides both the verdict and the replay.
+     * For an exercise that judges whether the learner has waited: records the state of the servers, and tells whether
+     * {@code /await} has nothing left to wait for. It is called before each saved command, and after each Kafka tool or Java
+     * input. If it returns true, a hand-in has {@code /await} before that line, so one observation decides both the verdict and
+     * the replay. Let the judge read what this records.
      */
     default boolean observeRest(Bench bench) throws InterruptedException {
         return false;
@@ -137,6 +155,10 @@ public interface Lab {
      * Why the attempt cannot pass unless the learner starts over, in whole sentences. The prompt asks after a server command,
      * {@code /await}, {@code /cluster} and {@code /predict}, shows each reason once, and offers {@code /reset}. It is no part of a
      * verdict. Return a reason only if it is certain, and decide from the arguments alone, because the prompt waits for it.
+     *
+     * <p>Do not give away an answer. The prompt repeats the reason after {@code /check} and {@code /hint}. {@code check} and
+     * {@code grade} never call this method, and a change to it leaves recordings current. If it throws, the exception goes to
+     * {@code workbook.log}, and nothing is shown.
      *
      * @param history what the learner has done and answered so far
      * @param settled the servers now; empty unless they were seen to have settled since the last command that acted on them
@@ -179,7 +201,10 @@ public interface Lab {
         return List.of();
     }
 
-    /** Whether checks compare timings, so that unknown is the right verdict for any answer on a noisy machine. */
+    /**
+     * Whether checks compare timings, so that unknown is the right verdict for any answer on a noisy machine. {@code grade}
+     * then runs no other submission beside this one. Compare with a baseline from the same trial.
+     */
     default boolean comparesTimings() {
         return false;
     }
@@ -210,8 +235,9 @@ public interface Lab {
     }
 
     /**
-     * Whether this answer of the history meets the deadline that the checks apply to its question. The prompt tells the learner at
-     * once if it does not. It is no part of a verdict.
+     * Whether this answer of the history meets the deadline that the checks apply to its question. The prompt tells the learner
+     * at once if it does not. It is no part of a verdict. It also asks before a server command that would pass the deadline
+     * without an answer. A script is never asked.
      */
     default boolean isInTime(History history, Event.Predicted answer) {
         return true;

@@ -19,8 +19,10 @@ public record EditableSettings(Map<String, String> patterns) {
     /** Their defaults use all network interfaces, or the machine's host name. */
     private static final Set<String> REQUIRED = Set.of("listeners", "advertised.listeners");
 
+    /** Allows no change. */
     public static final EditableSettings NONE = new EditableSettings(Map.of());
 
+    /** The usual settings of a ZooKeeper server. */
     public static final EditableSettings ZOOKEEPER = NONE.with(
                     "server.N", "\\{zk\\d}(:participant|:observer)?(;\\{zk\\d\\.client})?")
             .with("peerType", "participant|observer")
@@ -33,6 +35,7 @@ public record EditableSettings(Map<String, String> patterns) {
             .with("minSessionTimeout", NUMBER)
             .with("maxSessionTimeout", NUMBER);
 
+    /** The usual settings of a Kafka broker. */
     public static final EditableSettings KAFKA = NONE.with(
                     "advertised.listeners", "CLIENT://(127\\.0\\.0\\.1|localhost):\\{kafka\\d\\.port}")
             .with("auto.create.topics.enable", FLAG)
@@ -60,7 +63,10 @@ public record EditableSettings(Map<String, String> patterns) {
         patterns = Map.copyOf(patterns);
     }
 
-    /** Also allows that key, with the values that match the regular expression. */
+    /**
+     * Also allows that key, with the values that match the regular expression. Add no key that names a class, a file or an
+     * address.
+     */
     public EditableSettings with(String key, String valuePattern) {
         Map<String, String> all = new HashMap<>(patterns);
         all.put(key, valuePattern);

@@ -28,6 +28,7 @@ public record Ensemble(int voters, int observers, Initially initially, ServerSet
         this(voters, observers, initially, ServerSettings.DEFAULT);
     }
 
+    /** The same servers with these settings. */
     public Ensemble with(ServerSettings changed) {
         return new Ensemble(voters, observers, initially, changed, spares);
     }
@@ -36,6 +37,7 @@ public record Ensemble(int voters, int observers, Initially initially, ServerSet
         return of(1);
     }
 
+    /** An ensemble of so many voters. */
     public static Ensemble of(int voters) {
         return new Ensemble(voters, 0, Initially.RUNNING);
     }
@@ -51,6 +53,9 @@ public record Ensemble(int voters, int observers, Initially initially, ServerSet
 
     /**
      * Enables dynamic reconfiguration. Call it after {@link #with}, which replaces all settings.
+     *
+     * <p>The learner can then use {@code zk reconfig}. Such a cluster is never reused, and as processes its servers cannot be
+     * isolated.
      *
      * @param spareServers how many more servers are installed, but are stopped and not members
      */

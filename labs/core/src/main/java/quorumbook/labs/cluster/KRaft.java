@@ -24,6 +24,7 @@ public record KRaft(int brokers, int controllers, Initially initially, int spare
         this(brokers, controllers, initially, 0, ServerSettings.DEFAULT);
     }
 
+    /** The same servers with these settings. */
     public KRaft with(ServerSettings changed) {
         return new KRaft(brokers, controllers, initially, spareBrokers, changed);
     }

@@ -19,7 +19,10 @@ public record KafkaOnZooKeeper(int brokers, Ensemble ensemble, boolean hasKRaftC
         this(brokers, ensemble, false);
     }
 
-    /** Adds a stopped KRaft controller, to which the cluster can be migrated (KIP-866). */
+    /**
+     * Adds a stopped KRaft controller, to which the cluster can be migrated (KIP-866). It is called controller1, and is
+     * formatted with the brokers' cluster id when it first starts. Such a cluster is never reused.
+     */
     public KafkaOnZooKeeper withKRaftController() {
         return new KafkaOnZooKeeper(brokers, ensemble, true);
     }

@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What differs on a lab's servers from our defaults. It is part of the shape, so labs with different settings never share a cluster.
+ * What differs on a lab's servers from our defaults. It is part of the shape, so labs with different settings never share a
+ * cluster. Each set of settings therefore costs a cluster start.
  *
  * @param properties lines of {@code zoo.cfg} or {@code server.properties}, which replace ours
  * @param fullSpeed whether the JVMs get the optimizing compiler and more heap, instead of a quick start
@@ -20,6 +21,7 @@ public record ServerSettings(
         boolean fullSpeed,
         List<String> metrics,
         Map<NodeId, Map<String, String>> nodeProperties) {
+    /** Changes nothing. Begin with it, and pass the result to {@link Ensemble#with} or {@link KRaft#with}. */
     public static final ServerSettings DEFAULT = new ServerSettings(Map.of(), Map.of(), false, List.of());
 
     public ServerSettings {
@@ -44,24 +46,29 @@ public record ServerSettings(
         return all;
     }
 
+    /** Sets a line for one server, such as its {@code broker.rack}. */
     public ServerSettings with(NodeId node, String key, Object value) {
         Map<NodeId, Map<String, String>> all = new HashMap<>(nodeProperties);
         all.put(node, Map.copyOf(plus(all.getOrDefault(node, Map.of()), key, value)));
         return new ServerSettings(properties, systemProperties, fullSpeed, metrics, all);
     }
 
+    /** Sets a line of {@code zoo.cfg} or {@code server.properties} for all servers. */
     public ServerSettings with(String key, Object value) {
         return new ServerSettings(plus(properties, key, value), systemProperties, fullSpeed, metrics, nodeProperties);
     }
 
+    /** Sets a system property of the servers' JVMs. */
     public ServerSettings withSystemProperty(String key, Object value) {
         return new ServerSettings(properties, plus(systemProperties, key, value), fullSpeed, metrics, nodeProperties);
     }
 
+    /** Uses the optimizing JIT compiler and 512 MB of heap, instead of the options for a quick start. */
     public ServerSettings atFullSpeed() {
         return new ServerSettings(properties, systemProperties, true, metrics, nodeProperties);
     }
 
+    /** Publishes the numeric attributes of these JMX MBeans for {@code MetricsProbe}. No JMX port is opened. */
     public ServerSettings withMetrics(String... patterns) {
         return new ServerSettings(properties, systemProperties, fullSpeed, List.of(patterns), nodeProperties);
     }

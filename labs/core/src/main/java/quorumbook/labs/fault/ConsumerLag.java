@@ -22,6 +22,7 @@ public final class ConsumerLag {
 
     ConsumerLag() {}
 
+    /** Holds each fetch reply that has records from now on. */
     public synchronized void begin() {
         holding = true;
     }
@@ -32,6 +33,7 @@ public final class ConsumerLag {
         notifyAll();
     }
 
+    /** Passes all held replies, and holds no further ones. */
     public synchronized void end() {
         holding = false;
         advance();

@@ -25,7 +25,7 @@ public enum RequestKind {
     OFFSET_COMMIT(8),
     END_TRANSACTION(26),
     TRANSACTION_OFFSET_COMMIT(28),
-    /** A share consumer sends its acknowledgements with a fetch, or alone. */
+    /** A share consumer sends its acknowledgements with a fetch, or alone. Outside a search, this is any share fetch. */
     SHARE_ACKNOWLEDGE(78, 79),
     DELETE_RECORDS(21),
     /** Only the classic group protocol has it. It is no request of a search. */

@@ -69,10 +69,12 @@ public record Given(long seed, Map<String, String> values) {
             return put(name, Integer.toString(least + random.nextInt(most - least + 1)));
         }
 
+        /** One of these choices. */
         public Drawing oneOf(String name, List<String> choices) {
             return put(name, choices.get(random.nextInt(choices.size())));
         }
 
+        /** Adds a value that is not drawn. */
         public Drawing put(String name, String value) {
             values.put(name, value);
             return this;

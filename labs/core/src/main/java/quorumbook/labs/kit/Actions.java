@@ -18,22 +18,27 @@ public record Actions(List<Event.Done> all) {
         return new Actions(all.stream().filter(wanted).toList());
     }
 
+    /** Only the actions of that kind, such as {@link Verb#KILLED}. */
     public Actions of(Verb verb) {
         return where(done -> verb(done) == verb);
     }
 
+    /** Only the actions on that server. */
     public Actions on(NodeId node) {
         return where(done -> node(done).equals(node));
     }
 
+    /** The earliest of these actions. */
     public Optional<Event.Done> first() {
         return all.stream().findFirst();
     }
 
+    /** The latest of these actions. */
     public Optional<Event.Done> last() {
         return all.stream().reduce((earlier, later) -> later);
     }
 
+    /** The servers that these actions were done to. */
     public List<NodeId> nodes() {
         return all.stream().map(Actions::node).toList();
     }

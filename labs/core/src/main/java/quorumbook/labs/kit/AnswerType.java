@@ -71,11 +71,17 @@ public record AnswerType<T>(
                                 .anyMatch(choice -> parse(given, choice).equals(value)));
     }
 
-    /** @param parser gets the answer in lower case */
+    /**
+     * A type of your own. A classroom shows the parsed values, so give them a {@code toString} that a teacher can read. Add
+     * {@link #matching}, so that the site refuses other answers too.
+     *
+     * @param parser gets the answer in lower case
+     */
     public static <T> AnswerType<T> of(String form, String example, Function<String, Optional<T>> parser) {
         return new AnswerType<>(form, example, (given, answer) -> parser.apply(answer.toLowerCase(Locale.ROOT)));
     }
 
+    /** "yes" or "no". */
     public static AnswerType<Boolean> yesOrNo() {
         return oneOf("yes or no", "no", Map.of("yes", true, "no", false));
     }
@@ -126,7 +132,7 @@ public record AnswerType<T>(
                 .matching(TIME.pattern());
     }
 
-    /** A ZooKeeper server, or "none". */
+    /** A ZooKeeper server, or "none". {@code /predict} refuses a server that the exercise's cluster does not have. */
     public static AnswerType<Optional<NodeId>> serverOrNone() {
         return AnswerType.<Optional<NodeId>>of(
                         "a server such as zk1, or none",

@@ -18,6 +18,8 @@ import quorumbook.labs.io.DaemonThreads;
 /**
  * A client of the lab that the learner knows as {@code app} in {@code /logs}, {@code /stop} and {@code /start}. It works in rounds.
  * Starting, stopping and checking each wait for a round, so a submission without pauses has the same effect as slow typing.
+ *
+ * <p>A round runs every 7 s, and at {@code /start app} and {@code /stop app}. A repair must not depend on the number of rounds.
  */
 public final class Application implements AutoCloseable {
     public static final String NAME = "app";
@@ -61,6 +63,7 @@ public final class Application implements AutoCloseable {
                 application::round, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
+    /** The application that {@link #launch} began in this attempt. */
     public static Application of(Bench bench) {
         return bench.background(Application.class);
     }
@@ -92,7 +95,7 @@ public final class Application implements AutoCloseable {
     }
 
     /**
-     * Runs rounds until one completes. Does nothing if the application is stopped.
+     * Runs rounds until one completes, for up to 40 s. Does nothing if the application is stopped.
      *
      * @throws Trouble if the servers do not answer, which makes a check unknown
      */

@@ -10,8 +10,9 @@ import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.probe.GroupStatus;
 
 /**
- * A member that loses partitions to a second one, and gets them back when that one is killed. The lab cannot choose when a client
- * acts on a rebalance. So it makes one part of the member's loop slow, and keeps it supplied with records, until the partitions have moved.
+ * A member that loses partitions to a second one, and gets them back when that one is killed. The lab cannot choose when a
+ * client acts on a rebalance. So it makes one part of the member's loop slow, and keeps it supplied with records, until the
+ * partitions have moved. Its cases mostly wait, so use {@link Search#startedEarly}.
  */
 public final class BusyMember {
     static final String ALL_SHARED = "the running members share all partitions";
@@ -77,7 +78,12 @@ public final class BusyMember {
         records.awaitDone(() -> false);
     }
 
-    /** @param longestRecord the most that the task lets one record take */
+    /**
+     * Adds a second member, and then kills it. While the partitions move, the first member has a backlog, and its records or
+     * its commits are slow.
+     *
+     * @param longestRecord the most that the task lets one record take
+     */
     public void loseAndRegainPartitions(Slow slow, Duration longestRecord) throws Exception {
         List<String> ofFirst = group.memberIds();
         Worker second = group.member("member 2").prepare();

@@ -19,7 +19,10 @@ public record Call(String method, String java) {
         return new Call(method, method + literals(Stream.of(arguments)));
     }
 
-    /** The same call, with its result wrapped in Java: {@code as("new java.util.TreeSet<>({0})")}. */
+    /**
+     * The same call, with its result wrapped in Java: {@code as("new java.util.TreeSet<>({0})")}. Results are compared as text,
+     * so use it to give a collection an order.
+     */
     public Call as(String template) {
         return new Call(method, Message.of(template, java));
     }

@@ -26,6 +26,23 @@ import quorumbook.labs.search.run.CaseResult;
 /**
  * One run of a {@link Search}'s scenario. It is a small trial with its own history, znodes, topics and instances of the program. Its
  * history is kept only if it fails, so the scenario itself states what must hold.
+ *
+ * <p>A call that throws or hangs fails the case, and so does a worker's expectation that is not met. Timeouts count from the
+ * last disturbance. A case has no phases.
+ *
+ * <h2>How cases are isolated</h2>
+ *
+ * <p>Each case has its own znodes, topics and proxies. Its topics use {@code LogAppendTime}. Its znodes are deleted when it
+ * ends, but those of the failing case stay until the next search.
+ *
+ * <p>Each worker is an instance of the program with its own class loader, threads and clients. The first workers of all cases
+ * share one JVM, the second workers another, and so on. Killing a worker cuts its proxy and stops its code, and
+ * {@link Worker#pause} is not available. Its ZooKeeper clients reconnect after 100 ms instead of one to two seconds. One
+ * {@code wakeup()} interrupts at most one {@code commitSync} of its Kafka consumers, although a race in kafka-clients 4.4.0 can
+ * interrupt two.
+ *
+ * <p>The history keeps the workers' diagnostics of one case. No check sees them, and a scenario gets only the settings, from
+ * {@link Worker#kafkaClients}.
  */
 public final class Case extends Trial {
     private final CaseRuntime runtime;
@@ -58,7 +75,10 @@ public final class Case extends Trial {
                         Stream.of(disturbances).map(each -> each.rule).toList());
     }
 
-    /** Like {@link #disturb}, but it happens wherever it applies, in this one case. For an action that only reads, or an outage. */
+    /**
+     * Like {@link #disturb}, but it happens wherever it applies, in this one case. For an action that only reads, or an outage
+     * that {@link Disturbance#where} ends.
+     */
     public void disturbAlways(Worker worker, Disturbance disturbance) {
         runtime.injector().open(worker.name(), List.of(disturbance.rule), true);
     }
@@ -99,6 +119,10 @@ public final class Case extends Trial {
     /**
      * Starts both calls, and returns when the first has ended; get the results with {@code awaitReturn}. The search pauses the first
      * worker at each of its requests, while the second runs to its end or to each of its own requests.
+     *
+     * <p>The search leaves out orders that differ from another case only in the order of two reads, or that it has had already.
+     * Above the budget, it combines the first and the last of each worker's similar requests. Two calls that write, with n
+     * requests each, need a budget of n + (n - 1)².
      */
     public void interleave(Worker first, Call firstCall, Worker second, Call secondCall) throws Exception {
         new Interleaving(runtime, first.driver(), second.driver(), secondCall.invocation()).run(firstCall.invocation());
@@ -114,7 +138,10 @@ public final class Case extends Trial {
         context.intervene(Event.Intervention.DISTURBANCE, Sentence.of(description, arguments), action::run);
     }
 
-    /** Fails the case unless the condition holds. Both templates take the same arguments. */
+    /**
+     * Fails the case unless the condition holds. Both templates take the same arguments. Name the wrong records or entries in
+     * the arguments: the rules that mark the cause and shorten the example compare them with the case's values.
+     */
     public void expect(boolean holds, String expected, String actual, Object... arguments) {
         context.expect(holds, expected, actual, arguments);
     }

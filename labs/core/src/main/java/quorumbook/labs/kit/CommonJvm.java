@@ -4,7 +4,10 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.program.NotRunnableException;
 
-/** Puts all later workers of a case into one JVM, in which the lab can run Java of its own while their calls go on. */
+/**
+ * Puts all later workers of a case into one JVM, in which the lab can run Java of its own while their calls go on. With many
+ * cases, keep {@link Search#parallelism} near 4, because the sandbox limits the threads of a JVM.
+ */
 public final class CommonJvm {
     static final String KEEPS_RUNNING = "the JVM keeps running";
 
@@ -18,7 +21,10 @@ public final class CommonJvm {
         this.lab = run.worker("lab").prepare();
     }
 
-    /** Returns the result as text, and records nothing. If the program has ended the JVM, the case fails. */
+    /**
+     * Runs the lab's own Java in that JVM, for example to ask a running program to stop. Returns the result as text, and
+     * records nothing. If the program has ended the JVM, the case fails.
+     */
     public synchronized String evaluate(Call call) throws NotRunnableException, InterruptedException {
         Event.Called called = lab.start(call).driver().awaitUnrecorded();
         run.expect(called.end() != Event.CallEnd.EXITED, KEEPS_RUNNING, "the JVM {0}", called.value());

@@ -22,6 +22,29 @@ import quorumbook.labs.search.ConflictingCalls;
  * Makes calls on workers, and expects them to be linearizable. Every call that can change the object must go through here. Thread-safe,
  * so a disturbance may make calls too.
  *
+ * <p>A failure shows up to eight calls as bars, in the terminal and in the browser.
+ *
+ * <pre>{@code
+ * static final SequentialModel<Integer, String, String> COUNTER = new SequentialModel<>() {
+ *     public Integer initial() { return 0; }
+ *
+ *     public Step<Integer, String> apply(Integer count, String call) {
+ *         return call.equals("add") ? new Step<>(count + 1, "") : new Step<>(count, count.toString());
+ *     }
+ * };
+ *
+ * static void readDuringAdd(Case run) throws Exception {
+ *     String path = run.freshZnode("counter", "0");
+ *     var calls = new ConcurrentCalls<String>(run, COUNTER, method -> Call.of(method, path));
+ *     Worker reader = run.worker("reader");
+ *     var add = calls.start(run.worker("writer"), "add");
+ *     calls.call(reader, "get");
+ *     add.awaitReturn();
+ *     calls.call(reader, "get");
+ *     calls.expectLinearizable();
+ * }
+ * }</pre>
+ *
  * @param <I> a call with its arguments; failures show its {@code toString()}, such as {@code put(2)}
  */
 public final class ConcurrentCalls<I> {
@@ -66,7 +89,10 @@ public final class ConcurrentCalls<I> {
         }
     }
 
-    /** Fails the case, or the script's phase, unless the calls so far are linearizable. If that is not decided in 10 s, it is unknown. */
+    /**
+     * Fails the case, or the script's phase, unless the calls so far are linearizable. The verdict is unknown if no call has
+     * returned, or if 10 s do not decide it.
+     */
     public void expectLinearizable() {
         expectLinearizable(CHECK_TIMEOUT);
     }
@@ -136,6 +162,7 @@ public final class ConcurrentCalls<I> {
             workers.add(worker);
         }
 
+        /** The call with its arguments. */
         public I input() {
             return input;
         }
@@ -157,8 +184,8 @@ public final class ConcurrentCalls<I> {
         }
 
         /**
-         * Starts the same call again, as a client does that got no reply. It must take effect once, between its first start and the
-         * return of this repetition. An earlier result counts as lost.
+         * Starts the same call again, as a client does that got no reply. It must take effect once, between its first start and
+         * the return of this repetition. An earlier result counts as lost. Read in between to expose a second effect.
          */
         public Started repeatOn(Worker worker) throws NotRunnableException, InterruptedException {
             synchronized (calls) {
@@ -213,7 +240,10 @@ public final class ConcurrentCalls<I> {
             return value;
         }
 
-        /** The result; empty if the call threw, was killed or still runs after the timeout. None of these is a failure. */
+        /**
+         * The result; empty if the call threw, was killed or still runs after the timeout. None of these is a failure. Such a
+         * call may take effect at any later time, or never.
+         */
         public Optional<String> awaitEnd(Duration timeout) throws InterruptedException {
             trial.bench().patience().holds(timeout, this::hasEnded);
             synchronized (calls) {

@@ -44,15 +44,15 @@ public final class Database {
     }
 
     /**
-     * A {@code DataSource} as an argument for that worker's call. Its statements, commits and rollbacks are requests, at which
-     * {@link Disturbance#change} applies. The worker's own reports are ignored from now on.
+     * A {@code DataSource} as an argument for that worker's call. Its statements, JDBC batches, commits and rollbacks are
+     * requests, at which {@link Disturbance#change} applies. The worker's own reports are ignored from now on.
      */
     public Call dataSourceFor(Worker worker) {
         worker.onReport(report -> receive(worker, report));
         return Call.of(AGENT + "dataSource", name);
     }
 
-    /** For {@link Disturbance#where}, on a Kafka cluster. */
+    /** Selects the database's requests. For {@link Disturbance#where}, on a Kafka cluster. */
     public static boolean isStatement(ClientRequest request) {
         return request.kinds().isEmpty();
     }
@@ -67,11 +67,12 @@ public final class Database {
         paused.put(worker, new Halt());
     }
 
+    /** Ends a {@link #pause}. */
     public void resume(Worker worker) {
         Optional.ofNullable(paused.remove(worker)).ifPresent(Halt::goOn);
     }
 
-    /** Whether one of its statements takes so long that it is probably waiting for a lock. */
+    /** Whether one of its statements has been running for 400 ms, so that it is probably waiting for a lock. */
     public boolean isBlocked(Worker worker) {
         return running.values().stream()
                 .anyMatch(each -> each.worker.equals(worker) && System.nanoTime() - each.since > BLOCKED.toNanos());

@@ -15,7 +15,15 @@ import quorumbook.labs.history.Event;
 public record Deadline(String description, Predicate<Event.Predicted> inTime) {
     static final String IN_TIME = "an answer to {0}, locked in before {1}";
 
-    /** Answers count while the history does not go beyond {@code earlier}. */
+    /**
+     * Answers count while the history does not go beyond {@code earlier}. Pass the deadline to {@link Question#answer(Evidence,
+     * Deadline)}, and add a check with {@link #metBy}. Override {@link Exercise#isInTime} with the same deadline, so that the
+     * prompt warns the learner.
+     *
+     * <pre>{@code
+     * Deadline.within(evidence.before(kill), "the server is killed")
+     * }</pre>
+     */
     public static Deadline within(Evidence earlier, String description) {
         return new Deadline(description, earlier::contains);
     }

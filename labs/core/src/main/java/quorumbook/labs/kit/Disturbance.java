@@ -9,7 +9,20 @@ import quorumbook.labs.search.inject.DisturbanceRule;
 import quorumbook.labs.search.inject.DisturbanceRule.Effect;
 import quorumbook.labs.search.inject.DisturbanceRule.Timing;
 
-/** Something that may happen at a request or a report of the program. A {@link Search} tries it wherever it applies. */
+/**
+ * Something that may happen at a request or a report of the program. A {@link Search} tries it wherever it applies.
+ *
+ * <p>For ZooKeeper, the requests are all those about znodes. A protected {@code create} of Curator is lost only once in a case,
+ * because Curator 5.9 returns {@code null} after a second loss.
+ *
+ * <p>For Kafka, they are writes, commits of new offsets, offsets sent to a transaction, ends of transactions, deletions of
+ * records, and a share consumer's acknowledgements. A write with {@code acks=0} has no reply, so only disturbances before the
+ * request apply to it. Joining a group is not among them. To delay that reply until an action ends, call
+ * {@link quorumbook.labs.fault.ClientLink#meanwhile} with {@link RequestKind#JOIN_GROUP} or {@link RequestKind#SYNC_GROUP}.
+ *
+ * <p>Actions run on the proxy's threads, so the state that they share with the scenario must be thread-safe, as a {@link Model}
+ * is.
+ */
 public final class Disturbance {
     /** An action that depends on the request at which it happens. */
     @FunctionalInterface
@@ -51,7 +64,10 @@ public final class Disturbance {
         return new Disturbance(Effect.Kind.DISCONNECTION, Sentence.of(description, arguments), request -> action.run());
     }
 
-    /** The action runs after the server has handled a request, and before the program gets the reply. */
+    /**
+     * The action runs after the server has handled a request, and before the program gets the reply. It may call another
+     * worker, and should end within 5 s.
+     */
     public static Disturbance change(String description, Trial.Action action, Object... arguments) {
         return changeAt(description, request -> action.run(), arguments);
     }
@@ -62,8 +78,9 @@ public final class Disturbance {
     }
 
     /**
-     * Like {@link #change}, and a synchronous ZooKeeper call returns only after the client's event thread has handled the resulting
-     * events. It returns earlier if a watcher blocks, and after 3 s at the latest. Call {@link Worker#prepare} first.
+     * Like {@link #change}, and a synchronous ZooKeeper call returns only after the client's event thread has handled the
+     * resulting events. It returns earlier if a watcher blocks, and after 3 s at the latest. Call {@link Worker#prepare} first.
+     * It does not wait for a thread to which the watcher passes the event.
      */
     public static Disturbance earlyWatcher(
             Worker worker, String description, Trial.Action action, Object... arguments) {
@@ -100,7 +117,10 @@ public final class Disturbance {
         return new Disturbance(rule.where(condition));
     }
 
-    /** It can happen again in the recovery from itself, and some cases have so many disturbances in a row. */
+    /**
+     * It can happen again in the recovery from itself, and some cases have so many disturbances in a row. Without this, a loss
+     * happens at most twice in a case, and a change once. Repeating ends when the program pauses for 1.5 s, or after 8 s.
+     */
     public Disturbance repeated(int times) {
         return new Disturbance(rule.repeated(times));
     }

@@ -46,6 +46,7 @@ public final class Evidence {
         return whole.given();
     }
 
+    /** The given value of that name. */
     public String given(String name) {
         return whole.given().value(name);
     }
@@ -55,7 +56,7 @@ public final class Evidence {
         return new Evidence(whole, from + begin, from + end);
     }
 
-    /** What the last {@code /check} recorded. */
+    /** What the last {@code /check} recorded. Without this, the evidence includes the attempt's earlier trials. */
     public Evidence lastTrial() {
         return since(TrialNotes.NUMBER);
     }
@@ -94,16 +95,18 @@ public final class Evidence {
 
     /**
      * That phase of the last trial. Ends the check as failed if a call or a wait failed in the phase, as skipped if the trial
-     * ended before it, and as unknown if a fault in it left no proof.
+     * ended before it, and as unknown if a fault in it left no proof. Call it before you read the phase's snapshots.
      */
     public Evidence phase(String name) {
         return Phases.completed(lastTrial(), name);
     }
 
+    /** The events of that type, in order. */
     public <E extends Event> List<E> all(Class<E> type) {
         return part.all(type);
     }
 
+    /** The last event of that type. */
     public <E extends Event> E last(Class<E> type) {
         return require(
                 part.last(type),
@@ -111,14 +114,17 @@ public final class Evidence {
                 type.getSimpleName());
     }
 
+    /** The last value of the note, if it was recorded. */
     public <T> Optional<T> find(Note<T> note) {
         return note.in(part);
     }
 
+    /** The last value of the note. */
     public <T> T get(Note<T> note) {
         return require(find(note), "the lab has not recorded \"{0}\"", note.name());
     }
 
+    /** Whether the note was recorded. */
     public boolean has(Note<?> note) {
         return part.lastNoted(note.name()).isPresent();
     }
@@ -170,6 +176,7 @@ public final class Evidence {
         return new Failure(this, Message.of(template, arguments));
     }
 
+    /** The verdict of an invariant, such as {@link quorumbook.labs.history.invariant.NoAcknowledgedRecordLost}. */
     public Verdict satisfies(Invariant invariant) {
         return Verdict.of(invariant.judge(part).after(from), "/timeline", "/check again");
     }

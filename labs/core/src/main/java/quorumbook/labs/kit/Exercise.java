@@ -24,10 +24,13 @@ import quorumbook.labs.workload.TreeWalk;
 /**
  * The base class of an exercise, which has one of three forms.
  *
- * <p>A <b>state</b> reads what the learner has left: {@link Builder#inspect}. An <b>experiment</b> acts on the cluster by a script:
- * {@link Builder#experiment}. A <b>program</b> calls the learner's methods: {@link Builder#program}.
+ * <p>A <b>state</b> reads what the learner has left: {@link Builder#inspect}. An <b>experiment</b> acts on the cluster by a
+ * script: {@link Builder#experiment}. A <b>program</b> calls the learner's methods: {@link Builder#program}.
  *
- * <p>A program lists {@link Claim}s. The other two override {@link #checks()}. docs/kit.md has examples.
+ * <p>A program lists {@link Claim}s. The other two override {@link #checks()}. docs/authoring/kit.md has examples.
+ *
+ * <p>An exercise is a public class with a public constructor without parameters, which passes a {@link Builder} from
+ * {@link #named} to {@code super}. {@link Lab} has further methods that it may override.
  */
 public abstract class Exercise implements Lab {
     private final Builder definition;
@@ -69,7 +72,11 @@ public abstract class Exercise implements Lab {
         return definition.program;
     }
 
-    /** @param id {@code track/name}, which is also the path of the lesson and of the answers */
+    /**
+     * Begins the definition of an exercise.
+     *
+     * @param id {@code track/name}, which is also the path of the lesson and of the answers
+     */
     protected static Builder named(String id) {
         return new Builder(LabId.of(id));
     }
@@ -79,7 +86,10 @@ public abstract class Exercise implements Lab {
         return Check.check(id, claim, TrialChecks.judge(id, judge));
     }
 
-    /** A check that holds on the untouched lab, earns nothing, and caps the exercise's points if it fails. */
+    /**
+     * A check that holds on the untouched lab, earns nothing, and caps the exercise's points if it fails. With
+     * {@link PartialCredit#harmless}, it has shares instead, and costs only those.
+     */
     protected static Check safety(String id, String claim, Judge judge) {
         return Check.safety(id, claim, TrialChecks.judge(id, judge));
     }
@@ -142,7 +152,11 @@ public abstract class Exercise implements Lab {
             this.id = id;
         }
 
-        /** @param needed what the exercise does to servers; it does not begin where that is impossible */
+        /**
+         * Names the servers, such as {@code Ensemble.of(3)}, {@code Ensemble.of(5).stopped()} or {@code KRaft.combined(3)}.
+         *
+         * @param needed what the exercise does to servers; it does not begin where that is impossible
+         */
         public Builder on(ClusterSpec shape, Capability... needed) {
             cluster = shape;
             demands = Set.of(needed);
@@ -171,6 +185,7 @@ public abstract class Exercise implements Lab {
             return this;
         }
 
+        /** Adds questions that the learner answers with {@code /predict}. */
         public Builder asks(Question<?>... asked) {
             Stream.of(asked).forEach(questions::add);
             return this;
@@ -182,7 +197,7 @@ public abstract class Exercise implements Lab {
             return this;
         }
 
-        /** Creates a znode before the learner begins. {@code $name} stands for a given value in both arguments. */
+        /** Creates a znode and its parents before the learner begins. {@code $name} stands for a given value in both arguments. */
         public Builder znode(String path, String data) {
             return znode(path, data, Znodes.CZXID.of(path));
         }
@@ -222,6 +237,9 @@ public abstract class Exercise implements Lab {
 
         /**
          * A program: {@code /check} calls the learner's methods, in a {@link #script}, in {@link #searches}, or in both.
+         *
+         * <p>The exercise is refused when it is loaded if a claim has neither a search nor a judge, or if a search names a
+         * claim that is not listed.
          *
          * @param jvms the most workers at one time; their JVMs are started ahead
          * @param all in the order in which the learner sees them
@@ -263,7 +281,10 @@ public abstract class Exercise implements Lab {
             return searches(Stream.of(all).map(Search::independent).toArray(Search[]::new));
         }
 
-        /** Adds searches of {@link Claim#EXTENDED}. They run only on request, and cannot change another check's verdict. */
+        /**
+         * Adds searches of {@link Claim#EXTENDED}. They run only on request, after a pass, and cannot change another check's
+         * verdict. The hints for their failures are in the lesson's block {@code check extended}.
+         */
         public Builder extended(Search... more) {
             program.extended.addAll(List.of(more));
             return this;

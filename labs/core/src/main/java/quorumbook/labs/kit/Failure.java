@@ -26,7 +26,10 @@ public final class Failure {
         return this;
     }
 
-    /** The events that show the problem. If one is a timeout on a machine that was starved of CPU, the verdict is unknown. */
+    /**
+     * The events that show the problem. If one is a timeout on a machine that was starved of CPU, the verdict is unknown. They
+     * link the failure to its moment in {@code /timeline}, and to the program's exceptions and output.
+     */
     public Failure at(Event... shown) {
         events.addAll(List.of(shown));
         return this;
@@ -50,6 +53,7 @@ public final class Failure {
         return this;
     }
 
+    /** Says what was found, and returns the verdict. */
     public Verdict actual(String template, Object... arguments) {
         String actual = Message.of(template, arguments);
         return Verdict.fail(

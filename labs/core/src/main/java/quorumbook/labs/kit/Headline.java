@@ -22,6 +22,20 @@ import quorumbook.labs.text.Texts;
  * The sentence that a learner reads first about a failed check. It says what happened, whereas the claim says the opposite. Results
  * do not store it.
  *
+ * <p>The first of these that applies gives the sentence:
+ *
+ * <ol>
+ *   <li>The kit's sentence for a prediction that is missing, late, unreadable or wrong, or for a call that is undefined,
+ *       throws, hangs or ends its JVM.
+ *   <li>A sentence for one way to fail, from {@link Check#onFailure(String, String)}, {@link Exercise.Builder#onFailure} or
+ *       {@link Project#promise}. The template of the note on the cause is looked up first, then that of what was found, and
+ *       then that of what was expected.
+ *   <li>The kit's sentence for one of its own expectations, such as those about polling, linearizability, processed values and
+ *       committed offsets.
+ *   <li>The sentence for every other way to fail, from {@link Check#onFailure(String)} or {@link Claim#onFailure}.
+ *   <li>The {@link #neutral} sentence.
+ * </ol>
+ *
  * @param showsExpected false for a wrong prediction, whose verdict has the learner's own answer as what was expected
  */
 public record Headline(String text, boolean showsExpected) {

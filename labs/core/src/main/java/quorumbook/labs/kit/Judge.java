@@ -6,6 +6,7 @@ import quorumbook.labs.Verdict;
 @FunctionalInterface
 public interface Judge {
 
+    /** Judges the evidence, and never reads the cluster. Call it to use one judge inside another. */
     Verdict judge(Evidence evidence);
 
     /** Judges, and returns also a verdict that a helper method ended the check with. */

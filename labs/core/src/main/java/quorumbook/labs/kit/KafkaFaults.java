@@ -18,6 +18,8 @@ import quorumbook.labs.search.inject.Injector;
  * The extended check's searches for a consumer on one broker. After the fault, the member must go on or throw. If it throws, it stays
  * alive with whatever it has left open, and a replacement must be able to finish the work. If it goes on, it meets an exception
  * or an eviction once more.
+ *
+ * <p>Give the topic several partitions, unless the task promises one. The service is asked to append records up to five times.
  */
 public final class KafkaFaults {
     static final String REJOINS_OR_THROWS = "the evicted member joins again, or its method throws";
@@ -89,12 +91,18 @@ public final class KafkaFaults {
         return new Search[] {processingThrows(MANY_FAILURES, scenarios), eviction(scenarios), takeOver(scenarios)};
     }
 
-    /** A call of {@code report} or an SQL statement throws: once, or up to so many times if the program tries it again. */
+    /**
+     * A call of {@code report} throws {@code RuntimeException}, or an SQL statement throws {@code SQLException}: once, or up to
+     * so many times if the program tries it again.
+     */
     public static Search processingThrows(int times, Scenario... scenarios) {
         return search("processing throws an exception", 4, faults -> faults.failProcessing(times), scenarios);
     }
 
-    /** The coordinator removes the member in the middle of a batch, or before a commit arrives. Nobody else takes its partitions. */
+    /**
+     * The coordinator removes the member in the middle of a batch, or before a commit arrives. Nobody else takes its
+     * partitions. That record or commit then takes 3.5 s.
+     */
     public static Search eviction(Scenario... scenarios) {
         return search("a member is evicted", 3, KafkaFaults::evictAlone, scenarios);
     }

@@ -51,7 +51,11 @@ public final class Load implements AutoCloseable {
         this.background = Background.repeat("load", step -> step());
     }
 
-    /** @param client closed with the load */
+    /**
+     * Begins to write. A write that throws is repeated.
+     *
+     * @param client closed with the load
+     */
     public static void start(Bench bench, AutoCloseable client, Write write) {
         bench.runInBackground(new Load(client, write));
     }

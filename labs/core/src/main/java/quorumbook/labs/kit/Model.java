@@ -10,7 +10,10 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Transaction;
 import org.apache.zookeeper.ZooDefs;
 
-/** Changes a subtree as the lab, and remembers what it holds. A program that copies the subtree is compared with that. */
+/**
+ * Changes a subtree as the lab, and remembers what it holds. A program that copies the subtree is compared with that. It is
+ * thread-safe, so a disturbance may use it.
+ */
 public final class Model {
     private static final List<String> WALK_VALUES = List.of("x", "y", "z");
 
@@ -53,6 +56,7 @@ public final class Model {
         }
     }
 
+    /** Deletes the znode. */
     public synchronized void remove(String name) throws KeeperException, InterruptedException {
         contents.remove(name);
         trial.describe("another client deletes {0}", name);

@@ -16,10 +16,15 @@ import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.NodeId;
 
 /**
- * How a submission that has failed gets its points. An exercise opts in by overriding {@link Exercise#partialCredit}. A grader then runs
- * the searches that the failure has left out, and ignores {@link Claim#after} for their claims. docs/points.md has the rules.
+ * How a submission that has failed gets its points. An exercise opts in by overriding {@link Exercise#partialCredit}. A grader
+ * then runs the searches that the failure has left out, and ignores {@link Claim#after} for their claims.
+ * docs/teaching/grading.md has the rules.
  *
  * <p>A program names its claims, and the other forms name the ids of their checks.
+ *
+ * <p>In this scoring run, a case is excused if its failure is charged to a claim that is already decided. So is a disturbed
+ * case that ends with an exception which has already cost a claim, unless that is a connection error. A claim holds if no case
+ * fails it, and one of its scenarios has more passed than excused cases.
  */
 public final class PartialCredit {
     final Map<String, Integer> shares = new HashMap<>();
@@ -58,6 +63,7 @@ public final class PartialCredit {
         return this;
     }
 
+    /** Gives each of these claims so many shares. A claim that is not named has one. */
     public PartialCredit shares(int count, Claim... claims) {
         return shares(count, ids(claims));
     }
@@ -68,6 +74,7 @@ public final class PartialCredit {
         return this;
     }
 
+    /** Like {@link #independent(String...)}, for claims with judges of their own. */
     public PartialCredit independent(Claim... claims) {
         return independent(ids(claims));
     }
@@ -87,6 +94,7 @@ public final class PartialCredit {
         return this;
     }
 
+    /** Like {@link #onlyWith(String, String...)}, for claims. */
     public PartialCredit onlyWith(Claim claim, Claim... anyOf) {
         return onlyWith(claim.id(), ids(anyOf));
     }

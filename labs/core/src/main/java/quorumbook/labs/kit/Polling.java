@@ -75,7 +75,11 @@ public final class Polling {
         listen(trial, worker.link(), SILENCE, () -> false).record(trial);
     }
 
-    /** @deprecated use {@link #expectNone(Case, Worker)} */
+    /**
+     * Judges what {@link #listen(Trial, Worker)} has recorded: no request came in 1.5 s.
+     *
+     * @deprecated use {@link #expectNone(Case, Worker)}
+     */
     @Deprecated
     public static Verdict isAbsent(Evidence evidence) {
         return evidence.get(REQUESTS) > 0
@@ -86,8 +90,8 @@ public final class Polling {
     }
 
     /**
-     * Fails the case unless the worker has set a watch, and then sends no request for {@link #LONG_SILENCE}. One late group of
-     * requests is allowed, since the last change may have left the program some work.
+     * Fails the case unless the worker has set a watch, and then sends no request for {@link #LONG_SILENCE}, which is 5.5 s.
+     * One late group of requests is allowed, since the last change may have left the program some work.
      */
     public static void expectNone(Case run, Worker worker) throws Exception {
         run.settle();

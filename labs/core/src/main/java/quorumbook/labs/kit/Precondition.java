@@ -9,6 +9,7 @@ import quorumbook.labs.ScoringRun;
  */
 @FunctionalInterface
 public interface Precondition {
+    /** Whether the script may run. Write a lambda for a condition of your own. */
     boolean isMet(Trial trial) throws Exception;
 
     /** For an experiment that causes its own failures. If a node is down, every check is unknown and names it. */
@@ -26,7 +27,12 @@ public interface Precondition {
                 trial.isAnswered(questions) || ScoringRun.isIn(trial.bench().history());
     }
 
-    /** @param read records the state that these checks judge */
+    /**
+     * These checks pass on what {@code read} records, such as {@link Topics#record}. Keep each check in a constant, and list it
+     * in {@link Exercise#checks()} too.
+     *
+     * @param read records the state that these checks judge
+     */
     static Precondition holds(Exercise.Step<Trial> read, Check... checks) {
         return trial -> {
             read.run(trial);

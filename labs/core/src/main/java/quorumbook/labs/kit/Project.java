@@ -60,7 +60,10 @@ public final class Project {
                 List.of());
     }
 
-    /** Lets the learner start, kill, pause and resume copies of their program with {@code /system}. */
+    /**
+     * Lets the learner start, kill, pause and resume copies of their program with {@code /system}. A copy begins with the
+     * launcher's call, which may run for ever.
+     */
     public Project copies(Launcher launcher) {
         return action(
                         "start INSTANCE",

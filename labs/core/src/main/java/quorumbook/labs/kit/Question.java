@@ -13,6 +13,10 @@ import quorumbook.labs.history.Event;
 /**
  * A question that the learner answers with {@code /predict}.
  *
+ * <p>The learner may correct any answer, also after its deadline. If a check does not pass, it is judged again with the
+ * corrected text in place of the earlier answers, and a pass is then shown as {@code ~}. A check that reads an answer's
+ * situation gets it from {@link #answerAtStep} or {@link #readAtStep}.
+ *
  * @param id also names the lesson's {@code predict} block
  */
 public record Question<T>(String id, String text, AnswerType<T> type) {

@@ -31,7 +31,7 @@ public final class RecordHandler {
     private RecordHandler() {}
 
     /**
-     * An argument for {@link Call#of}.
+     * An argument for {@link Call#of}: a {@code Consumer<String>} that reports a value as processed, unless it throws for it.
      *
      * @param invalid the values for which it throws {@code IllegalArgumentException}, after any transient failures
      * @param failures for how many attempts at a value, in each worker, it throws {@code UncheckedIOException}

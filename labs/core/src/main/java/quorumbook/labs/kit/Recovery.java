@@ -14,8 +14,9 @@ public final class Recovery {
     private Recovery() {}
 
     /**
-     * Runs the steps. If the worker's call throws after a fault, the current wait ends and the other steps are skipped. Anything else fails
-     * the case as usual.
+     * Runs the steps. If the worker's call throws after a fault, the current wait ends and the other steps are skipped. A fault
+     * is a disturbance or a {@link Case#faultStep}. Anything else fails the case as usual: an expectation that is not met, a
+     * timeout, an exit, and an exception without a fault.
      *
      * @return false if the call has thrown
      */

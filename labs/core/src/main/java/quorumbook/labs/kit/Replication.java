@@ -27,7 +27,10 @@ import quorumbook.labs.probe.PartitionProbe;
 import quorumbook.labs.probe.ReplicaProbe;
 import quorumbook.labs.workload.KafkaSender;
 
-/** Steps for Kafka exercises that put the replicas of a topic with one partition into a known state. */
+/**
+ * Steps for Kafka exercises that put the replicas of a topic with one partition into a known state. Wait for each step with a
+ * {@link PartitionProbe}. A paused follower may still receive what is written until it has left the ISR.
+ */
 public final class Replication {
     /**
      * A silent broker is fenced after 4 s, and nothing else changes a leader or an ISR soon. Kafka's two periodic elections run
@@ -65,8 +68,8 @@ public final class Replication {
     }
 
     /**
-     * A producer that starts from that broker and does not retry. Write to each topic once before you pause a broker: the first
-     * write asks any broker for metadata.
+     * A producer that starts from that broker, records each send and does not retry. Write to each topic once before you pause
+     * a broker: the first write asks any broker for metadata.
      */
     public static KafkaSender producer(Bench bench, NodeId leader, String acks) {
         return KafkaSender.open(

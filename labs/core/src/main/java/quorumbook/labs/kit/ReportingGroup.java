@@ -21,7 +21,11 @@ import quorumbook.labs.kit.CommitRules.Violation;
 
 /**
  * A fresh topic and a group of the same name, whose members must call {@code report("processed", value)} at least once for each
- * record. Every wait also enforces the {@link CommitRules}. Only the scenario's thread uses it.
+ * record. Only the scenario's thread uses it.
+ *
+ * <p>Every wait also enforces two rules: no offset is committed past an unprocessed record, and none moves back where the task
+ * forbids repeats. Automatic commits with the {@code consumer} protocol are exempt, because kafka-clients 4.4.0 can include the
+ * batch that the same {@code poll} returns. Lost and repeated records still count.
  */
 public class ReportingGroup implements KafkaFaults.Service {
     static final String ALL_PROCESSED = "each record is processed";

@@ -70,7 +70,7 @@ public final class RunningSystem implements AutoCloseable {
         return bench.background(type);
     }
 
-    /** Calls a method in that copy, and returns a sentence that says how the call ended. */
+    /** Calls a method in that copy, and returns a sentence that says how the call ended. The copy's last call must have ended. */
     public String call(String name, Call call) throws NotRunnableException, InterruptedException {
         Copy copy = alive(name);
         require(!copy.paused, "{0} is paused. /system resume {0} lets it continue.", name);

@@ -6,7 +6,51 @@ import java.util.stream.Stream;
 import quorumbook.labs.search.run.SearchSpec;
 import quorumbook.labs.search.run.Strategy;
 
-/** A phase of a trial that runs its scenarios undisturbed, and then with each disturbance at each request that the program sent. */
+/**
+ * A phase of a trial that runs its scenarios undisturbed, and then with each disturbance at each request that the program sent.
+ *
+ * <h2>Which cases run</h2>
+ *
+ * <ol>
+ *   <li>Each scenario, undisturbed. The proxy records the program's requests.
+ *   <li>Each {@link Disturbance} at each of these requests.
+ *   <li>A second disturbance at each request that only the first one caused.
+ *   <li>A {@linkplain Disturbance#repeated repeated} disturbance several times in a row.
+ * </ol>
+ *
+ * <p>The first failure in this order ends the trial. Above the {@link #budget}, the search keeps the first and the last of
+ * similar requests, and samples the others by the attempt's seed. Step 2 gets two thirds of the budget. For one seed, a program
+ * that sends the same requests gets the same cases on every machine. One whose requests depend on timing, such as a watcher
+ * that merges two events into one read, may get other cases in step 3. A case whose request never came counts neither way. With
+ * {@link Case#interleave}, step 2 pauses the first worker, and step 3 the second one too.
+ *
+ * <h2>Scheduling</h2>
+ *
+ * <p>The first case runs alone, while the JVMs load their classes. After it, neighbouring {@link #independent} searches share
+ * one pool, in which the lowest parallelism of the running cases applies. Any other search waits for those before it. Cases are
+ * planned and judged in the order above, whenever they finish. A failure suspends all later cases while it is confirmed.
+ *
+ * <p>Undisturbed cases start first, because the others are planned from them. Long cases start next: those with a repeated
+ * disturbance, and walks. Walks get at most half of the parallelism. Twice a second, the search allows 4 more cases at once if
+ * a processor is idle, and otherwise 4 fewer. The searches of the extended check start when the ordinary check has passed, in
+ * the same JVMs.
+ *
+ * <p>At the prompt and in an IDE's test, the last failing case of an independent search runs first, in new JVMs and with the
+ * full timeouts. An exercise's script still runs before it, and the ordinary check before a case of the extended one.
+ * {@code grade}, {@code prove} and a plain {@code check} always start from the beginning.
+ *
+ * <ul>
+ *   <li>If that case fails at the same step and in the same way, its claim fails, and the other searches are skipped.
+ *   <li>If it passes, the learner is told, and the whole search runs.
+ *   <li>If it fails in another way, the whole search runs, since a simpler case may show the new mistake.
+ * </ul>
+ *
+ * <h2>When a failure counts</h2>
+ *
+ * <p>Unless the machine is busy, cases run with a third of the usual timeouts. A failure counts only if it happens in new JVMs,
+ * with the full timeouts, so a case that fails is repeated in that way. The first case and the last check's failing case
+ * already run alone and with the full timeouts, and are not repeated. {@link Case} says how cases are isolated.
+ */
 public final class Search {
     private static final int DEFAULT_BUDGET = 24;
     private static final int DEFAULT_WALKS = 8;
@@ -83,17 +127,23 @@ public final class Search {
         return new Search(spec, scenarios, claim, all, mayBeAbsent);
     }
 
-    /** The most disturbed cases, for all scenarios together. For walks, their number; the default is then 8. */
+    /** The most disturbed cases, for all scenarios together; the default is 24. For walks, their number; the default is then 8. */
     public Search budget(int cases) {
         return with(spec.with(spec.strategy().withBudget(requirePositive(cases))));
     }
 
-    /** How many cases run at the same time. Use 1 if a scenario does something to a server. */
+    /**
+     * How many cases run at the same time. The default is 8, and grows to 24 while they leave a processor idle. Use 1 if a
+     * scenario does something to a server.
+     */
     public Search parallelism(int cases) {
         return with(spec.withParallelism(requirePositive(cases)));
     }
 
-    /** For scenarios that mostly wait: their undisturbed cases start in the background as soon as the first search has passed. */
+    /**
+     * For scenarios that mostly wait: their undisturbed cases start in the background as soon as the first search has passed.
+     * They do not count against the parallelism of other searches.
+     */
     public Search startedEarly() {
         return with(spec.startedEarly());
     }

@@ -11,14 +11,17 @@ import quorumbook.labs.cluster.config.Placeholders;
  * is not recorded in the history, and the next attempt gets new servers.
  */
 public record ServerConfig(Bench bench, NodeId node) {
+    /** The value in the file, if it has that key. */
     public Optional<String> get(String key) {
         return file().get(key).map(value -> placeholders().portable(key, value));
     }
 
+    /** Adds the key to the file, or replaces its value. */
     public void set(String key, String value) {
         write(file().with(key, placeholders().resolve(key, value)));
     }
 
+    /** Removes the key from the file. */
     public void unset(String key) {
         write(file().without(key));
     }

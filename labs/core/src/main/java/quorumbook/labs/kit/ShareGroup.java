@@ -42,7 +42,10 @@ public final class ShareGroup {
         this.id = id;
     }
 
-    /** Makes the broker create {@code __share_group_state}, so that the learner's first consumer does not wait for it. */
+    /**
+     * Makes the broker create {@code __share_group_state}, so that the learner's first consumer does not wait for it. Call it
+     * in {@code setUp}.
+     */
     public static void prepare(Bench bench) throws IOException, InterruptedException {
         WorkerGroup.prepare(bench);
         Endpoint broker = bench.cluster().client(NodeId.kafka(1));
@@ -54,7 +57,10 @@ public final class ShareGroup {
         }
     }
 
-    /** Sets the group to start at the beginning of its topics. Members that are left when the trial ends are removed. */
+    /**
+     * Sets the group to start at the beginning of its topics. Members that are left when the trial ends are removed. Call it
+     * before you create the topic.
+     */
     public static ShareGroup create(Trial trial, String id) throws ExecutionException, InterruptedException {
         ConfigResource settings = new ConfigResource(ConfigResource.Type.GROUP, id);
         KafkaConfigs.set(trial.bench(), settings, "share.auto.offset.reset", "earliest");

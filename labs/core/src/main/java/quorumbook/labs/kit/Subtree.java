@@ -10,6 +10,7 @@ import quorumbook.labs.history.Znode;
 /** A snapshot of a znode and its descendants. */
 public record Subtree(Event.TreeSeen event) {
 
+    /** The path of the znode that was inspected. */
     public String root() {
         return event.root();
     }
@@ -22,6 +23,7 @@ public record Subtree(Event.TreeSeen event) {
         return znodes().stream().map(Znode::path).toList();
     }
 
+    /** The znode at that absolute path, if the snapshot has it. */
     public Optional<Znode> find(String path) {
         return znodes().stream().filter(znode -> znode.path().equals(path)).findFirst();
     }
@@ -31,6 +33,7 @@ public record Subtree(Event.TreeSeen event) {
         return znodes().stream().filter(znode -> !znode.path().equals(root())).toList();
     }
 
+    /** The znodes directly below the root. */
     public List<Znode> children() {
         return descendants().stream()
                 .filter(znode -> !name(znode).contains("/"))

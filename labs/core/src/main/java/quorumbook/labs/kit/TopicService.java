@@ -63,7 +63,10 @@ public final class TopicService {
         return Topics.producer(bench, settings);
     }
 
-    /** If the brokers run and the topic is still there, this lets the application do a round, and then runs {@code more}. */
+    /**
+     * For {@link Exercise.Builder#inspect}: examines the brokers and the topic. If the brokers run and the topic is still
+     * there, this lets the application do a round, and then runs {@code more}.
+     */
     public static Exercise.Inspection inspection(Exercise.Inspection more) {
         return bench -> {
             Instant now = bench.clock().instant();
@@ -128,12 +131,15 @@ public final class TopicService {
         };
     }
 
-    /** Skips a judge whose evidence the {@link #inspection} could not collect. Another check fails then. */
+    /**
+     * Skips a judge whose evidence the {@link #inspection} could not collect, because a broker is down or the topic was
+     * deleted. Another check fails then.
+     */
     public static Judge ifInspected(Judge judge) {
         return evidence -> isReplaced(evidence) ? Verdicts.skipped("the topic was deleted") : judge.judge(evidence);
     }
 
-    /** Passes if neither the topic nor any of its records was deleted. */
+    /** Passes if neither the topic nor any of its records was deleted, not even by a compaction that the learner has turned on. */
     public static Verdict recordsSurvive(Evidence evidence) {
         Failure failure = evidence.expected("{0} keeps all its records", evidence.given("topic"))
                 .see("kafka-get-offsets --topic {0} --time earliest", evidence.given("topic"));

@@ -21,7 +21,10 @@ import quorumbook.labs.probe.TopicProbe;
 
 /** Creates and fills topics as the lab, for exercises about clients. */
 public final class Topics {
-    /** A member of a share group, or with the {@code consumer} protocol, learns of a rebalance at its next heartbeat: by default within 5 s. */
+    /**
+     * A cluster for exercises about clients. A member of a share group, or with the {@code consumer} protocol, learns of a
+     * rebalance at its next heartbeat. Here that comes every 500 ms, instead of every 5 s.
+     */
     public static final KRaft ONE_BROKER = KRaft.combined(1)
             .with(ServerSettings.DEFAULT
                     .with("group.consumer.min.heartbeat.interval.ms", 500)

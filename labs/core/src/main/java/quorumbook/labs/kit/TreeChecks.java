@@ -40,6 +40,7 @@ public final class TreeChecks {
         };
     }
 
+    /** Nothing is at that path or below it. */
     public static Judge absent(String template) {
         return evidence -> {
             String root = evidence.given().fill(template);
@@ -55,7 +56,10 @@ public final class TreeChecks {
         };
     }
 
-    /** The subtree has these znodes and no others. What is at or below one of {@code ignored} does not count. */
+    /**
+     * The subtree has these znodes, including its root, and no others. What is at or below one of {@code ignored} does not
+     * count.
+     */
     public static Judge exactly(List<String> paths, String... ignored) {
         return evidence -> {
             Subtree tree = evidence.tree();
@@ -99,7 +103,11 @@ public final class TreeChecks {
         return names.length == others.length ? Typos.slip(names[at], others[at]) : Optional.empty();
     }
 
-    /** @param pathsAndValues a path, its value, the next path, and so on */
+    /**
+     * Each znode holds its value. A failure names common typing mistakes.
+     *
+     * @param pathsAndValues a path, its value, the next path, and so on
+     */
     public static Judge values(String... pathsAndValues) {
         return evidence -> {
             for (int at = 0; at < pathsAndValues.length; at += 2) {
@@ -138,6 +146,7 @@ public final class TreeChecks {
         };
     }
 
+    /** No znode is ephemeral. */
     public static Judge allPersistent() {
         return evidence -> {
             require(!evidence.tree().znodes().isEmpty(), "no znode was seen");

@@ -46,7 +46,13 @@ import quorumbook.labs.worker.WorkerBackend;
 import quorumbook.labs.worker.WorkerDriver;
 import quorumbook.labs.workload.TreeWalk;
 
-/** One run of a scenario, at one {@code /check}. It ends its workers and closes its resources however the scenario ends. */
+/**
+ * One run of a scenario, at one {@code /check}. It ends its workers and closes its resources however the scenario ends.
+ *
+ * <p>A trial is a sequence of named {@linkplain #phase phases}. A call that throws or hangs, and an expectation that is not
+ * met, end it at once. A timeout on a machine that was starved of CPU makes the verdict unknown. If the scenario itself throws,
+ * every check is unknown, and shows the exception with its line.
+ */
 public sealed class Trial permits Case {
     /** Begins a trial in the history. Released exercises stored other text than a number here. */
     public static final Note<String> NUMBER = TrialNotes.NUMBER;
@@ -151,14 +157,17 @@ public sealed class Trial permits Case {
         return context.output();
     }
 
+    /** The attempt's context, with the lab's own clients. */
     public Bench bench() {
         return context.bench();
     }
 
+    /** The servers. */
     public Cluster cluster() {
         return bench().cluster();
     }
 
+    /** The given value of that name. */
     public String given(String name) {
         return bench().given().value(name);
     }
@@ -184,6 +193,7 @@ public sealed class Trial permits Case {
         shared.put(object.getClass(), object);
     }
 
+    /** The object of that type that the script has passed to {@link #share}. */
     public <T> T shared(Class<T> type) {
         return type.cast(Objects.requireNonNull(shared.get(type), () -> "not shared: " + type.getSimpleName()));
     }
@@ -194,7 +204,10 @@ public sealed class Trial permits Case {
         record(at -> new Event.Phase(at, name));
     }
 
-    /** Runs each search as a phase. The first case that fails ends the trial. */
+    /**
+     * Runs each search as a phase. The first case that fails ends the trial. A program's script calls this if it must decide
+     * whether to search at all. The claim then needs a judge of its own, and also fails if a case does.
+     */
     public void search(Search... searches) throws Exception {
         TrialSearches.runForScript(
                 this, Stream.of(searches).map(Search::chargingItsClaim).toList());
@@ -218,12 +231,18 @@ public sealed class Trial permits Case {
         return context.look(patience, timeout, value, condition);
     }
 
-    /** See {@link Patience#pauseForProgram}. */
+    /**
+     * Gives the program that time, and more on a starved machine: see {@link Patience#pauseForProgram}. Where there is a
+     * condition, wait for it with {@link quorumbook.labs.await.Eventually} instead.
+     */
     public Waited pauseForProgram(Duration least, String why) throws InterruptedException {
         return bench().patience().pauseForProgram(least, why);
     }
 
-    /** Ends the scenario here unless the condition holds. Use it when what was recorded already fails a check. */
+    /**
+     * Ends the scenario here unless the condition holds. Use it when what was recorded already fails a check. The current phase
+     * then counts as unfinished, whereas {@code return} ends it as finished.
+     */
     public void continueIf(boolean condition) {
         context.continueIf(condition);
     }
@@ -278,6 +297,7 @@ public sealed class Trial permits Case {
         context.record(event);
     }
 
+    /** Records a fact for the checks, which read it with {@link Evidence#get}. */
     public <T> void note(Note<T> note, T value) {
         note(note, value, Optional.empty());
     }
@@ -357,6 +377,9 @@ public sealed class Trial permits Case {
     /**
      * Makes one call in each worker so that they collide. Their reads of {@code path} and below advance in lockstep, so all have read
      * before any writes. The lockstep ends if one waits for something else, such as a lock.
+     *
+     * <p>Retries are in lockstep too, and a program that does not read is not held up. This returns when all calls have ended,
+     * and {@link Evidence#results} has their results.
      *
      * @deprecated use {@link Case#interleave}
      */

@@ -6,7 +6,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import quorumbook.labs.Verdict;
 
-/** Verdicts from message templates. A failure begins with {@link Evidence#expected}. */
+/** Verdicts from message templates. A failure begins with {@link Evidence#expected}. {@link Message#of} fills the templates. */
 public final class Verdicts {
     private Verdicts() {}
 
@@ -26,6 +26,7 @@ public final class Verdicts {
         }
     }
 
+    /** The check holds. The text says what shows that. */
     public static Verdict pass(String evidence, Object... arguments) {
         return Verdict.pass(Message.of(evidence, arguments));
     }
@@ -40,6 +41,7 @@ public final class Verdicts {
         return Verdict.unknown(Message.of(why, arguments), next);
     }
 
+    /** The check does not apply, usually because another one has failed. */
     public static Verdict skipped(String why, Object... arguments) {
         return new Verdict.Skipped(Message.of(why, arguments));
     }

@@ -14,6 +14,18 @@ import quorumbook.labs.search.inject.Walker;
 /**
  * A seeded random sequence of actions and faults between the requests of a case's workers. A scenario of {@link Claim#holdsInWalks}
  * declares what may happen, and then calls {@link #run}. Actions, conditions and invariants all run on the scenario's thread.
+ *
+ * <p>Use three or more participants, so that a collision cannot hide a duplicate, and few names and values, so that they
+ * repeat.
+ *
+ * <p>A walk's number is its seed. {@link Search#budget} runs the walks 1 to n, at the prompt and in {@code check} and
+ * {@code grade} alike. The program's own timing can still move an action. A changed action or weight changes the walks.
+ *
+ * <p>A failing walk is run again with fewer actions, for up to 15 s. If it ended in a timeout, these runs have a tenth of the
+ * usual timeouts. The shortest one that fails in the same way is then confirmed like any other case. If it passes there, the
+ * whole walk is repeated instead. On a busy machine, a walk may stay long.
+ *
+ * <p>A rebalance takes 1 to 6 s, so for a consumer group use {@link BusyMember} instead.
  */
 public final class Walk {
     private final CaseRuntime runtime;
@@ -50,8 +62,9 @@ public final class Walk {
     }
 
     /**
-     * Declares an action that happens to one of the subjects of that moment, such as the live workers. List them in a fixed order. In
-     * the description, {@code {0}} is the subject, or its name if it is a {@link Worker}.
+     * Declares an action that happens to one of the subjects of that moment, such as the live workers. List them in a fixed
+     * order. In the description, {@code {0}} is the subject, or its name if it is a {@link Worker}. This shrinks better than an
+     * action for each name.
      */
     public <T> WalkAction actionOnOneOf(String description, Callable<List<T>> subjects, Exercise.Step<T> action) {
         return add(new WalkAction(description, description, draws -> {
@@ -92,8 +105,9 @@ public final class Walk {
     }
 
     /**
-     * The most requests of a worker between two actions that do not wait for an idle program. The default is 8. The walks use several
-     * values in turn: a small one tries the first requests of a reaction often, and a large one reaches the later ones.
+     * The most requests of a worker between two actions that do not wait for an idle program. The default is 8. The walks use
+     * several values in turn: a small one tries the first requests of a reaction often, and a large one reaches the later ones.
+     * Include 1.
      */
     public Walk spacing(int... requests) {
         if (requests.length == 0 || IntStream.of(requests).anyMatch(each -> each < 1)) {
@@ -125,6 +139,7 @@ public final class Walk {
         walker.awaitRequest(worker.name());
     }
 
+    /** Ends a {@link #pause}. */
     public void resume(Worker worker) {
         walker.gate().resume(worker.name());
     }
@@ -134,7 +149,7 @@ public final class Walk {
     }
 
     /**
-     * Takes so many steps.
+     * Takes so many steps. The invariants are checked before a fifth of the steps or more.
      *
      * @param invariants waits until the program has caught up, and states what must hold. It runs first, last, and between some steps.
      */

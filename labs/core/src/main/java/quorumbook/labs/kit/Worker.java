@@ -27,13 +27,15 @@ import quorumbook.labs.worker.WorkerProxy;
 import quorumbook.labs.worker.WorkerReports;
 
 /**
- * One instance of the learner's program. In a script it has a JVM of its own, and in a {@link Case} it shares one with the workers of
- * other cases. It reaches the servers through a proxy of its own, on which faults can be inflicted.
+ * One instance of the learner's program. In a script it has a JVM of its own, and in a {@link Case} it shares one with the
+ * workers of other cases. It reaches the servers through a proxy of its own, on which faults can be inflicted. It keeps its
+ * variables, threads and {@code zk} between calls, and runs one call at a time.
  */
 public final class Worker implements AutoCloseable {
+    /** How long a call may take: 20 s. */
     public static final Duration CALL_TIMEOUT = Timeouts.CALL;
 
-    /** Time for a reconnect and a few requests. */
+    /** Time for a reconnect and a few requests: 6 s. */
     public static final Duration REACTION_TIMEOUT = Timeouts.REACTION;
 
     /** A program that reports in a loop must not fill the memory. */
@@ -68,7 +70,10 @@ public final class Worker implements AutoCloseable {
         return this;
     }
 
-    /** Rewrites what each call returns before it is recorded. A text that the worker's JVM composes cannot be translated. */
+    /**
+     * Rewrites what each call returns before it is recorded. A text that the worker's JVM composes cannot be translated. Return
+     * a {@link Message#of} instead.
+     */
     public Worker describeResults(UnaryOperator<String> description) {
         driver.describeResults(description);
         return this;
@@ -79,6 +84,7 @@ public final class Worker implements AutoCloseable {
         return link(NodeId.zk(1));
     }
 
+    /** The proxy between this worker and that server. */
     public ClientLink link(NodeId server) {
         return proxy.links().to(server);
     }
@@ -140,7 +146,10 @@ public final class Worker implements AutoCloseable {
         return this;
     }
 
-    /** Calls and returns the result as text. If the call throws or does not return, the trial ends and its phase fails. */
+    /**
+     * Calls and returns the result as text. If the call throws or does not return within {@link #CALL_TIMEOUT}, the trial ends
+     * and its phase fails.
+     */
     public String call(Call next) throws NotRunnableException, InterruptedException {
         return start(next).awaitReturn();
     }
@@ -181,7 +190,8 @@ public final class Worker implements AutoCloseable {
     }
 
     /**
-     * Requires that the current call is still running when the program has sent its requests and is waiting.
+     * Requires that the current call is still running when the program has sent its requests and is waiting. It looks 0.6 s
+     * after the first request.
      *
      * @deprecated after {@link Case#settle}, use {@link Case#expect} to require that {@link #end} is empty
      */
@@ -205,7 +215,10 @@ public final class Worker implements AutoCloseable {
         return proxy.watches();
     }
 
-    /** The effective settings of the Kafka clients that the program has created so far. Equal ones from one line count once. */
+    /**
+     * The effective settings of the Kafka clients that the program has created so far. Equal ones from one line count once.
+     * They include no secrets. Judge them in the scenario, because checks do not get them.
+     */
     public List<ClientSettings> kafkaClients() throws InterruptedException {
         Optional<Program> program = driver.program();
         return program.isPresent() ? program.get().kafkaClients() : List.of();
@@ -242,7 +255,10 @@ public final class Worker implements AutoCloseable {
         return driver.failedOnItsConnection();
     }
 
-    /** Waits until the last {@code report(what, …)} has that value. After a timeout the trial ends and its phase fails. */
+    /**
+     * Waits until the last {@code report(what, …)} has that value. After {@link #REACTION_TIMEOUT} the trial ends and its phase
+     * fails.
+     */
     public void awaitReport(String what, Object expected) throws InterruptedException {
         expectations.awaitReportOf(what, () -> expected);
     }
@@ -282,6 +298,7 @@ public final class Worker implements AutoCloseable {
         driver.program().orElseThrow().pause();
     }
 
+    /** Ends a {@link #pause}. */
     public void resume() throws InterruptedException {
         driver.program().orElseThrow().resume();
     }

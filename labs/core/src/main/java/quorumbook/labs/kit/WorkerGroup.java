@@ -55,13 +55,17 @@ public final class WorkerGroup {
 
     private record ReportKey(String worker, String what) {}
 
+    /** Members that are left when the trial ends are removed from the group. */
     public WorkerGroup(Trial trial, String id) {
         this.trial = trial;
         this.id = id;
         trial.closeAtEnd(this::removeRemainingMembers);
     }
 
-    /** Makes the broker create {@code __consumer_offsets}, so that the learner's first consumer does not wait for it. */
+    /**
+     * Makes the broker create {@code __consumer_offsets}, so that the learner's first consumer does not wait for it. Call it in
+     * {@code setUp}.
+     */
     public static void prepare(Bench bench) throws InterruptedException {
         Eventually.holds(
                 BROKER_TIMEOUT.multipliedBy(3),
@@ -91,7 +95,7 @@ public final class WorkerGroup {
         return id;
     }
 
-    /** A worker whose reports and failures this group follows. */
+    /** A worker whose reports and failures this group follows. Start its call yourself. */
     public Worker member(String name) {
         return member(name, () -> {});
     }
@@ -126,10 +130,12 @@ public final class WorkerGroup {
         }
     }
 
+    /** The value of that member's last {@code report(what, …)}. */
     public Optional<String> lastReport(Worker worker, String what) {
         return Optional.ofNullable(lastReports.get(new ReportKey(worker.name(), what)));
     }
 
+    /** Whether the members have reported all of these values as processed. */
     public boolean hasProcessed(List<String> values) {
         return processed.containsAll(values);
     }
@@ -151,6 +157,7 @@ public final class WorkerGroup {
         return thrown.contains(value);
     }
 
+    /** Waits up to 20 s until the members have reported all of these values as processed. */
     public void awaitProcessed(List<String> values) throws InterruptedException {
         awaitProcessed(values, () -> false);
     }
@@ -258,6 +265,7 @@ public final class WorkerGroup {
         return members.stream().filter(member -> member.failure().isPresent()).findFirst();
     }
 
+    /** The group as its coordinator describes it now. */
     public GroupStatus state() throws ExecutionException, InterruptedException, TimeoutException {
         return GroupProbe.status(trial.bench().admin(), id, BROKER_TIMEOUT);
     }

@@ -14,7 +14,25 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.search.inject.WorkerOutages;
 
-/** The faults of the extended check for a ZooKeeper client: lost requests and replies, and outages. Use them with {@link Recovery}. */
+/**
+ * The faults of the extended check for a ZooKeeper client: lost requests and replies, and outages. Use them with {@link Recovery}.
+ *
+ * <ul>
+ *   <li>At each request: a lost request or reply, also a second one in the recovery, and up to six in a row.
+ *   <li>At each request and each {@linkplain #whileIdle idle place}: an outage of 3 s, which a usual session survives.
+ *   <li>At the same places: an outage in which the clients get {@code Expired}, and new connections are refused for 2 s more;
+ *       also a lost request or reply in the recovery.
+ *   <li>At each idle place: the same, but new connections are refused for 11 s, which outlasts the usual wait for a connection.
+ *   <li>At each idle place: the outage of 3 s, or the one with {@code Expired}, and the same again once the program has had
+ *       time to recover. The action runs in the second outage.
+ *   <li>At the first request: the outage with {@code Expired}, and the same again at the next request.
+ * </ul>
+ *
+ * <p>The worker's proxy stages an outage, so the other workers stay connected. {@code Expired} comes without the wait for the
+ * session timeout. A session that no client has resumed 3 s after a fault is ended, as its timeout would do later; until then
+ * its ephemeral znodes exist. In these cases every wait lasts at least 15 s from the last fault, so that a program may back
+ * off.
+ */
 public final class ZooKeeperFaults {
     /** A program may back off for several seconds, as Curator does. */
     private static final Duration RECOVERY_TIME = Duration.ofSeconds(15);
@@ -52,7 +70,10 @@ public final class ZooKeeperFaults {
         this.faults = faults;
     }
 
-    /** The searches to pass to {@code extended(…)}. The budgets cover each request of a scenario that has up to 16. */
+    /**
+     * The searches to pass to {@code extended(…)}. The budgets cover each request of a scenario that has up to 16. Of a longer
+     * one, each check tries a sample, so keep the scenarios short.
+     */
     public static Search[] searches(Scenario... scenarios) {
         return new Search[] {
             search("any request or reply can be lost", 48, (faults, worker) -> losses(LOSSES_IN_A_ROW), scenarios),
@@ -191,7 +212,7 @@ public final class ZooKeeperFaults {
                 .toList();
     }
 
-    /** Starts the worker. From now on, a fault may happen at any of its requests. */
+    /** Starts the worker. From now on, a fault may happen at any of its requests. Do not {@link Case#disturb} it yourself. */
     public void expose(Worker worker) throws Exception {
         worker.prepare();
         exposed.computeIfAbsent(
@@ -199,7 +220,10 @@ public final class ZooKeeperFaults {
         run.disturb(worker, faults.apply(this, worker).toArray(Disturbance[]::new));
     }
 
-    /** Marks a place where the program waits. The action runs once, in some cases during an outage, so it must not wait for this worker. */
+    /**
+     * Marks a place where the program waits, or is held in {@code report}. The action runs once, in some cases during an
+     * outage, so it must not wait for this worker.
+     */
     public void whileIdle(Worker worker, Trial.Action action) throws Exception {
         run.settle();
         idleAction.set(action);
@@ -226,7 +250,10 @@ public final class ZooKeeperFaults {
         return exposed.values().stream().allMatch(WorkerOutages::isReconnected);
     }
 
-    /** Like {@link #awaitReconnect}, and afterwards no fault happens. */
+    /**
+     * Like {@link #awaitReconnect}, and afterwards no fault happens. Call it before the last invariants: until then, a znode of
+     * an old session may still exist.
+     */
     public void end() throws InterruptedException {
         awaitReconnect();
         run.stopDisturbing();

@@ -4,21 +4,29 @@
  *
  * <dl>
  *   <dt>Defining an exercise
- *   <dd>{@code Exercise}; {@code Claim} for a program, and {@code Precondition} for an experiment; {@code Question}, {@code AnswerType}
+ *   <dd>{@link Exercise}; {@link Claim} for a program, and {@link Precondition} for an experiment; {@link Question}, {@link AnswerType}
  *   <dt>Judging
- *   <dd>{@code Judge}, {@code Evidence}, {@code Verdicts}, {@code Failure}, {@code Prediction}, {@code Deadline}; the ready-made judges of
- *       {@code TreeChecks} and {@code Checks}; the views {@code Subtree}, {@code Actions} and {@code Elections}; {@code Message} and
- *       {@code Typos} for their texts
+ *   <dd>{@link Judge}, {@link Evidence}, {@link Verdicts}, {@link Failure}, {@link Prediction}, {@link Deadline}; the ready-made judges of
+ *       {@link TreeChecks} and {@link Checks}; the views {@link Subtree}, {@link Actions} and {@link Elections}; {@link Message} and
+ *       {@link Typos} for their texts
  *   <dt>Running scripts and workers
- *   <dd>{@code Trial}, {@code Worker}, {@code Call}; {@code WorkerGroup}, {@code ShareGroup} and {@code RecordHandler} for Kafka's
- *       consumers; {@code Measurement}
+ *   <dd>{@link Trial}, {@link Worker}, {@link Call}; {@link WorkerGroup}, {@link ShareGroup} and {@link RecordHandler} for Kafka's
+ *       consumers; {@link Measurement}
  *   <dt>Searching
- *   <dd>{@code Search}, {@code Case}, {@code Disturbance}; {@code Model}, {@code Polling} and {@code ReportOrder} for what must hold;
- *       {@code Idle} and {@code ConnectionErrors} for the usual waits
+ *   <dd>{@link Search}, {@link Case}, {@link Disturbance}; {@link Model}, {@link Polling} and {@link ReportOrder} for what must hold;
+ *       {@link Idle} and {@link ConnectionErrors} for the usual waits; {@link Walk} for random sequences;
+ *       {@link ConcurrentCalls} for linearizability; {@link ReportingGroup} and {@link BusyMember} for consumer groups;
+ *       {@link SlowCreate}, {@link EarlyExpiry}, {@link CommonJvm} and {@link Database} for special cases
+ *   <dt>The extended check
+ *   <dd>{@link Recovery}, {@link ZooKeeperFaults}, {@link KafkaFaults}
+ *   <dt>Points
+ *   <dd>{@link PartialCredit}, {@link LastStep}
+ *   <dt>Projects
+ *   <dd>{@link Project}, {@link RunningSystem}
  *   <dt>Drills
- *   <dd>{@code Drill}, {@code Causes}, {@code Application}, {@code ApplicationLog}, {@code TopicService}
+ *   <dd>{@link Drill}, {@link Causes}, {@link Application}, {@link ApplicationLog}, {@link TopicService}
  *   <dt>Set-up steps
- *   <dd>{@code Znodes}, {@code Ensembles}, {@code Topics}, {@code Replication}, {@code KafkaConfigs}, {@code ServerConfig}, {@code Load}
+ *   <dd>{@link Znodes}, {@link Ensembles}, {@link Topics}, {@link Replication}, {@link KafkaConfigs}, {@link ServerConfig}, {@link Load}
  * </dl>
  */
 @NullMarked

@@ -11,8 +11,10 @@ public interface SequentialModel<S, I, O> {
     /** The state after a call, and what the call returns. */
     record Step<S, O>(S state, O output) {}
 
+    /** The state before the first call. */
     S initial();
 
+    /** What the call does in that state. It must not change the state that it gets. */
     Step<S, O> apply(S state, I input);
 
     /** Calls with different keys act on independent objects, each with a state of its own. Checking them apart is much faster. */

@@ -85,7 +85,7 @@ public final class EnsembleProbe {
         return observation.of(server).filter(sight -> sight.role() == role).isPresent();
     }
 
-    /** The roles now, and each server's votes since it was last started. */
+    /** The roles now, and each server's votes since it was last started. The kit's {@code Elections} queries these events. */
     public static List<Event> inspect(Bench bench) throws InterruptedException {
         Settled settled = settle(bench);
         Instant now = bench.clock().instant();

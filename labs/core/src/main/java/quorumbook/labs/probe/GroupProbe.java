@@ -38,6 +38,7 @@ public final class GroupProbe {
         this.deadline = System.nanoTime() + timeout.toNanos();
     }
 
+    /** That group's protocol, state, members, committed offsets and lag. */
     public static GroupStatus status(Admin admin, String group, Duration timeout)
             throws ExecutionException, InterruptedException, TimeoutException {
         return new GroupProbe(admin, timeout).read(group);

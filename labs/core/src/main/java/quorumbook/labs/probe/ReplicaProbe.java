@@ -30,7 +30,7 @@ public record ReplicaProbe(Bench bench) {
                 .toList();
     }
 
-    /** Empty if there is no such topic. */
+    /** The leader, replicas and ISR of each partition. Empty if there is no such topic. */
     public List<Event.PartitionSeen> partitions(String topic) throws ExecutionException, InterruptedException {
         try {
             Map<String, TopicDescription> described =

@@ -15,6 +15,8 @@
 #   - If healthy servers log a message too, say when it is "normal" or "harmless". HealthyLogsTest looks for these words.
 #   - Before advice that deletes or moves data, or lowers durability, say how to confirm the cause, and what must be true
 #     of the other servers.
+#
+# When you add an error, add a line to samples.txt in the tests of repl/workbook.
 
 - terms: [ConnectionLossException]
   messages:

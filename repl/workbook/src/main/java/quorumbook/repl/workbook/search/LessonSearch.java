@@ -11,7 +11,10 @@ import quorumbook.repl.course.Glossary;
 import quorumbook.repl.input.ErrorText;
 import quorumbook.repl.page.look.Columns;
 
-/** Finds the glossary's entries and ranks the lessons for a query. */
+/**
+ * Finds the glossary's entries and ranks the lessons for a query. The site repeats this ranking in {@code search.js}, and
+ * {@code SiteIT} compares the two. The entries are in {@code glossary.yaml}, and the subjects' other names in {@code synonyms.yaml}.
+ */
 public final class LessonSearch {
     private static final int MAX_ENTRIES = 2;
     private static final int EXCERPT_LENGTH = 125;
