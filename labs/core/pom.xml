@@ -68,6 +68,52 @@
                 </excludes>
             </resource>
         </resources>
+        <pluginManagement>
+            <plugins>
+                <plugin>
+                    <!-- mvn -pl labs/core javadoc:javadoc: the authors' reference, in target/reports/apidocs.
+                         Only that command and the profile dist load this plugin. -->
+                    <groupId>org.apache.maven.plugins</groupId>
+                    <artifactId>maven-javadoc-plugin</artifactId>
+                    <version>3.12.0</version>
+                    <configuration>
+                        <!-- The packages of ApiListing.API_CLASS that are in this module. -->
+                        <sourceFileIncludes>
+                            <include>quorumbook/labs/*.java</include>
+                            <include>quorumbook/labs/await/*.java</include>
+                            <include>quorumbook/labs/cluster/*.java</include>
+                            <include>quorumbook/labs/fault/*.java</include>
+                            <include>quorumbook/labs/history/*.java</include>
+                            <include>quorumbook/labs/history/invariant/*.java</include>
+                            <include>quorumbook/labs/kit/*.java</include>
+                            <include>quorumbook/labs/linearizability/*.java</include>
+                            <include>quorumbook/labs/observe/*.java</include>
+                            <include>quorumbook/labs/probe/*.java</include>
+                            <include>quorumbook/labs/program/*.java</include>
+                            <include>quorumbook/labs/workload/*.java</include>
+                            <!-- Those packages' signatures name types that are nested in these records. Javadoc 17 crashes
+                                 on such a type unless the record is included. -->
+                            <include>quorumbook/labs/output/ClientCall.java</include>
+                            <include>quorumbook/labs/output/ClientSettings.java</include>
+                            <include>quorumbook/labs/output/OutputEntry.java</include>
+                            <include>quorumbook/labs/output/ProgramLog.java</include>
+                            <include>quorumbook/labs/output/package-info.java</include>
+                        </sourceFileIncludes>
+                        <doctitle>The exercise kit of Quorumbook ${project.version}</doctitle>
+                        <windowtitle>Quorumbook's exercise kit</windowtitle>
+                        <bottom>Only the types in released-api.txt are stable.</bottom>
+                        <locale>en</locale>
+                        <!-- A broken link is an error. -->
+                        <doclint>all,-missing</doclint>
+                        <detectJavaApiLink>false</detectJavaApiLink>
+                        <detectOfflineLinks>false</detectOfflineLinks>
+                        <notimestamp>true</notimestamp>
+                        <use>false</use>
+                        <quiet>true</quiet>
+                    </configuration>
+                </plugin>
+            </plugins>
+        </pluginManagement>
         <plugins>
             <plugin>
                 <!-- What ./quorumbook bench compares containers with; no part of the program. -->
@@ -118,6 +164,27 @@
     </build>
 
     <profiles>
+        <profile>
+            <!-- The package for teachers has the reference as docs/api. -->
+            <id>dist</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-javadoc-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>authors-reference</id>
+                                <phase>prepare-package</phase>
+                                <goals>
+                                    <goal>javadoc-no-fork</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
         <profile>
             <id>only-this-module</id>
             <activation>

@@ -30,5 +30,18 @@
             <outputDirectory>docs/sample</outputDirectory>
             <fileMode>0644</fileMode>
         </fileSet>
+        <fileSet>
+            <!-- The reference for authors of exercises. -->
+            <directory>${root}/labs/core/target/reports/apidocs</directory>
+            <outputDirectory>docs/api</outputDirectory>
+            <fileMode>0644</fileMode>
+        </fileSet>
     </fileSets>
+    <files>
+        <file>
+            <source>${root}/labs/exercises/src/test/resources/released-api.txt</source>
+            <outputDirectory>docs/api</outputDirectory>
+            <fileMode>0644</fileMode>
+        </file>
+    </files>
 </assembly>
