@@ -24,12 +24,13 @@ import quorumbook.labs.workload.TreeWalk;
 /**
  * The base class of an exercise, which has one of three forms.
  *
- * <p>A <b>state</b> reads what the learner has left: {@link Builder#inspect}. An <b>experiment</b> acts on the cluster by a
- * script: {@link Builder#experiment}. A <b>program</b> calls the learner's methods: {@link Builder#program}.
+ * <p>A <b>state</b> reads what the learner has left: {@link Builder#inspect inspect}. An <b>experiment</b> acts on the cluster by
+ * a script: {@link Builder#experiment experiment}. A <b>program</b> calls the learner's methods:
+ * {@link Builder#program(int, Claim...) program}.
  *
  * <p>A program lists {@link Claim}s. The other two override {@link #checks()}. docs/authoring/kit.md has examples.
  *
- * <p>An exercise is a public class with a public constructor without parameters, which passes a {@link Builder} from
+ * <p>An exercise is a public class with a public constructor without parameters, which passes a {@link Builder builder} from
  * {@link #named} to {@code super}. {@link Lab} has further methods that it may override.
  */
 public abstract class Exercise implements Lab {
@@ -88,7 +89,7 @@ public abstract class Exercise implements Lab {
 
     /**
      * A check that holds on the untouched lab, earns nothing, and caps the exercise's points if it fails. With
-     * {@link PartialCredit#harmless}, it has shares instead, and costs only those.
+     * {@link PartialCredit#harmless(int, String)}, it has shares instead, and costs only those.
      */
     protected static Check safety(String id, String claim, Judge judge) {
         return Check.safety(id, claim, TrialChecks.judge(id, judge));
@@ -103,7 +104,7 @@ public abstract class Exercise implements Lab {
         return List.of();
     }
 
-    /** See {@link Builder#revision}. Each map of {@link #earlierJudges} counts as an earlier revision too. */
+    /** See {@link Builder#revision(int)}. Each map of {@link #earlierJudges} counts as an earlier revision too. */
     public final int revision() {
         return Math.max(definition.revision, earlierJudges().size() + 1);
     }
@@ -294,7 +295,7 @@ public abstract class Exercise implements Lab {
          * {@code /check} runs a scenario.
          *
          * @param jvms how many workers it runs at once; their JVMs are started ahead
-         * @deprecated use {@link #experiment}, or {@link #program} with {@link #script}
+         * @deprecated use {@link #experiment}, or {@link #program(int, Claim...)} with {@link #script}
          */
         @Deprecated
         public Builder trial(int jvms, Step<Trial> scenario) {
@@ -307,7 +308,7 @@ public abstract class Exercise implements Lab {
          * {@code /check} runs these searches in order, until a case fails.
          *
          * @param jvms the most workers in one case
-         * @deprecated use {@link #program} with {@link #searches}
+         * @deprecated use {@link #program(int, Claim...)} with {@link #searches}
          */
         @Deprecated
         public Builder search(int jvms, Search... searches) {

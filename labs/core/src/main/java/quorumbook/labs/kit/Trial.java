@@ -188,7 +188,7 @@ public sealed class Trial permits Case {
         return resource;
     }
 
-    /** Hands an object from a program's script to the cases of its searches, which get it with {@link #shared}. */
+    /** Hands an object from a program's script to the cases of its searches, which get it with {@link #shared(Class)}. */
     public void share(Object object) {
         shared.put(object.getClass(), object);
     }
