@@ -40,7 +40,7 @@
         <kafka.version>4.4.0</kafka.version>
         <kafka-zk.version>3.9.2</kafka-zk.version>
 
-        <!-- Newer than what the servers and Curator ask for, because of known vulnerabilities: see docs/security.md.
+        <!-- Newer than what the servers and Curator ask for, because of known vulnerabilities: see repl/dist/advisories.txt.
              The modules in labs/servers have more of these. -->
         <snappy.version>1.1.10.12</snappy.version>
         <lz4.version>1.14.1</lz4.version>
@@ -109,7 +109,7 @@
 
         <!-- mvn verify -Dlab=zookeeper/tree proves one exercise; empty: all. -->
         <lab></lab>
-        <!-- The JUnit tag of the integration tests that run; empty: all. See docs/testing.md. -->
+        <!-- The JUnit tag of the integration tests that run; empty: all. See docs/contributing/testing.md. -->
         <it.tag>smoke</it.tag>
         <!-- The JUnit tag of the unit tests that are left out. -->
         <test.without>slow</test.without>
@@ -787,7 +787,7 @@
             </modules>
         </profile>
         <profile>
-            <!-- mvn package -Pdist: the archives of docs/installing.md, in target. -->
+            <!-- mvn package -Pdist: the archives of docs/learning/install.md, in target. -->
             <id>dist</id>
             <properties>
                 <license-plugin.version>2.7.1</license-plugin.version>

@@ -83,6 +83,11 @@
             <fileMode>0644</fileMode>
         </file>
         <file>
+            <source>${root}/repl/dist/advisories.txt</source>
+            <outputDirectory>.</outputDirectory>
+            <fileMode>0644</fileMode>
+        </file>
+        <file>
             <source>${root}/repl/target/app/class-path</source>
             <outputDirectory>lib</outputDirectory>
             <fileMode>0644</fileMode>

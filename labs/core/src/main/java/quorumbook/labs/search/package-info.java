@@ -38,6 +38,7 @@
  *   <li>A watch event or {@code exists}, if no {@code getData} follows, and the failure has the data of the earlier one.
  *   <li>A failed {@code commitSync}, if the worker's next step processes a record that the failure names, and that is processed
  *       again.
+ *   <li>The last commit, if the failure has found its offset, and the record at that offset was processed.
  *   <li>A second {@code create}, if the reply to the first was lost, and the failure has both sequence numbers.
  *   <li>An {@code exists} with a watch, if it is the worker's last request, its sequential znode is gone, and a timeout names
  *       that znode.
