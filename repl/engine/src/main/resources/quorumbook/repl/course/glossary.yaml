@@ -15,6 +15,8 @@
 #   - If healthy servers log a message too, say when it is "normal" or "harmless". HealthyLogsTest looks for these words.
 #   - Before advice that deletes or moves data, or lowers durability, say how to confirm the cause, and what must be true
 #     of the other servers.
+#
+# When you add an error, add a line to samples.txt in the tests of repl/workbook.
 
 - terms: [ConnectionLossException]
   messages:
@@ -1880,4 +1882,4 @@
   text: >-
     These environment variables move Quorumbook's data folder, which has your progress and all your code, and its state
     folder, which has caches and logs. `./quorumbook doctor` shows where both are. To start the whole course again, exit
-    and rename the data folder. To uninstall, delete both folders and Quorumbook's own; see `docs/installing.md`.
+    and rename the data folder. To uninstall, delete both folders and Quorumbook's own; see `docs/learning/install.md`.
