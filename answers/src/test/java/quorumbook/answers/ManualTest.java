@@ -35,7 +35,8 @@ class ManualTest {
     @Test
     void theReadmeListsEveryPage() throws IOException {
         assertThat(found(LINK, Files.readString(Answers.HOME.resolve("README.md"))))
-                .containsAll(files("docs/.*\\.md").stream().map(ManualTest::name).toList());
+                .containsAll(
+                        files("docs/.*\\.md").stream().map(ManualTest::name).toList());
     }
 
     @Test
@@ -44,8 +45,9 @@ class ManualTest {
         for (Path file : files(".*/src/main/.*\\.(java|txt|yaml|properties|md)|lessons/.*\\.(md|yaml)|pom\\.xml")) {
             named.addAll(found(NAMED_PAGE, Files.readString(file)));
         }
-        assertThat(named).isNotEmpty().allSatisfy(page -> assertThat(Answers.HOME.resolve(page))
-                .exists());
+        assertThat(named)
+                .isNotEmpty()
+                .allSatisfy(page -> assertThat(Answers.HOME.resolve(page)).exists());
     }
 
     private static boolean leadsSomewhere(Path page, String link) throws IOException {
@@ -57,7 +59,8 @@ class ManualTest {
         return fileAndAnchor.length == 1
                 || found(HEADING, Files.readString(target)).stream()
                         .map(title -> title.toLowerCase(Locale.ROOT).replace(' ', '-'))
-                        .anyMatch(anchor -> anchor.replaceAll("[^\\p{L}\\d-]", "").equals(fileAndAnchor[1]));
+                        .anyMatch(
+                                anchor -> anchor.replaceAll("[^\\p{L}\\d-]", "").equals(fileAndAnchor[1]));
     }
 
     /** Only of the project's own folders, because a user may have put others into the clone. */
@@ -67,7 +70,9 @@ class ManualTest {
                 .forEach(file -> all.add(Answers.HOME.resolve(file)));
         for (String folder : List.of("docs", "lessons", "labs", "repl")) {
             try (Stream<Path> files = Files.find(
-                    Answers.HOME.resolve(folder), Integer.MAX_VALUE, (file, attributes) -> attributes.isRegularFile())) {
+                    Answers.HOME.resolve(folder),
+                    Integer.MAX_VALUE,
+                    (file, attributes) -> attributes.isRegularFile())) {
                 files.filter(file -> !name(file).matches(".*/(target|src/test)/.*"))
                         .forEach(all::add);
             }

@@ -84,8 +84,9 @@ final class CourseCompiler {
                     .map(Object::toString)
                     .toList();
             if (!compiled || !errors.isEmpty()) {
-                throw new CourseException(String.join("\n", errors)
-                        + "\nCorrect the course's Java. docs/authoring/kit.md leads to the kit's Javadoc, which lists its classes.");
+                throw new CourseException(
+                        String.join("\n", errors)
+                                + "\nCorrect the course's Java. docs/authoring/kit.md leads to the kit's Javadoc, which lists its classes.");
             }
         }
     }

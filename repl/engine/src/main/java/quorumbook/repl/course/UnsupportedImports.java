@@ -22,8 +22,9 @@ public final class UnsupportedImports {
             for (int index = 0; index < lines.size(); index++) {
                 Matcher found = INTERNAL.matcher(lines.get(index));
                 if (found.find()) {
-                    warnings.add("%s:%d: %s may change in a later release. Use only the packages in the kit's Javadoc; see docs/authoring/kit.md."
-                            .formatted(source, index + 1, found.group(1)));
+                    warnings.add(
+                            "%s:%d: %s may change in a later release. Use only the packages in the kit's Javadoc; see docs/authoring/kit.md."
+                                    .formatted(source, index + 1, found.group(1)));
                 }
             }
         }

@@ -44,7 +44,8 @@ public final class QueueException extends ClusterException {
             return Optional.of("Check the credentials in the file of --command-config." + COPY_AGAIN);
         }
         if (failure instanceof AuthorizationException || failure instanceof PolicyViolationException) {
-            return Optional.of("Ask the cluster's administrator for the permissions that docs/teaching/queue.md lists.");
+            return Optional.of(
+                    "Ask the cluster's administrator for the permissions that docs/teaching/queue.md lists.");
         }
         if (failure instanceof GroupMaxSizeReachedException) {
             return Optional.of("Use fewer jobs, or raise the brokers' group.share.max.size.");
