@@ -47,6 +47,7 @@ class ImagePullIT {
 
     private static LocalRegistry registry;
     private static Engine engine;
+    private static String base;
 
     @TempDir
     Path state;
@@ -60,9 +61,7 @@ class ImagePullIT {
         Engines.required();
         engine = Engine.connect(EngineAddress.find(System.getenv()));
         registry = new LocalRegistry(folder);
-        String base =
-                Images.configured(System.getenv(), name -> Optional.empty()).zookeeper();
-        registry.publish(base, "zk:good", 3_000_000, "LABEL purpose=test");
+        base = Images.configured(System.getenv(), name -> Optional.empty()).zookeeper();
         // The engine cannot start a container whose java it does not find.
         registry.publish(base, "zk:broken", 1, "ENV PATH=/nowhere");
     }
@@ -75,7 +74,10 @@ class ImagePullIT {
     }
 
     @BeforeEach
-    void startProxy() throws Exception {
+    void publishAndStartProxy() throws Exception {
+        // The engine shares a layer's download between pulls. With the same layer, a test could join the abandoned
+        // download of the test before, whose proxy is closed.
+        registry.publish(base, "zk:good", 3_000_000, "LABEL purpose=test");
         proxy = new RegistryProxy(registry.port());
         image = proxy.address() + "/zk:good";
     }
