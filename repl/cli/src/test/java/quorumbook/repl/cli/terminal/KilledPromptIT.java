@@ -85,12 +85,12 @@ class KilledPromptIT {
 
             workbook.destroyForcibly();
             assertThat(Eventually.holds(PATIENCE, tmux::hasEnded)).isTrue();
-            assertThat(living(left)).as("something to sweep").anyMatch(KilledPromptIT::isServer);
         }
 
         try (Tmux tmux = Tmux.workbook(folder, RuntimeChoice.PROCESSES)) {
             see(tmux, "Welcome back.");
-            see(tmux, "Ended server process");
+            // The paused server may have been ended before this start, but its data is always left.
+            see(tmux, "Removed the server data");
             assertThat(Eventually.holds(PATIENCE, () -> living(left).isEmpty()))
                     .as("nothing of the killed one lives")
                     .isTrue();
