@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.kit.Message;
@@ -37,20 +39,20 @@ final class MarkingOutputs {
     private Exported exported;
 
     /** @param files by the name of their format */
-    private record Exported(ClassScores scores, Map<String, Path> files, List<String> notes) {}
+    private record Exported(ClassScores scores, Map<String, Path> files, Set<String> notes) {}
 
-    private interface Writer {
+    private interface WriteAction {
         void write(Marking.State state) throws IOException;
     }
 
     /** Files that are written again whenever the marks have changed. */
     private final class Renewal {
-        private final Writer writer;
+        private final WriteAction action;
         private String writtenVersion = "";
         private volatile Optional<String> failure = Optional.empty();
 
-        Renewal(Writer writer) {
-            this.writer = writer;
+        Renewal(WriteAction action) {
+            this.action = action;
         }
 
         synchronized void renew() {
@@ -58,8 +60,8 @@ final class MarkingOutputs {
                 Marking.State state = marking.current();
                 if (!state.version().equals(writtenVersion)) {
                     // A failure leaves files of both versions.
-                    writtenVersion = "";
-                    writer.write(state);
+                    invalidate();
+                    action.write(state);
                     writtenVersion = state.version();
                 }
                 failure = Optional.empty();
@@ -70,6 +72,10 @@ final class MarkingOutputs {
                 }
                 failure = Optional.of(outdatedBy(e));
             }
+        }
+
+        synchronized void invalidate() {
+            writtenVersion = "";
         }
 
         synchronized void requirePresent() {
@@ -85,7 +91,7 @@ final class MarkingOutputs {
         this.outputs = outputs;
         this.intakes = intakes;
         scores = finished.scores();
-        exported = new Exported(scores, Map.of(), List.of());
+        exported = new Exported(scores, Map.of(), Set.of());
         notes = finished.written().notes();
         List<String> lines = new ArrayList<>(finished.remarks().lines());
         lines.removeAll(scores.findings());
@@ -99,16 +105,23 @@ final class MarkingOutputs {
         pages.renew();
     }
 
-    /** @throws IllegalArgumentException if the pages cannot be given the present marks */
-    void requirePresentPages() {
+    /**
+     * Writes the pages again if the marks have changed, or if the teacher has moved this page away.
+     *
+     * @throws IllegalArgumentException if the pages cannot be given the present marks
+     */
+    void requirePresentPage(Path page) {
+        if (!Files.exists(page)) {
+            pages.invalidate();
+        }
         pages.requirePresent();
     }
 
     private void writeExports(Marking.State state) throws IOException {
         ClassScores present = scoresOf(state);
-        List<String> ofExports = new ArrayList<>();
+        Set<String> ofExports = new LinkedHashSet<>();
         exported = new Exported(present, outputs.exports(present).writeAll(ofExports::add, SILENT), ofExports);
-        notes = outputs.notes(present, ofExports);
+        notes = outputs.notes(present, List.copyOf(ofExports));
     }
 
     private void writePages(Marking.State state) throws IOException {
@@ -150,13 +163,18 @@ final class MarkingOutputs {
         synchronized (exports) {
             exports.requirePresent();
             Path written = exported.files().get(format);
-            if (written == null) {
+            // The teacher may have moved or deleted the file since it was written.
+            if (written == null || !Files.exists(fileToDownload(written))) {
                 written = outputs.exports(exported.scores()).write(format, exported.notes()::add);
                 exported.files().put(format, written);
-                notes = outputs.notes(exported.scores(), exported.notes());
+                notes = outputs.notes(exported.scores(), List.copyOf(exported.notes()));
             }
-            return Files.isDirectory(written) ? written.resolve("gradebook.csv") : written;
+            return fileToDownload(written);
         }
+    }
+
+    private static Path fileToDownload(Path fileOrFolder) {
+        return Files.isDirectory(fileOrFolder) ? fileOrFolder.resolve("gradebook.csv") : fileOrFolder;
     }
 
     ClassInfo info() {

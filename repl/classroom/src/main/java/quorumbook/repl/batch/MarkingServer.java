@@ -170,10 +170,13 @@ public final class MarkingServer implements AutoCloseable {
     private void feedback(Context request) throws IOException {
         Path folder = out.resolve(ReportPages.LEARNERS).normalize();
         Path file = folder.resolve(request.pathParam("file")).normalize();
-        if (!file.startsWith(folder) || !Files.isRegularFile(file)) {
+        if (!file.startsWith(folder)) {
             throw new NotFoundResponse();
         }
-        files.requirePresentPages();
+        files.requirePresentPage(file);
+        if (!Files.isRegularFile(file)) {
+            throw new NotFoundResponse();
+        }
         // The file has a policy of its own, which allows its inline style.
         request.header("Content-Security-Policy", "connect-src 'none'; form-action 'none'; frame-ancestors 'none'")
                 .contentType(HTML)

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.classroom.LocalClass;
 import quorumbook.repl.grading.roster.Roster;
@@ -140,6 +142,19 @@ class MarkingServerTest {
 
         assertThat(get("download/canvas")).contains("ana,,7.50");
         assertThat(get("learners/ana.html")).contains("are outdated");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"download/canvas, canvas", "download/csv, csv", "learners/ana.html, learners"})
+    void aFileThatWasMovedAwayIsWrittenAgain(String address, String folder) throws Exception {
+        save(Mark.NONE, NEW_MARK, "ana");
+        String before = get(address);
+        String report = get("");
+
+        Files.move(out.resolve(folder), temp.resolve("handed-out"));
+
+        assertThat(get(address)).contains("7.5").isEqualTo(before);
+        assertThat(get("")).as("the report, in which no note is repeated").isEqualTo(report);
     }
 
     @Test
