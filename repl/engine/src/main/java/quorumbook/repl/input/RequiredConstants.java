@@ -7,7 +7,9 @@ import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreeScanner;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -19,6 +21,8 @@ public final class RequiredConstants {
     /** The names that occur in such places. */
     private final Set<String> names;
 
+    private final Map<String, List<Expression>> expressionsByInput;
+
     /** @param variable the final variable that it initializes, if it is neither a label nor an annotation's argument */
     private record Expression(int start, int end, Set<String> names, Optional<String> variable) {
         boolean mustBeConstant(Set<String> required) {
@@ -26,63 +30,77 @@ public final class RequiredConstants {
         }
     }
 
-    private RequiredConstants(Set<String> names) {
+    private RequiredConstants(Set<String> names, Map<String, List<Expression>> expressionsByInput) {
         this.names = names;
+        this.expressionsByInput = expressionsByInput;
     }
 
     public static RequiredConstants of(List<String> inputs) {
-        List<Expression> all =
-                inputs.stream().flatMap(each -> expressionsIn(each).stream()).toList();
+        Map<String, List<Expression>> byInput = new HashMap<>();
+        inputs.forEach(each -> byInput.computeIfAbsent(each, RequiredConstants::expressionsIn));
+        List<Expression> all = byInput.values().stream().flatMap(List::stream).toList();
         Set<Expression> constant = Dependencies.reachedFrom(
                 all.stream().filter(each -> each.variable().isEmpty()).toList(),
                 all,
                 (user, each) -> each.mustBeConstant(user.names()));
         return new RequiredConstants(
-                constant.stream().flatMap(each -> each.names().stream()).collect(Collectors.toSet()));
+                constant.stream().flatMap(each -> each.names().stream()).collect(Collectors.toSet()), byInput);
     }
 
     /** The offsets of one input that are within such an expression. */
     public BitSet positionsIn(String java) {
         BitSet positions = new BitSet();
-        expressionsIn(java).stream()
+        expressionsByInput.computeIfAbsent(java, RequiredConstants::expressionsIn).stream()
                 .filter(each -> each.mustBeConstant(names))
                 .forEach(each -> positions.set(each.start(), each.end()));
         return positions;
     }
 
     private static List<Expression> expressionsIn(String java) {
-        List<Expression> found = new ArrayList<>();
-        ParsedSnippet.of(ParsedMembers.blankHeader(java))
-                .ifPresent(parsed -> new TreeScanner<@Nullable Void, @Nullable Void>() {
-                    @Override
-                    public @Nullable Void scan(@Nullable Tree tree, @Nullable Void unused) {
-                        if (tree instanceof CaseTree branch) {
-                            branch.getExpressions().forEach(each -> add(each, Optional.empty()));
-                        } else if (tree instanceof AnnotationTree annotation
-                                && !annotation.getArguments().isEmpty()) {
-                            add(annotation, Optional.empty());
-                        } else if (tree instanceof VariableTree variable && isFinalWithValue(variable)) {
-                            add(
-                                    variable.getInitializer(),
-                                    Optional.of(variable.getName().toString()));
-                        }
-                        return super.scan(tree, null);
-                    }
-
-                    private void add(Tree tree, Optional<String> variable) {
-                        int start = parsed.start(tree);
-                        int end = parsed.end(tree);
-                        Set<String> names = new JavaWords(java.substring(start, end))
-                                .names()
-                                .collect(Collectors.toSet());
-                        found.add(new Expression(start, end, names, variable));
-                    }
-                }.scan(parsed.types(), null));
-        return found;
+        return ParsedSnippet.of(ParsedMembers.blankHeader(java))
+                .map(parsed -> new ExpressionScanner(java, parsed).findAll())
+                .orElse(List.of());
     }
 
-    private static boolean isFinalWithValue(VariableTree variable) {
-        return variable.getInitializer() != null
-                && variable.getModifiers().getFlags().contains(Modifier.FINAL);
+    private static final class ExpressionScanner extends TreeScanner<@Nullable Void, @Nullable Void> {
+        private final String java;
+        private final ParsedSnippet parsed;
+        private final List<Expression> found = new ArrayList<>();
+
+        ExpressionScanner(String java, ParsedSnippet parsed) {
+            this.java = java;
+            this.parsed = parsed;
+        }
+
+        List<Expression> findAll() {
+            scan(parsed.types(), null);
+            return found;
+        }
+
+        @Override
+        public @Nullable Void scan(@Nullable Tree tree, @Nullable Void unused) {
+            if (tree instanceof CaseTree branch) {
+                branch.getExpressions().forEach(each -> add(each, Optional.empty()));
+            } else if (tree instanceof AnnotationTree annotation
+                    && !annotation.getArguments().isEmpty()) {
+                add(annotation, Optional.empty());
+            } else if (tree instanceof VariableTree variable && isFinalWithValue(variable)) {
+                add(variable.getInitializer(), Optional.of(variable.getName().toString()));
+            }
+            return super.scan(tree, null);
+        }
+
+        private void add(Tree tree, Optional<String> variable) {
+            int start = parsed.start(tree);
+            int end = parsed.end(tree);
+            Set<String> names =
+                    new JavaWords(java.substring(start, end)).names().collect(Collectors.toSet());
+            found.add(new Expression(start, end, names, variable));
+        }
+
+        private static boolean isFinalWithValue(VariableTree variable) {
+            return variable.getInitializer() != null
+                    && variable.getModifiers().getFlags().contains(Modifier.FINAL);
+        }
     }
 }
