@@ -26,12 +26,14 @@
                         <b>${Plain.cut(check.verdict() == Outcome.FAIL ? screen.receipt().headline(check).text() : check.claim())}</b>
                         <span class="about">${screen.shown().points().sentenceFor(check.id()).orElse("")}</span>
                     </p>
-                    @if(!screen.repeatsEvidence(check))
-                        <dl>
+                    <dl>
+                        @if(screen.repeatsEvidence(check))
+                            @template.report.row("actual", Texts.of("the same as for an earlier check"))
+                        @else
                             @template.report.row("expected", check.expected())
                             @template.report.row("actual", check.actual())
-                        </dl>
-                    @endif
+                        @endif
+                    </dl>
                     <p class="about">${Plain.cut(check.why())}</p>
                 </div>
             @endfor

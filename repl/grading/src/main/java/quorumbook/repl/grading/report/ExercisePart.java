@@ -94,8 +94,9 @@ public final class ExercisePart {
                 .toList();
     }
 
+    /** Two cases can fail with the same words after different exceptions, and the learner then needs both. */
     public boolean repeatsEvidence(CheckResult check) {
-        return check.repeatsFailureIn(checks);
+        return check.sameFailuresBefore(checks).stream().map(this::details).anyMatch(details(check)::equals);
     }
 
     public Headline headline(CheckResult failed) {

@@ -52,7 +52,7 @@ public record MarkingScreen(
     }
 
     public boolean repeatsEvidence(CheckResult check) {
-        return check.repeatsFailureIn(checksNotPassed());
+        return !check.sameFailuresBefore(checksNotPassed()).isEmpty();
     }
 
     /** At first, a group's mark is for its unmarked members on the list to read, or for all unmarked ones if none was listed. */

@@ -59,12 +59,17 @@ public record CheckResult(
         return new CheckResult(id, claim, verdict, why, expected, actual, see, hint, needs, events, shares, share);
     }
 
-    /** Whether a check before this one has failed with the same words, as each does after one compile error. */
-    public boolean repeatsFailureIn(List<CheckResult> checks) {
-        return verdict == Outcome.FAIL
-                && checks.stream()
-                        .takeWhile(earlier -> !earlier.id.equals(id))
-                        .anyMatch(earlier -> earlier.expected.equals(expected) && earlier.actual.equals(actual));
+    /** The checks before this one that have failed with the same words, as each does after one compile error. */
+    public List<CheckResult> sameFailuresBefore(List<CheckResult> checks) {
+        return checks.stream()
+                .takeWhile(earlier -> !earlier.id.equals(id))
+                .filter(this::failsLike)
+                .toList();
+    }
+
+    private boolean failsLike(CheckResult other) {
+        boolean bothFailed = verdict == Outcome.FAIL && other.verdict == Outcome.FAIL;
+        return bothFailed && expected.equals(other.expected) && actual.equals(other.actual);
     }
 
     /** Whether trouble has kept the grader from deciding its verdict or its partial share. */

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -24,6 +25,10 @@ import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Given;
+import quorumbook.labs.history.History;
+import quorumbook.labs.output.OutputEntry;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
@@ -63,6 +68,42 @@ class ReportPagesTest {
                 .done());
 
         assertThat(text(files.get(1))).containsOnlyOnce(error).contains("the same as for an earlier check");
+    }
+
+    @Test
+    void twoChecksThatFailWithTheSameWordsKeepWhatWasPrintedForEach() throws Exception {
+        List<Event> events = List.of(
+                printed(1, "reading the first znode"),
+                called(2),
+                new Event.Phase(Instant.ofEpochSecond(3), "the second case"),
+                printed(4, "reading the second znode"),
+                called(5));
+        Stored stored = new Stored(Optional.of(new History(Given.from(1).done(), events)), Optional.empty());
+
+        // The indices of a check's events do not count printed lines.
+        List<Path> files = ReportPages.write(
+                out,
+                Handmade.scored(new Handmade("ada", TREE)
+                        .fail("one", "a value", "null", 0)
+                        .fail("two", "a value", "null", 2)
+                        .done()),
+                new ClassInfo(List.of(), Set.of(TREE), Map.of(), List.of(), List.of(), Map.of()),
+                each -> stored,
+                Optional.empty());
+
+        assertThat(elements(parsed(files.get(1)), "dd").map(Element::getTextContent))
+                .contains("client: reading the first znode", "client: reading the second znode")
+                .doesNotContain("the same as for an earlier check");
+    }
+
+    private static Event printed(int second, String text) {
+        OutputEntry line = new OutputEntry(OutputEntry.Kind.LINE, text, List.of());
+        return new Event.Output(Instant.ofEpochSecond(second), "client", line);
+    }
+
+    private static Event called(int second) {
+        return new Event.Called(
+                Instant.ofEpochSecond(second), "client", "get", Event.CallEnd.RETURNED, "null", Optional.empty());
     }
 
     @Test
