@@ -2,7 +2,11 @@ package quorumbook.repl.workbook.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import quorumbook.labs.await.Eventually;
 import quorumbook.lessons.LessonId;
 
 /** Moving between lessons by clicks alone. */
@@ -26,6 +30,27 @@ class ReadingInBrowserIT extends PageInBrowser {
         clickOn("[data-line='/skip']");
         assertThat(takeClick()).isEqualTo("/skip");
         assertNoErrorsOrForeignRequests();
+    }
+
+    @Test
+    void thePageLoadsAgainWhenTheRequestForAScriptHasFailed() throws Exception {
+        workbook.navigator().open(LessonId.of("kafka/java-futures"));
+        openPage();
+        browser.ask("Network.setBlockedURLs", Map.of("urls", List.of("*/web.js")));
+        browser.open(address, window(1280, 720));
+        assertThat(hasReceived("/web.js")).isFalse();
+
+        browser.ask("Network.setBlockedURLs", Map.of("urls", List.of()));
+
+        // Asking the page would fail while it is being replaced.
+        assertThat(Eventually.holds(Duration.ofMinutes(1), () -> hasReceived("/web.js")))
+                .isTrue();
+        await("document.body?.dataset.mode === 'live'");
+    }
+
+    private boolean hasReceived(String file) {
+        return browser.heard("Network.responseReceived").stream()
+                .anyMatch(event -> event.get("response").get("url").asString().endsWith(file));
     }
 
     @Test
