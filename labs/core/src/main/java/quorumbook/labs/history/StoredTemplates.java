@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import quorumbook.labs.text.Texts;
 import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
@@ -32,23 +33,25 @@ public final class StoredTemplates {
 
     public static void addTo(ObjectNode event) {
         ObjectNode templates = JSON.objectNode();
-        collect(event, JsonPointer.empty(), false, templates);
+        collect(event, JsonPointer::empty, false, templates);
         if (!templates.isEmpty()) {
             event.set(FIELD, templates);
         }
     }
 
-    private static void collect(JsonNode node, JsonPointer at, boolean isArgument, ObjectNode templates) {
+    /** @param at is computed only for a text with a template, because every step of a pointer parses all of it again */
+    private static void collect(JsonNode node, Supplier<JsonPointer> at, boolean isArgument, ObjectNode templates) {
         if (node.isString() && write(node.stringValue(), isArgument) instanceof ObjectNode source) {
-            templates.set(at.toString(), source);
+            templates.set(at.get().toString(), source);
         }
         for (int index = 0; node.isArray() && index < node.size(); index++) {
-            collect(node.get(index), at.appendIndex(index), isArgument, templates);
+            int position = index;
+            collect(node.get(position), () -> at.get().appendIndex(position), isArgument, templates);
         }
         node.properties()
                 .forEach(field -> collect(
                         field.getValue(),
-                        at.appendProperty(field.getKey()),
+                        () -> at.get().appendProperty(field.getKey()),
                         SHOWN_AS_ARGUMENTS.contains(field.getKey()),
                         templates));
     }

@@ -36,10 +36,10 @@ public record CommonFailure(
             List<ExerciseProgress> failing = checked.stream()
                     .filter(each -> lastCheck(each).failed().contains(id))
                     .toList();
-            List<KnownMistakes.Mistake> caught = RecordedCase.mistakes(exercise).stream()
-                    .filter(each -> each.caughtBy().equals(id))
-                    .toList();
             if (!failing.isEmpty()) {
+                List<KnownMistakes.Mistake> caught = RecordedCase.mistakes(exercise).stream()
+                        .filter(each -> each.caughtBy().equals(id))
+                        .toList();
                 failures.add(new CommonFailure(
                         exercise.name(),
                         id,

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import quorumbook.labs.text.Texts;
-import quorumbook.repl.classroom.protocol.CheckSummary;
 import quorumbook.repl.classroom.protocol.ExerciseProgress;
 import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.grading.term.Assignment;
@@ -24,10 +23,7 @@ public record Grid(Optional<Assignment> assignment, List<Track> tracks, List<Col
      * @param key identifies the row between updates
      * @param flag "hand", "stuck", "away", "left" or empty
      */
-    public record Row(int key, String name, String flag, String flagText, List<Cell> cells) {}
-
-    /** @param description empty for an exercise that was never opened, which keeps a large grid small */
-    public record Cell(String symbol, String cssClass, String description) {}
+    public record Row(int key, String name, String flag, String flagText, List<GridCells.Cell> cells) {}
 
     /** @param learners sorted by name */
     static Grid of(
@@ -48,16 +44,17 @@ public record Grid(Optional<Assignment> assignment, List<Track> tracks, List<Col
                         each.name(),
                         focus.map(Curriculum.Exercise::id).equals(Optional.of(each.id()))))
                 .toList();
+        GridCells cells = new GridCells(shown);
         return new Grid(
                 assignment,
                 tracks.entrySet().stream()
                         .map(each -> new Track(Texts.of(each.getKey()), each.getValue()))
                         .toList(),
                 columns,
-                projector ? anonymousRows(learners, shown) : namedRows(learners, shown));
+                projector ? anonymousRows(learners, cells) : namedRows(learners, cells));
     }
 
-    private static List<Row> namedRows(List<LearnerStatus> learners, List<Curriculum.Exercise> shown) {
+    private static List<Row> namedRows(List<LearnerStatus> learners, GridCells cells) {
         return learners.stream()
                 .sorted(Comparator.comparing(each -> each.learner().left()))
                 .map(each -> {
@@ -69,19 +66,19 @@ public record Grid(Optional<Assignment> assignment, List<Track> tracks, List<Col
                         case "stuck" -> Texts.of("stuck");
                         default -> "";
                     };
-                    return new Row(each.learner().identity().id(), each.name(), flag, text, cells(each, shown));
+                    return new Row(each.learner().identity().id(), each.name(), flag, text, cells.of(each));
                 })
                 .toList();
     }
 
     /** Sorted by progress and without flags: the alphabet, or a hand that the room can see, would tell whose row it is. */
-    private static List<Row> anonymousRows(List<LearnerStatus> learners, List<Curriculum.Exercise> shown) {
+    private static List<Row> anonymousRows(List<LearnerStatus> learners, GridCells cells) {
         List<Row> rows = new ArrayList<>();
         learners.stream()
                 .filter(each -> !each.learner().left())
                 .sorted(Comparator.comparingLong((LearnerStatus each) -> -passed(each))
                         .thenComparing(each -> each.learner().identity().tokenHash()))
-                .forEach(each -> rows.add(new Row(rows.size() + 1, "", "", "", cells(each, shown))));
+                .forEach(each -> rows.add(new Row(rows.size() + 1, "", "", "", cells.of(each))));
         return rows;
     }
 
@@ -99,39 +96,5 @@ public record Grid(Optional<Assignment> assignment, List<Track> tracks, List<Col
             return "hand";
         }
         return status.stuckFor().isPresent() ? "stuck" : "";
-    }
-
-    private static List<Cell> cells(LearnerStatus status, List<Curriculum.Exercise> shown) {
-        return shown.stream().map(each -> cell(status, each)).toList();
-    }
-
-    private static Cell cell(LearnerStatus status, Curriculum.Exercise exercise) {
-        CellState state = status.state(exercise);
-        boolean handedIn = status.learner().handedIn().contains(exercise.id());
-        if (state == CellState.NOT_OPENED && !handedIn) {
-            return new Cell("", "", "");
-        }
-        List<String> facts = new ArrayList<>(List.of(state.label()));
-        status.learner().progress(exercise.id()).ifPresent(progress -> {
-            facts.add(Wording.checks(progress.checks()));
-            facts.add(Wording.hints(progress.hints()));
-            progress.lastCheck()
-                    .filter(check -> state == CellState.FAILED)
-                    .ifPresent(check -> check.failed()
-                            .forEach(id -> facts.add(
-                                    id.equals(CheckSummary.DOES_NOT_COMPILE)
-                                            ? Wording.check(id)
-                                            : Texts.of("fails {0}", id))));
-        });
-        String cssClass = state.cssClass();
-        if (handedIn) {
-            facts.add("handed in");
-            cssClass += " handed-in";
-        }
-        if (status.isConnected() && status.hasOpen(exercise)) {
-            facts.add("open now");
-            cssClass += " open-now";
-        }
-        return new Cell(state.symbol(), cssClass, Texts.of("{0}: {1}", exercise.name(), facts));
     }
 }

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -62,11 +63,20 @@ final class SimulatedClass implements AutoCloseable {
 
     /** Each has passed all exercises but the first, which makes the page as large as it gets. */
     void join(int count) throws IOException, InterruptedException {
-        List<ExerciseProgress> passed = exercises.stream()
-                .skip(1)
-                .map(each -> new ExerciseProgress(each.id(), true, true, 2, 1, Optional.empty(), Map.of()))
-                .toList();
+        // The counts differ as they do in a class, because the grid shares equal cells.
+        Random random = new Random(1);
         for (int number = 0; number < count; number++) {
+            List<ExerciseProgress> passed = exercises.stream()
+                    .skip(1)
+                    .map(each -> new ExerciseProgress(
+                            each.id(),
+                            true,
+                            true,
+                            random.nextInt(1, 11),
+                            random.nextInt(4),
+                            Optional.empty(),
+                            Map.of()))
+                    .toList();
             ClassroomClient client = new ClassroomClient(invitation, Secrets.create());
             client.join("Learner " + number);
             client.report(new ProgressUpdate(exercises.get(0).id(), true, passed));
