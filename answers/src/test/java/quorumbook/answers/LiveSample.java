@@ -2,11 +2,14 @@ package quorumbook.answers;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import quorumbook.answers.LiveTest.Kind;
 import quorumbook.labs.LabId;
@@ -25,7 +28,10 @@ final class LiveSample {
     /** For the wrong answers that show that a kind of fault takes effect. */
     static final int FAULT_SECONDS = 60;
 
-    /** For the share that rotates. */
+    /** For the whole share that rotates, with its long test. It is less than the budgets of all kinds, so the kinds take turns. */
+    static final int ALL_ROTATION_SECONDS = 340;
+
+    /** For each kind within the share that rotates. */
     static final Map<Kind, Integer> ROTATION_SECONDS = new TreeMap<>(Map.of(
             Kind.MODEL,
             100,
@@ -61,9 +67,7 @@ final class LiveSample {
     private LiveSample(String seed, Set<String> changedFiles, List<LiveTest> all) {
         this.seed = seed;
         this.changedFiles = changedFiles;
-        this.shuffled = all.stream()
-                .sorted(Comparator.comparing(test -> Sha256.of(seed + " " + test.kind() + " " + test.name())))
-                .toList();
+        this.shuffled = shuffle(all, test -> test.kind() + " " + test.name());
     }
 
     /** @param answersByFault for each kind of fault, the ids of the wrong answers that need it */
@@ -79,17 +83,34 @@ final class LiveSample {
         sample.take("fault", FAULT_SECONDS, test -> needingFaults.contains(test.name()));
         double left = sample.take("changed", CHANGED_SECONDS, test -> changedFiles.contains(test.file()));
         sample.take("exercise changed", left, sample::isOfAChangedExercise);
-        ROTATION_SECONDS.forEach((kind, seconds) -> sample.take("rotation", seconds, test -> test.kind() == kind));
-        sample.takeOneLongTest();
+        sample.takeRotation();
         return sample;
     }
 
-    private void takeOneLongTest() {
-        shuffled.stream()
+    private void takeRotation() {
+        double left = ALL_ROTATION_SECONDS - takeOneLongTest();
+        for (Kind kind : shuffle(List.copyOf(ROTATION_SECONDS.keySet()), Kind::name)) {
+            double budget = Math.min(left, ROTATION_SECONDS.get(kind));
+            double unused = take("rotation", budget, test -> test.kind() == kind);
+            left -= budget - unused;
+        }
+    }
+
+    /** Returns its seconds. */
+    private double takeOneLongTest() {
+        Optional<LiveTest> chosen = shuffled.stream()
                 .filter(test -> test.seconds() > ROTATION_SECONDS.getOrDefault(test.kind(), 0))
                 .filter(test -> test.seconds() <= LONG_TEST_SECONDS && !reasons.containsKey(test))
-                .findFirst()
-                .ifPresent(test -> reasons.put(test, "long"));
+                .findFirst();
+        chosen.ifPresent(test -> reasons.put(test, "long"));
+        return chosen.map(LiveTest::seconds).orElse(0.0);
+    }
+
+    /** An item's place depends only on the seed and its name, so a new test does not change the order of the others. */
+    private <T> List<T> shuffle(List<T> items, Function<T, String> name) {
+        Map<T, String> ranks = new HashMap<>();
+        items.forEach(item -> ranks.put(item, Sha256.of(seed + " " + name.apply(item))));
+        return items.stream().sorted(Comparator.comparing(ranks::get)).toList();
     }
 
     /** Returns what is left of the budget. */

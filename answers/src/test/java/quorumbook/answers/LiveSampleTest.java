@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -46,6 +47,10 @@ class LiveSampleTest {
             names.addAll(names(LiveSample.choose("commit " + commit, Set.of(), candidates, BY_FAULT)));
         }
         return names;
+    }
+
+    private static Stream<LiveSample> samplesOverTime() {
+        return IntStream.range(0, 20).mapToObj(commit -> sample("commit " + commit));
     }
 
     private static double seconds(LiveSample sample, Predicate<LiveTest> wanted, String reason) {
@@ -86,20 +91,27 @@ class LiveSampleTest {
 
     @Test
     void onlyAShareOfTheAnswersRunsTheExtendedCheck() {
-        LiveSample sample = sample("a commit");
-        List<String> chosen = sample.reasons().keySet().stream()
-                .filter(test -> test.kind() == Kind.EXTENDED)
-                .map(LiveTest::name)
-                .toList();
-
-        assertThat(sample.mavenOptions()).contains("-Dprove.extended=" + String.join(",", chosen));
-        assertThat(chosen).isNotEmpty();
+        assertThat(samplesOverTime()).allSatisfy(sample -> {
+            List<String> chosen = sample.reasons().keySet().stream()
+                    .filter(test -> test.kind() == Kind.EXTENDED)
+                    .map(LiveTest::name)
+                    .toList();
+            assertThat(sample.mavenOptions()).contains("-Dprove.extended=" + String.join(",", chosen));
+        });
         assertThat(Answers.withIds(List.of("zookeeper/lock/answer"))).noneMatch(Answer::isExtended);
     }
 
     @Test
+    void everyKindOfTestHasItsTurn() {
+        assertThat(samplesOverTime().flatMap(sample -> sample.reasons().keySet().stream()))
+                .extracting(LiveTest::kind)
+                .contains(Kind.values());
+    }
+
+    @Test
     void gradesThePointsOfOneExercise() {
-        assertThat(sample("a commit").mavenOptions()).anyMatch(option -> option.matches("-Dpoints\\.labs=[\\w/-]+"));
+        assertThat(samplesOverTime().flatMap(sample -> sample.mavenOptions().stream()))
+                .anyMatch(option -> option.matches("-Dpoints\\.labs=[\\w/-]+"));
         assertThat(ALL).extracting(LiveTest::name).doesNotContain("PointsIT");
     }
 
@@ -145,9 +157,9 @@ class LiveSampleTest {
         assertThat(seconds(sample, test -> true, "model of a changed exercise"))
                 .isPositive()
                 .isLessThanOrEqualTo(LiveSample.CHANGED_MODEL_SECONDS);
-        assertThat(seconds(sample, test -> true, "") - seconds(sample, test -> true, "long"))
+        assertThat(seconds(sample, test -> true, ""))
                 .as("the total that keeps .ci/run under an hour")
-                .isLessThanOrEqualTo(690);
+                .isLessThanOrEqualTo(600);
         assertThat(sample.changedButLeftOut()).isNotEmpty();
         LiveSample.ROTATION_SECONDS.forEach((kind, budget) -> assertThat(
                         seconds(sample, test -> test.kind() == kind, "rotation"))
