@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -17,7 +16,7 @@ import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.labs.kit.Project;
 import quorumbook.repl.file.Sha256;
 
-/** Chooses what one CI run tests on real servers. The same seed and the same changed files give the same choice. */
+/** Chooses what one CI run tests on real servers. The same seed, changed files and limit give the same choice. */
 final class LiveSample {
     /** For the model answers of changed exercises. */
     static final int CHANGED_MODEL_SECONDS = 110;
@@ -28,10 +27,7 @@ final class LiveSample {
     /** For the wrong answers that show that a kind of fault takes effect. */
     static final int FAULT_SECONDS = 60;
 
-    /** For the whole share that rotates, with its long test. It is less than the budgets of all kinds, so the kinds take turns. */
-    static final int ALL_ROTATION_SECONDS = 340;
-
-    /** For each kind within the share that rotates. */
+    /** For the share that rotates. */
     static final Map<Kind, Integer> ROTATION_SECONDS = new TreeMap<>(Map.of(
             Kind.MODEL,
             100,
@@ -63,17 +59,26 @@ final class LiveSample {
     private final Set<String> changedFiles;
     private final List<LiveTest> shuffled;
     private final Map<LiveTest, String> reasons = new LinkedHashMap<>();
+    private double secondsLeft;
 
-    private LiveSample(String seed, Set<String> changedFiles, List<LiveTest> all) {
+    private LiveSample(String seed, Set<String> changedFiles, List<LiveTest> all, double limit) {
+        this.secondsLeft = limit;
         this.seed = seed;
         this.changedFiles = changedFiles;
         this.shuffled = shuffle(all, test -> test.kind() + " " + test.name());
     }
 
-    /** @param answersByFault for each kind of fault, the ids of the wrong answers that need it */
+    /**
+     * @param answersByFault for each kind of fault, the ids of the wrong answers that need it
+     * @param limit for the estimated seconds of the whole sample. What has changed is taken first.
+     */
     static LiveSample choose(
-            String seed, Set<String> changedFiles, List<LiveTest> all, Map<String, List<String>> answersByFault) {
-        LiveSample sample = new LiveSample(seed, changedFiles, all);
+            String seed,
+            Set<String> changedFiles,
+            List<LiveTest> all,
+            Map<String, List<String>> answersByFault,
+            double limit) {
+        LiveSample sample = new LiveSample(seed, changedFiles, all, limit);
         sample.take(
                 "model of a changed exercise",
                 CHANGED_MODEL_SECONDS,
@@ -88,22 +93,19 @@ final class LiveSample {
     }
 
     private void takeRotation() {
-        double left = ALL_ROTATION_SECONDS - takeOneLongTest();
+        takeOneLongTest();
+        // The limit may not leave time for every kind, so the kinds take turns at being first.
         for (Kind kind : shuffle(List.copyOf(ROTATION_SECONDS.keySet()), Kind::name)) {
-            double budget = Math.min(left, ROTATION_SECONDS.get(kind));
-            double unused = take("rotation", budget, test -> test.kind() == kind);
-            left -= budget - unused;
+            take("rotation", ROTATION_SECONDS.get(kind), test -> test.kind() == kind);
         }
     }
 
-    /** Returns its seconds. */
-    private double takeOneLongTest() {
-        Optional<LiveTest> chosen = shuffled.stream()
+    private void takeOneLongTest() {
+        shuffled.stream()
                 .filter(test -> test.seconds() > ROTATION_SECONDS.getOrDefault(test.kind(), 0))
-                .filter(test -> test.seconds() <= LONG_TEST_SECONDS && !reasons.containsKey(test))
-                .findFirst();
-        chosen.ifPresent(test -> reasons.put(test, "long"));
-        return chosen.map(LiveTest::seconds).orElse(0.0);
+                .filter(test -> canAdd(test, LONG_TEST_SECONDS))
+                .findFirst()
+                .ifPresent(test -> add(test, "long"));
     }
 
     /** An item's place depends only on the seed and its name, so a new test does not change the order of the others. */
@@ -117,12 +119,21 @@ final class LiveSample {
     private double take(String reason, double budget, Predicate<LiveTest> wanted) {
         double left = budget;
         for (LiveTest test : shuffled) {
-            if (wanted.test(test) && !reasons.containsKey(test) && test.seconds() <= left) {
-                reasons.put(test, reason);
+            if (wanted.test(test) && canAdd(test, left)) {
+                add(test, reason);
                 left -= test.seconds();
             }
         }
         return left;
+    }
+
+    private boolean canAdd(LiveTest test, double budget) {
+        return !reasons.containsKey(test) && test.seconds() <= Math.min(budget, secondsLeft);
+    }
+
+    private void add(LiveTest test, String reason) {
+        reasons.put(test, reason);
+        secondsLeft -= test.seconds();
     }
 
     /** A changed trial needs no new recordings, so only a live run tests it. */

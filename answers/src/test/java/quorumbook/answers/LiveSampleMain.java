@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import quorumbook.repl.proof.Answer;
 
 /**
- * Prints the live sample for {@code .ci/live-sample}. Its arguments are the seed, a file that lists the changed files, and
- * the file to write Maven's options to.
+ * Prints the live sample for {@code .ci/live-sample}. Its arguments are the seed, a file that lists the changed files, the
+ * file to write Maven's options to, and the limit in seconds.
  */
 public final class LiveSampleMain {
     private LiveSampleMain() {}
@@ -23,7 +23,11 @@ public final class LiveSampleMain {
     public static void main(String[] arguments) throws IOException {
         List<LiveTest> all = LiveTests.all();
         LiveSample sample = LiveSample.choose(
-                arguments[0], Set.copyOf(Files.readAllLines(Path.of(arguments[1]))), all, answersByFault());
+                arguments[0],
+                Set.copyOf(Files.readAllLines(Path.of(arguments[1]))),
+                all,
+                answersByFault(),
+                Double.parseDouble(arguments[3]));
         List<LiveTest> chosen = sample.reasons().keySet().stream()
                 .sorted(Comparator.comparing(LiveTest::kind).thenComparing(LiveTest::name))
                 .toList();

@@ -25,6 +25,7 @@ import quorumbook.repl.proof.Answer;
 
 @Tag("slow")
 class LiveSampleTest {
+    private static final double NO_LIMIT = Double.MAX_VALUE;
     private static final List<LiveTest> ALL = new ArrayList<>();
     private static final Map<String, List<String>> BY_FAULT = LiveSampleMain.answersByFault();
 
@@ -34,7 +35,7 @@ class LiveSampleTest {
     }
 
     private static LiveSample sample(String seed, String... changed) {
-        return LiveSample.choose(seed, Set.of(changed), ALL, BY_FAULT);
+        return LiveSample.choose(seed, Set.of(changed), ALL, BY_FAULT, NO_LIMIT);
     }
 
     private static List<String> names(LiveSample sample) {
@@ -44,13 +45,9 @@ class LiveSampleTest {
     private static Set<String> namesOverTime(List<LiveTest> candidates) {
         Set<String> names = new HashSet<>();
         for (int commit = 0; commit < 200; commit++) {
-            names.addAll(names(LiveSample.choose("commit " + commit, Set.of(), candidates, BY_FAULT)));
+            names.addAll(names(LiveSample.choose("commit " + commit, Set.of(), candidates, BY_FAULT, NO_LIMIT)));
         }
         return names;
-    }
-
-    private static Stream<LiveSample> samplesOverTime() {
-        return IntStream.range(0, 20).mapToObj(commit -> sample("commit " + commit));
     }
 
     private static double seconds(LiveSample sample, Predicate<LiveTest> wanted, String reason) {
@@ -91,27 +88,20 @@ class LiveSampleTest {
 
     @Test
     void onlyAShareOfTheAnswersRunsTheExtendedCheck() {
-        assertThat(samplesOverTime()).allSatisfy(sample -> {
-            List<String> chosen = sample.reasons().keySet().stream()
-                    .filter(test -> test.kind() == Kind.EXTENDED)
-                    .map(LiveTest::name)
-                    .toList();
-            assertThat(sample.mavenOptions()).contains("-Dprove.extended=" + String.join(",", chosen));
-        });
+        LiveSample sample = sample("a commit");
+        List<String> chosen = sample.reasons().keySet().stream()
+                .filter(test -> test.kind() == Kind.EXTENDED)
+                .map(LiveTest::name)
+                .toList();
+
+        assertThat(sample.mavenOptions()).contains("-Dprove.extended=" + String.join(",", chosen));
+        assertThat(chosen).isNotEmpty();
         assertThat(Answers.withIds(List.of("zookeeper/lock/answer"))).noneMatch(Answer::isExtended);
     }
 
     @Test
-    void everyKindOfTestHasItsTurn() {
-        assertThat(samplesOverTime().flatMap(sample -> sample.reasons().keySet().stream()))
-                .extracting(LiveTest::kind)
-                .contains(Kind.values());
-    }
-
-    @Test
     void gradesThePointsOfOneExercise() {
-        assertThat(samplesOverTime().flatMap(sample -> sample.mavenOptions().stream()))
-                .anyMatch(option -> option.matches("-Dpoints\\.labs=[\\w/-]+"));
+        assertThat(sample("a commit").mavenOptions()).anyMatch(option -> option.matches("-Dpoints\\.labs=[\\w/-]+"));
         assertThat(ALL).extracting(LiveTest::name).doesNotContain("PointsIT");
     }
 
@@ -157,13 +147,30 @@ class LiveSampleTest {
         assertThat(seconds(sample, test -> true, "model of a changed exercise"))
                 .isPositive()
                 .isLessThanOrEqualTo(LiveSample.CHANGED_MODEL_SECONDS);
-        assertThat(seconds(sample, test -> true, ""))
-                .as("the total that keeps .ci/run under an hour")
-                .isLessThanOrEqualTo(600);
         assertThat(sample.changedButLeftOut()).isNotEmpty();
         LiveSample.ROTATION_SECONDS.forEach((kind, budget) -> assertThat(
                         seconds(sample, test -> test.kind() == kind, "rotation"))
                 .isLessThanOrEqualTo(budget));
+    }
+
+    @Test
+    void aLimitHoldsForTheWholeSampleAndKeepsWhatHasChanged() {
+        Set<String> changed = Set.of("lessons/zookeeper/tree.md");
+
+        LiveSample sample = LiveSample.choose("a commit", changed, ALL, BY_FAULT, 150);
+
+        assertThat(seconds(sample, test -> true, "")).isLessThanOrEqualTo(150);
+        assertThat(names(sample)).contains("zookeeper/tree/answer");
+        assertThat(sample.changedButLeftOut()).isEmpty();
+    }
+
+    @Test
+    void everyKindOfTestHasItsTurnWithinALimit() {
+        Stream<LiveTest> chosen = IntStream.range(0, 40)
+                .mapToObj(commit -> LiveSample.choose("commit " + commit, Set.of(), ALL, BY_FAULT, 200))
+                .flatMap(sample -> sample.reasons().keySet().stream());
+
+        assertThat(chosen).extracting(LiveTest::kind).contains(Kind.values());
     }
 
     @Test
@@ -172,7 +179,7 @@ class LiveSampleTest {
                 .map(kind -> new LiveTest(kind, kind.name(), LiveSample.LONG_TEST_SECONDS, "", Optional.empty()))
                 .toList();
 
-        assertThat(names(LiveSample.choose("a commit", Set.of(), longTests, Map.of())))
+        assertThat(names(LiveSample.choose("a commit", Set.of(), longTests, Map.of(), NO_LIMIT)))
                 .hasSize(1);
         assertThat(namesOverTime(longTests)).hasSameSizeAs(longTests);
     }
@@ -189,7 +196,7 @@ class LiveSampleTest {
     void everyExerciseRunsInBothRuntimesOverTime() {
         Set<String> seen = new HashSet<>();
         for (int commit = 0; commit < 20; commit++) {
-            LiveSample sample = LiveSample.choose("commit " + commit, Set.of(), List.of(), Map.of());
+            LiveSample sample = LiveSample.choose("commit " + commit, Set.of(), List.of(), Map.of(), NO_LIMIT);
             Catalogue.labs()
                     .forEach(lab -> seen.add(lab.id() + sample.runtime(lab.id().toString())));
         }
