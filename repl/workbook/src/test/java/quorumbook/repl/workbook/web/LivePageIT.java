@@ -76,7 +76,7 @@ class LivePageIT extends WorkbookWithPage {
         type("/pause kafka1\n/pause kafka2");
         openPage();
 
-        assertThat(awaitPage("orders-0")).contains("end 0");
+        assertThat(awaitPage("orders-0", "high watermark (0)")).contains("leader kafka3");
     }
 
     private static Op create(String path, CreateMode kind) {
