@@ -147,6 +147,9 @@ class LiveSampleTest {
         assertThat(seconds(sample, test -> true, "model of a changed exercise"))
                 .isPositive()
                 .isLessThanOrEqualTo(LiveSample.CHANGED_MODEL_SECONDS);
+        assertThat(seconds(sample, test -> true, "") - seconds(sample, test -> true, "long"))
+                .as("the total that, with the long test, fits the default limit of .ci/live-sample")
+                .isLessThanOrEqualTo(690);
         assertThat(sample.changedButLeftOut()).isNotEmpty();
         LiveSample.ROTATION_SECONDS.forEach((kind, budget) -> assertThat(
                         seconds(sample, test -> test.kind() == kind, "rotation"))
