@@ -96,7 +96,8 @@ public final class ExercisePart {
 
     /** Two cases can fail with the same words after different exceptions, and the learner then needs both. */
     public boolean repeatsEvidence(CheckResult check) {
-        return check.sameFailuresBefore(checks).stream().map(this::details).anyMatch(details(check)::equals);
+        return check.sameFailuresBefore(checks).stream()
+                .anyMatch(earlier -> details(earlier).equals(details(check)));
     }
 
     public Headline headline(CheckResult failed) {
