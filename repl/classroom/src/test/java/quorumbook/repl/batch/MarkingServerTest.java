@@ -148,6 +148,8 @@ class MarkingServerTest {
     @CsvSource({"download/canvas, canvas", "download/csv, csv", "learners/ana.html, learners"})
     void aFileThatWasMovedAwayIsWrittenAgain(String address, String folder) throws Exception {
         save(Mark.NONE, NEW_MARK, "ana");
+        // A download renews the notes now, so that they cannot change in the background during the test.
+        get("download/canvas");
         String before = get(address);
         String report = get("");
 
