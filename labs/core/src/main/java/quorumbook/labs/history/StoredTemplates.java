@@ -39,7 +39,7 @@ public final class StoredTemplates {
         }
     }
 
-    /** @param at is computed only for a text with a template, because every step of a pointer parses all of it again */
+    /** @param at is computed only for a text with a template, because Jackson parses the whole pointer again for each append */
     private static void collect(JsonNode node, Supplier<JsonPointer> at, boolean isArgument, ObjectNode templates) {
         if (node.isString() && write(node.stringValue(), isArgument) instanceof ObjectNode source) {
             templates.set(at.get().toString(), source);

@@ -31,9 +31,8 @@ final class Exhaustion {
         boolean isDrained = backlog.filter(known -> known.unfinished() <= 0).isPresent();
         boolean allFinished = isDrained && wasDrained;
         wasDrained = isDrained;
-        // The stored start offset is one acknowledgement behind, so it never passes the last job. We know that this job
-        // is
-        // finished only when the count of unfinished jobs is zero.
+        // The stored start offset is one acknowledgement behind, so it never passes the last job.
+        // We know that the last job is finished only when the count of unfinished jobs is zero.
         long below = backlog.map(QueueAdmin.Backlog::finishedBelow).orElse(0L);
         return pending.stream()
                 .filter(job -> offsets.getOrDefault(job.id(), Long.MAX_VALUE) < below
