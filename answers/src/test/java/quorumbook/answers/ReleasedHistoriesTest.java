@@ -55,6 +55,11 @@ class ReleasedHistoriesTest {
         return tests("1aa6a30c");
     }
 
+    @TestFactory
+    Stream<DynamicTest> everyCheckJudgesANewHistoryOfTheNinthReleaseAsItDid() throws IOException {
+        return tests("94eb7d68");
+    }
+
     private static Stream<DynamicTest> tests(String release) throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
         try (ZipFile zip = new ZipFile(Answers.FOLDER

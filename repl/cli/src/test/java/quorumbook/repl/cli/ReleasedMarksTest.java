@@ -1,0 +1,51 @@
+package quorumbook.repl.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import quorumbook.labs.io.Folders;
+
+/**
+ * These marks were saved in the browser with commit 94eb7d68. Never regenerate them. Ana's points were confirmed, Ben handed in again
+ * after his mark, and Cy has only a comment.
+ */
+class ReleasedMarksTest extends Listening {
+    private static final Path RELEASED =
+            Path.of(System.getProperty("quorumbook.home"), "repl/cli/src/test/resources/released/94eb7d68");
+
+    @TempDir
+    Path temp;
+
+    private Path grades;
+
+    @BeforeEach
+    void copy() throws IOException {
+        grades = temp.resolve("grades");
+        Folders.copy(RELEASED.resolve("grades"), grades);
+    }
+
+    @Test
+    void thePointsTheCommentsAndTheWarningOfChangedWorkAreKept() {
+        assertThat(grade()).as(said()).isEqualTo(2);
+
+        assertThat(grades.resolve("csv/gradebook.csv")).hasSameTextualContentAs(RELEASED.resolve("gradebook.csv"));
+        assertThat(grades.resolve("csv/attempts.csv"))
+                .content()
+                .contains("Comment: Perfect work!", "Comment: - one leaf is missing")
+                .containsOnlyOnce("has changed")
+                .containsPattern("ben,.*The submission has changed");
+        for (String file : new String[] {"overrides.csv", "index.jsonl"}) {
+            assertThat(grades.resolve(file)).hasSameBinaryContentAs(RELEASED.resolve("grades").resolve(file));
+        }
+    }
+
+    private int grade(String... options) {
+        Stream<String> always = Stream.of("grade", RELEASED.resolve("class").toString(), "--out=" + grades, "--exercise=tree", "--format=csv", "--trust", "--runtime=processes");
+        return Quorumbook.run(Stream.concat(always, Stream.of(options)).toArray(String[]::new), (choice, course) -> 0);
+    }
+}
