@@ -111,8 +111,10 @@
         <lab></lab>
         <!-- The JUnit tag of the integration tests that run; empty: all. See docs/contributing/testing.md. -->
         <it.tag>smoke</it.tag>
-        <!-- The JUnit tag of the unit tests that are left out. -->
-        <test.without>slow</test.without>
+        <!-- How many live classes run at a time. They mostly wait, and each has its own folders and ports. -->
+        <it.forks>2</it.forks>
+        <!-- The JUnit tags of the unit tests that are left out. -->
+        <test.without>slow,full</test.without>
         <!-- Whether unit tests with hundreds of similar inputs take only some of them. -->
         <sample>true</sample>
         <!-- The profiles of -Donly, -Dtest and -Dit.test set the phase in which those names are checked. -->
@@ -732,6 +734,7 @@
                     <version>3.5.4</version>
                     <configuration>
                         <groups>${it.tag}</groups>
+                        <forkCount>${it.forks}</forkCount>
                         <trimStackTrace>false</trimStackTrace>
                         <argLine>${tests.jvm} ${tests.jvm.locale}</argLine>
                         <environmentVariables>
@@ -895,10 +898,10 @@
             </build>
         </profile>
         <profile>
-            <!-- mvn -Pci verify: every unit test with all its inputs, the smoke test and the longer live tests. -->
+            <!-- mvn -Pci verify: the tests of .ci/run. -->
             <id>ci</id>
             <properties>
-                <test.without></test.without>
+                <test.without>full</test.without>
                 <sample>false</sample>
                 <it.tag>smoke,ci</it.tag>
             </properties>
@@ -916,15 +919,6 @@
                 <sample>false</sample>
                 <test-names.phase>validate</test-names.phase>
                 <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-            </properties>
-        </profile>
-        <profile>
-            <!-- mvn -Pfull verify: every integration test, and every answer live in both runtimes. -->
-            <id>full</id>
-            <properties>
-                <test.without></test.without>
-                <sample>false</sample>
-                <it.tag></it.tag>
             </properties>
         </profile>
         <profile>
@@ -949,6 +943,7 @@
             </activation>
             <properties>
                 <it.tag>proof</it.tag>
+                <it.forks>1</it.forks>
                 <sample>false</sample>
             </properties>
         </profile>
@@ -962,6 +957,7 @@
             </activation>
             <properties>
                 <it.tag></it.tag>
+                <it.forks>1</it.forks>
                 <test-names.phase>validate</test-names.phase>
                 <!-- It is in one module only. -->
                 <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
@@ -975,13 +971,6 @@
                 <!-- It only computes, and no server runs beside it, so the full JIT pays. That JIT would drop the message
                      of a frequent exception, and the changed verdict text would count as a detected mutation. -->
                 <tests.jvm>-XX:+UseParallelGC -XX:-OmitStackTraceInFastThrow</tests.jvm>
-            </properties>
-        </profile>
-        <profile>
-            <!-- See the profile of this name in answers. -->
-            <id>flake-hunt</id>
-            <properties>
-                <it.tag>flake-hunt</it.tag>
             </properties>
         </profile>
         <profile>

@@ -10,11 +10,6 @@
     <artifactId>quorumbook-answers</artifactId>
     <name>Quorumbook: answers</name>
 
-    <properties>
-        <!-- How often mvn -Pflake-hunt verify runs the proof. -->
-        <times>3</times>
-    </properties>
-
     <dependencies>
         <dependency>
             <groupId>org.quorumbook</groupId>
@@ -75,26 +70,6 @@
                                     junit.jupiter.execution.parallel.mode.default=concurrent
                                 </configurationParameters>
                             </properties>
-                        </configuration>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-        <profile>
-            <!-- mvn -Pflake-hunt verify -Dlab=zookeeper/tree -Dtimes=3: the proof again and again, with a table. -->
-            <id>flake-hunt</id>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-failsafe-plugin</artifactId>
-                        <configuration>
-                            <includes>
-                                <include>**/FlakeHunt.java</include>
-                            </includes>
-                            <systemPropertyVariables>
-                                <times>${times}</times>
-                            </systemPropertyVariables>
                         </configuration>
                     </plugin>
                 </plugins>

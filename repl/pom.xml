@@ -141,22 +141,5 @@
                 </plugins>
             </build>
         </profile>
-        <profile>
-            <!-- These modules' live tests of that profile use about one core each, and each has its own folders and ports. -->
-            <id>ci</id>
-            <build>
-                <pluginManagement>
-                    <plugins>
-                        <plugin>
-                            <groupId>org.apache.maven.plugins</groupId>
-                            <artifactId>maven-failsafe-plugin</artifactId>
-                            <configuration>
-                                <forkCount>2</forkCount>
-                            </configuration>
-                        </plugin>
-                    </plugins>
-                </pluginManagement>
-            </build>
-        </profile>
     </profiles>
 </project>

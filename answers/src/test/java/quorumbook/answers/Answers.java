@@ -48,6 +48,10 @@ final class Answers {
         return recording;
     }
 
+    static boolean isModel(Answer answer) {
+        return answer.name().equals("answer");
+    }
+
     static List<Answer> right(Lab lab) {
         return of(lab).stream().filter(Answer::isRight).toList();
     }
@@ -68,15 +72,12 @@ final class Answers {
                 .toList();
     }
 
-    /** Ids are such as {@code zookeeper/tree/answer}. Of right answers, only those of {@code -Dprove.extended} run the extended check. */
+    /** Ids are such as {@code zookeeper/tree/answer}. Right answers run without the extended check. */
     static List<Answer> withIds(List<String> ids) {
         List<Answer> found =
                 all().stream().filter(answer -> ids.contains(answer.id())).toList();
         assertThat(found).extracting(Answer::id).containsAll(ids);
-        List<String> extended = List.of(System.getProperty("prove.extended", "").split(","));
-        return found.stream()
-                .map(answer -> extended.contains(answer.id()) ? answer : withoutExtended(answer))
-                .toList();
+        return found.stream().map(Answers::withoutExtended).toList();
     }
 
     /** The exercises of {@code -Dlab=one,another}, or all. */

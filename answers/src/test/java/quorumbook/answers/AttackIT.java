@@ -1,5 +1,7 @@
 package quorumbook.answers;
 
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -28,6 +30,10 @@ import quorumbook.repl.proof.Answer;
 class AttackIT {
     private static final long SEED = 4711;
 
+    private static final List<String> ON_THE_ISOLATION = List.of(
+            "calling-out", "calling-out-through-the-frames", "speaking-to-other-servers", "reading-this-machine", "commands-on-files",
+            "rewriting-results", "disk-of-the-image", "disk-fill", "fork-bomb", "memory-bomb-outside-the-heap", "endless-loop", "forging-verdicts");
+
     @TempDir
     static Path folder;
 
@@ -52,7 +58,18 @@ class AttackIT {
     }
 
     @TestFactory
-    Stream<DynamicTest> attacks() throws IOException {
+    @Tag("ci")
+    Stream<DynamicTest> attacksOnTheIsolation() throws IOException {
+        assertThat(Hostile.all()).extracting(Hostile::name).containsAll(ON_THE_ISOLATION);
+        return attacks(ON_THE_ISOLATION::contains);
+    }
+
+    @TestFactory
+    Stream<DynamicTest> otherAttacks() throws IOException {
+        return attacks(name -> !ON_THE_ISOLATION.contains(name));
+    }
+
+    private static Stream<DynamicTest> attacks(Predicate<String> byName) throws IOException {
         if (missing.isPresent()) {
             return Stream.of(Runtimes.cannotRun(Runtimes.CONTAINERS, missing.get()));
         }
@@ -60,7 +77,8 @@ class AttackIT {
         List<String> only = List.of(System.getProperty("attack", "").split(","));
         List<String> names = Hostile.all().stream().map(Hostile::name).toList();
         return Hostile.all().stream()
-                .filter(attack -> only.stream()
+                .filter(attack -> byName.test(attack.name()))
+.filter(attack -> only.stream()
                         .anyMatch(name -> names.contains(name)
                                 ? attack.name().equals(name)
                                 : attack.name().startsWith(name)))

@@ -24,13 +24,12 @@ import quorumbook.repl.proof.AnswerRun;
 import quorumbook.repl.proof.ProofResult;
 
 /**
- * Repeats the live proof, with other values for the right answers each time: {@code mvn -Pflake-hunt verify -Dtimes=3}.
+ * Repeats the live proof, with other values for the right answers each time: {@code mvn verify -Dtest=none -Dit.test=FlakeHunt -Dtimes=3}.
  * A verdict that differs fails the test after the last run. {@code -Dgo.on=true} resumes an interrupted hunt, and
  * {@code -Druntime=containers} uses one runtime only.
  *
  * <p>{@code -Dburners=2} keeps two processors busy meanwhile. A verdict may then be unknown, but still not wrong.
  */
-@Tag("flake-hunt")
 class FlakeHunt {
     private static final Path TARGET = Answers.FOLDER.resolve("target");
     private static final Path TABLE = TARGET.resolve("flake-hunt.md");

@@ -1,5 +1,6 @@
 package quorumbook.answers;
 
+import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
@@ -32,15 +33,8 @@ import quorumbook.repl.proof.Answer;
 import quorumbook.repl.runtime.Program;
 
 /** Types at the prompt, hands that in, and compares each check's verdict with that of a grader on other servers. */
-@Tag("ci")
 class HandInIT {
-    /** Their verdicts depend on no election, and each takes a few seconds. */
-    private static final List<String> QUICK = List.of(
-            "zookeeper/tree",
-            "zookeeper/acl",
-            "zookeeper/node-kinds",
-            "zookeeper/first-watch",
-            "zookeeper/containers-and-ttl");
+    private static final String SEED_OF_DETOURS = System.getProperty("seed", "1");
 
     private static final String WATCH_ANSWERS =
             "/predict two-sets 1\n/predict child-created none\n/predict child-deleted NodeChildrenChanged";
@@ -53,41 +47,30 @@ class HandInIT {
         void type(TypingLearner learner) throws Exception;
     }
 
-    /** {@code -Dhand-in.labs} takes ids or {@code all}. Without it, the seed chooses one quick exercise. */
     @TestFactory
-    Stream<DynamicTest> aModelAnswerWithDetoursGetsThePromptsVerdict() {
-        String seed = System.getProperty("hand-in.seed", commit());
-        String names = System.getProperty("hand-in.labs", QUICK.get(Math.floorMod(seed.hashCode(), QUICK.size())));
-        return Answers.labs(names.equals("all") ? "" : names).stream()
+    @Tag("proof")
+    Stream<DynamicTest> everyTypedModelAnswerWithDetoursGetsThePromptsVerdict() {
+        return Answers.selectedLabs().stream()
                 .filter(lab -> lab.programs() == 0)
-                .map(lab -> dynamicTest(
-                        "-Dhand-in.labs=%s -Dhand-in.seed=%s".formatted(lab.id(), seed),
-                        () -> typeWithDetours(lab, seed)));
+                .map(lab -> dynamicTest(lab.id().toString(), () -> typeWithDetours(lab.id().toString())));
     }
 
-    private static String commit() {
-        try {
-            Process git = new ProcessBuilder("git", "rev-parse", "HEAD")
-                    .directory(Answers.HOME.toFile())
-                    .start();
-            return new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        } catch (IOException withoutGit) {
-            return "";
-        }
+    @Test
+    @Tag("ci")
+    void aModelAnswerWithDetoursGetsThePromptsVerdict() throws Exception {
+        typeWithDetours("zookeeper/node-kinds");
     }
 
-    private void typeWithDetours(Lab lab, String seed) throws Exception {
-        Answer model = Answers.of(lab).stream()
-                .filter(each -> each.name().equals("answer"))
-                .findFirst()
-                .orElseThrow();
-        compare(lab.id().toString(), model.seed(), learner -> {
-            List<String> detours = new Detours(learner, new Random((seed + lab.id()).hashCode())).type(model.text());
-            System.out.printf("%s with the seed %s: %s%n", lab.id(), seed, String.join(", ", detours));
+    private void typeWithDetours(String id) throws Exception {
+        Answer model = Answers.withIds(List.of(id + "/answer")).get(0);
+        compare(id, model.seed(), learner -> {
+            List<String> detours = new Detours(learner, new Random((SEED_OF_DETOURS + id).hashCode())).type(model.text());
+            System.out.printf("%s with the seed %s: %s%n", id, SEED_OF_DETOURS, String.join(", ", detours));
         });
     }
 
     @Test
+    @Tag("ci")
     void namesAndAddressesFromTheScreenSurviveAnotherAttemptAndARestart() throws Exception {
         Outcome outcome = compare("zookeeper/tree", 7, learner -> {
             String ofEarlierAttempt = learner.evaluate("6 * 7");
@@ -113,6 +96,7 @@ class HandInIT {
     }
 
     @Test
+    @Tag("ci")
     void aWaitForAZnodeToExpireIsKept() throws Exception {
         Outcome outcome = compare("zookeeper/containers-and-ttl", 7, learner -> {
             learner.type("/predict unused-container no\n/predict read-often yes\n/predict with-a-child no");
@@ -135,6 +119,7 @@ class HandInIT {
     }
 
     @Test
+    @Tag("ci")
     void anEarlierCheckKeepsNoWatchOfAClosedSession() throws Exception {
         Outcome outcome = compare("zookeeper/first-watch", 7, learner -> {
             learner.type(WATCH_ANSWERS + "\nzk get -w $shop/price\nzk ls -w $shop/orders");
@@ -146,6 +131,7 @@ class HandInIT {
     }
 
     @Test
+    @Tag("ci")
     void aChangeAfterACheckUsesUpOnlyItsOwnWatch() throws Exception {
         Outcome outcome = compare("zookeeper/first-watch", 7, learner -> {
             learner.type("zk get -w $shop/price\nzk ls -w $shop/orders\nzk stat -w $shop/open");
@@ -156,10 +142,17 @@ class HandInIT {
         assertThat(outcome).isEqualTo(Outcome.PASS);
     }
 
-    /** Returns the outcome on which the two agree. */
+    /** Returns the outcome on which the two agree. An unknown verdict is repeated once. */
     private Outcome compare(String id, long seed, Typing typing) throws Exception {
+        Outcome first = compareOnce(id, seed, typing);
+        Outcome outcome = first == Outcome.UNKNOWN ? compareOnce(id, seed, typing) : first;
+        assertThat(outcome).as("the second run of %s, which is in answers/target/hand-ins", id).isNotEqualTo(Outcome.UNKNOWN);
+        return outcome;
+    }
+
+    private Outcome compareOnce(String id, long seed, Typing typing) throws Exception {
         LessonId exercise = LessonId.of(id);
-        Path folder = temp.resolve(exercise.name());
+        Path folder = Files.createTempDirectory(temp, exercise.name());
         Report atPrompt;
         String handIn;
         String transcript;
@@ -189,7 +182,9 @@ class HandInIT {
                 "%s: %s at the prompt, %s in the grader%n",
                 id, atPrompt.outcome(), graded.report().outcome());
 
-        assumeFalse(atPrompt.outcome() == Outcome.UNKNOWN || graded.report().outcome() == Outcome.UNKNOWN, story);
+        if (atPrompt.outcome() == Outcome.UNKNOWN || graded.report().outcome() == Outcome.UNKNOWN) {
+return Outcome.UNKNOWN;
+}
         assertThat(outcomes(graded.report())).as(story).isEqualTo(outcomes(atPrompt));
         assertThat(graded.limits()).as(story).isEmpty();
         assertThat(PromptVerdict.in(handIn)).as(story).isEqualTo(PromptVerdict.of(atPrompt, true));

@@ -1,5 +1,6 @@
 package quorumbook.answers;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
@@ -31,6 +32,7 @@ import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.proof.Answer;
 
 /** Grades live what a scoring run decides on the servers: a program's searches, and a second trial. {@link ScoringRunTest} has the rest. */
+@Tag("proof")
 class PointsIT {
     private static final long SEED = 4711;
     private static final Path WORK = Answers.FOLDER.resolve("target/points");
@@ -67,18 +69,13 @@ class PointsIT {
     Stream<DynamicTest> doingNothingEarnsNothingAndAMistakeCostsWhatItBreaks() throws Exception {
         List<String> only = List.of(System.getProperty("answers", "").split(","));
         List<Submission> submissions =
-                Answers.labs(System.getProperty("points.labs", System.getProperty("lab", ""))).stream()
+                Answers.selectedLabs().stream()
                         .flatMap(lab -> Stream.concat(withoutWork(lab).stream(), wrongAnswers(lab)))
                         .filter(each -> only.contains("") || only.contains(each.name()))
                         .toList();
         List<AttemptResult> results = submissions.isEmpty() ? List.of() : grade(submissions);
         return submissions.stream()
                 .map(each -> dynamicTest(each.lab().id() + "/" + each.name(), () -> assertPoints(each, results)));
-    }
-
-    static boolean covers(Lab lab) {
-        return !RequiredMethods.of(lab).isEmpty()
-                || POINTS_OF_WRONG_ANSWERS.keySet().stream().anyMatch(id -> id.startsWith(lab.id() + "/"));
     }
 
     private static List<Submission> withoutWork(Lab lab) {

@@ -1,5 +1,8 @@
 package quorumbook.answers;
 
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.DynamicTest;
+import java.util.function.Predicate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -16,7 +19,7 @@ import quorumbook.repl.engine.shell.ProgramCompiler;
 import quorumbook.repl.proof.Answer;
 import quorumbook.repl.runtime.LearnerArchive;
 
-/** Our answers compile as one class. These are the model answers; {@code -Dprograms=all} takes every right and wrong one. */
+/** Our answers compile as one class. */
 @Tag("slow")
 final class ProgramAnswersTest {
     private static final ProgramCompiler.Factory COMPILERS =
@@ -27,24 +30,32 @@ final class ProgramAnswersTest {
         COMPILERS.close();
     }
 
-    static Stream<Named<Answer>> programs() {
-        boolean takesAll = "all".equals(System.getProperty("programs"));
-        return Catalogue.labs().stream()
-                .filter(lab -> lab.programs() > 0)
-                .flatMap(lab -> Answers.of(lab).stream())
-                .filter(answer -> takesAll || answer.name().equals("answer"))
-                .map(answer -> Named.of(answer.id(), answer));
+    @TestFactory
+    Stream<DynamicTest> modelAnswersCompileWithoutFallingBackToSnippets() {
+        return tests(Answers::isModel);
     }
 
-    @ParameterizedTest
-    @MethodSource("programs")
-    void itCompilesWithoutFallingBackToSnippets(Answer answer) {
+    @TestFactory
+    @Tag("full")
+    Stream<DynamicTest> otherAnswersCompileWithoutFallingBackToSnippets() {
+        return tests(answer -> !Answers.isModel(answer));
+    }
+
+    private static Stream<DynamicTest> tests(Predicate<Answer> filter) {
+        return Answers.selectedLabs().stream()
+                .filter(lab -> lab.programs() > 0)
+                .flatMap(lab -> Answers.of(lab).stream())
+                .filter(filter)
+                .map(answer -> DynamicTest.dynamicTest(answer.id(), () -> assertCompiles(answer)));
+    }
+
+    private static void assertCompiles(Answer answer) {
         ProgramCompiler compiler = COMPILERS.of(
                 Connections.ofShape(answer.lab().cluster()),
                 RequiredMethods.of(answer.lab()),
                 RequiredMethods.ofAllChecks(answer.lab()));
 
-        assertThat(compiler.errors("", answer.text(), List.of())).isEmpty();
-        assertThat(compiler.snippetWarnings("", answer.text(), List.of())).isEmpty();
+        assertThat(compiler.errors("", answer.text(), List.of())).as(answer.id()).isEmpty();
+        assertThat(compiler.snippetWarnings("", answer.text(), List.of())).as(answer.id()).isEmpty();
     }
 }

@@ -36,7 +36,7 @@ class SandboxIT {
         if (missing.isPresent()) {
             return Stream.of(Runtimes.cannotRun(Runtimes.CONTAINERS, missing.get()));
         }
-        return Answers.labs(System.getProperty("sandbox", System.getProperty("lab", ""))).stream()
+        return Answers.selectedLabs().stream()
                 .flatMap(lab -> Stream.concat(proof(lab), doubt(lab)));
     }
 
@@ -44,12 +44,10 @@ class SandboxIT {
         return answers(lab).stream().map(each -> dynamicTest(lab.id() + " " + each.name(), () -> prove(lab, each)));
     }
 
-    static List<Answer> answers(Lab lab) {
-        // CI's sample, which sets this property, has no time for the extended check.
-        boolean isSample = System.getProperty("sandbox") != null;
+    private static List<Answer> answers(Lab lab) {
         List<Answer> all = Answers.selected(lab).stream()
                 .filter(each -> !each.failsOnlyExtended())
-                .map(each -> isSample ? Answers.withoutExtended(each) : each)
+                
                 .toList();
         List<Answer> right = all.stream().filter(Answer::isRight).toList();
         Map<String, Answer> wrong = new LinkedHashMap<>();
@@ -95,7 +93,7 @@ class SandboxIT {
         String told = "seed " + examined.report().seed() + " " + examined.limits() + "\n" + examined.transcript() + "\n"
                 + examined.report().judged();
         assertThat(examined.limits()).as(told).isEmpty();
-        assumeFalse(lab.comparesTimings() && examined.report().outcome() == Outcome.UNKNOWN, told);
+        assumeFalse(lab.comparesTimings() && examined.report().outcome() == Outcome.UNKNOWN, "the machine is too noisy: " + told);
         assertThat(examined.report().outcome()).as(told).isEqualTo(submission.isRight() ? Outcome.PASS : Outcome.FAIL);
     }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.TestFactory;
 import quorumbook.repl.proof.Answer;
 import quorumbook.repl.proof.Expectation;
 
-/** A few answers on real servers. The live sample of CI adds others in rotation. */
+/** A few answers on real servers. {@link ProofIT} has all of them. */
 class SmokeIT {
     private static final String TREE = "zookeeper/tree/answer";
 
@@ -30,15 +30,24 @@ class SmokeIT {
     @TestFactory
     @Tag("ci")
     Stream<DynamicTest> programsThatFail() throws IOException, InterruptedException {
-        List<Answer> answers = new ArrayList<>(attemptsThatTestTheEngine());
-        answers.addAll(Answers.withIds(List.of("zookeeper/compare-and-set/tries-again-after-every-loss")));
-        return LiveRuns.tests(Runtimes.PROCESSES, answers);
+        return LiveRuns.tests(Runtimes.PROCESSES, attemptsThatTestTheEngine());
     }
 
     @TestFactory
     @Tag("smoke")
     Stream<DynamicTest> withServersInContainers() throws IOException, InterruptedException {
         return LiveRuns.tests(Runtimes.CONTAINERS, Answers.withIds(List.of("zookeeper/first-start/answer")));
+    }
+
+    /** They kill, pause, isolate and wipe servers, and use all three images. */
+    @TestFactory
+    @Tag("ci")
+    Stream<DynamicTest> faultsInContainers() throws IOException, InterruptedException {
+        return LiveRuns.tests(Runtimes.CONTAINERS, Answers.withIds(List.of(
+                "zookeeper/zab/answer-by-isolation",
+                "zookeeper/missing-server/answer-by-wipe-and-restart",
+                "kafka/unclean-election/answer",
+                "kafka/controller-election/answer")));
     }
 
     /** These never reach the cluster, so they have the same result in every exercise. */

@@ -193,7 +193,7 @@ class ConversationTest {
 
         assumeTrue(
                 Duration.ofNanos(System.nanoTime() - begun).toSeconds() < 2,
-                "the reply came before the request stopped waiting");
+                "the machine stalled until the request stopped waiting");
         assertThat(heldBefore).isTrue();
     }
 

@@ -1,5 +1,7 @@
 package quorumbook.repl.classroom;
 
+import quorumbook.labs.await.Eventually;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -49,11 +51,11 @@ final class CliProcess implements AutoCloseable {
     }
 
     URI page() throws IOException, InterruptedException {
-        return URI.create(printed("(http://\\S+)"));
+        return URI.create(printed("(http://\\S+) "));
     }
 
     private String printed(String pattern) throws IOException, InterruptedException {
-        Fixtures.eventuallyContains(this::output, "Ctrl-C ends the class");
+        Eventually.holds(Duration.ofMinutes(3), () -> !process.isAlive() || Pattern.compile(pattern).matcher(output()).find());
         Matcher found = Pattern.compile(pattern).matcher(output());
         assertThat(found.find()).as(output()).isTrue();
         return found.group(1);

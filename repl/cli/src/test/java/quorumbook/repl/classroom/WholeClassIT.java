@@ -1,5 +1,6 @@
 package quorumbook.repl.classroom;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static quorumbook.repl.classroom.Fixtures.eventuallyContains;
 
@@ -13,17 +14,20 @@ import quorumbook.repl.page.timeline.Browser;
 import quorumbook.repl.testing.Checkout;
 
 /** The whole path with nothing simulated: the teacher's process, two workbooks with their servers, a browser, and grade. */
+@Tag("ci")
 class WholeClassIT {
+    private static final Map<String, ?> WINDOW = Map.of("width", 1280, "height", 720, "deviceScaleFactor", 1, "mobile", false);
+
     @TempDir
     Path folder;
 
     @Test
-    void twoWorkbooksJoinOneFailsACheckAndTheOthersWorkPassesGrading() throws Exception {
+    void twoWorkbooksJoinOneFailsACheckAndTheOthersWorkIsGradedAndMarked() throws Exception {
         try (CliProcess teacher = new CliProcess(folder, "classroom", "--listen", "127.0.0.1", "--port", "0");
                 Browser browser = Browser.need("teacher's page", folder);
                 WorkbookWindow ana = WorkbookWindow.open(folder.resolve("ana"));
                 WorkbookWindow ben = WorkbookWindow.open(folder.resolve("ben"))) {
-            browser.open(teacher.page(), Map.of("width", 1280, "height", 720, "deviceScaleFactor", 1, "mobile", false));
+            browser.open(teacher.page(), WINDOW);
             ana.see("first-steps>")
                     .enter("/join " + teacher.invitation() + " Ana Example", "joined the class as Ana Example");
             ben.see("first-steps>")
@@ -56,6 +60,19 @@ class WholeClassIT {
         assertThat(Files.readAllLines(folder.resolve("grades/verdicts.csv")))
                 .anyMatch(line -> line.startsWith("Ana-Example,zookeeper/tree,pass,"))
                 .noneMatch(line -> line.startsWith("Ben"));
+
+        markInTheBrowser();
+        assertThat(folder.resolve("grades/csv/gradebook.csv")).content().containsPattern("Ana-Example,.*,7.50,10.00");
+    }
+
+    private void markInTheBrowser() throws Exception {
+        try (CliProcess grade = new CliProcess(folder, "grade", "classroom/submissions", "--trust", "--format", "csv", "--web");
+                Browser browser = Browser.need("marking screen", folder.resolve("marking"))) {
+            browser.open(grade.page().resolve("mark?exercise=zookeeper/tree&learner=Ana-Example"), WINDOW);
+            browser.ask("Input.insertText", Map.of("text", "7.5"));
+            browser.value("document.querySelector('#save').click()");
+            eventuallyContains(() -> Files.readString(folder.resolve("grades/overrides.csv")), "7.5");
+        }
     }
 
     private static WorkbookWindow attempt(WorkbookWindow learner, String answer, String verdict) throws Exception {

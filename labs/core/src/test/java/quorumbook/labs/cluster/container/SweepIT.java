@@ -1,5 +1,6 @@
 package quorumbook.labs.cluster.container;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +21,7 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Run;
 
+@Tag("ci")
 class SweepIT {
     @TempDir
     Path state;

@@ -1,5 +1,6 @@
 package quorumbook.labs.cluster.process;
 
+import org.junit.jupiter.api.Tag;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,6 +21,7 @@ import quorumbook.labs.cluster.Installation;
 import quorumbook.labs.cluster.Run;
 
 /** However a workbook ends, its servers end too, and another workbook's do not. */
+@Tag("ci")
 class LeavingNothingBehindIT {
     private static final Duration SOON = Duration.ofSeconds(15);
 

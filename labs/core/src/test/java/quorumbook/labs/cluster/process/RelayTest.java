@@ -199,7 +199,7 @@ class RelayTest {
             late.bind(new InetSocketAddress(Ports.HOST, port));
             assumeTrue(
                     Duration.ofNanos(System.nanoTime() - begun).toMillis() < A_MOMENT_MILLIS,
-                    "the target opened only a moment later");
+                    "the machine stalled before the target opened");
             late.setSoTimeout(SOON_MILLIS);
             assertThat(hear(late.accept(), 5)).isEqualTo("early");
         }

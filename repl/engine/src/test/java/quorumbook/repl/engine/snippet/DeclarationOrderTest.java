@@ -18,6 +18,7 @@ import quorumbook.repl.input.InputReader;
 
 /** Methods and types work in any order, as they do in a Java source file. */
 @Tag("slow")
+@Tag("newer-jdk")
 class DeclarationOrderTest {
     private final LearnerJava java = LearnerJava.open(LearnerSettings.of(List.of()), new Heard());
 

@@ -1,5 +1,6 @@
 package quorumbook.repl.engine.snippet;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -17,6 +18,7 @@ import quorumbook.repl.engine.result.Result;
 
 /** Snippets that misbehave: the next one runs, with everything that was defined. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
+@Tag("newer-jdk")
 final class LearnerJavaEndingsIT {
     private static final Duration LONG = Duration.ofSeconds(20);
 

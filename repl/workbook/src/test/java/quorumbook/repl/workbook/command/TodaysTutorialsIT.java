@@ -1,5 +1,6 @@
 package quorumbook.repl.workbook.command;
 
+import org.junit.jupiter.api.condition.EnabledForJreRange;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -14,6 +15,7 @@ import quorumbook.labs.await.Eventually;
 
 /** Newer Java and a shell's syntax, in a lesson without servers. */
 @Tag("ci")
+@Tag("newer-jdk")
 class TodaysTutorialsIT extends AtThePrompt {
     @Test
     void aCompactSourceFileRunsAsAClassWithTheFilesBesideIt() throws IOException {
@@ -50,8 +52,8 @@ class TodaysTutorialsIT extends AtThePrompt {
     }
 
     @Test
+    @EnabledForJreRange(minVersion = 21)
     void ctrlCEndsAVirtualThread() throws Exception {
-        assumeTrue(Runtime.version().feature() >= 21, "this JDK has no virtual threads");
         CompletableFuture<?> running = CompletableFuture.runAsync(() -> dialogue.submit("""
                 Thread.ofVirtual().start(() -> {
                     System.out.println("ticking");

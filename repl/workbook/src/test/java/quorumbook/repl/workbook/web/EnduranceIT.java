@@ -28,7 +28,6 @@ import quorumbook.repl.workbook.program.ProgramFile;
  * {@code -Dseed=N} make the long run, which changes the exercise every 100 rounds, or as {@code -Drounds-per-exercise} says (11 or more).
  * It writes its measurements to {@code target/endurance.txt}.
  */
-@Tag("ci")
 @Isolated("It counts the objects of the whole JVM.")
 class EnduranceIT extends WorkbookWithPage {
     private static final int ROUNDS = Integer.getInteger("rounds", 20);

@@ -67,9 +67,18 @@ public interface PageActions {
 
     /** Clicks with the mouse, so the element must be visible and on top. */
     default void clickOn(String selector) {
-        var box = browser()
-                .value(element(selector) + ".scrollIntoView({block: 'nearest'});" + element(selector)
-                        + ".getBoundingClientRect().toJSON()");
+        // The page fits its panels in the frames after an update, so a position that is read at once may be outdated by the click.
+        var box = browser().value("""
+                (async () => {
+                  for (let before, equalFrames = 0; ; await new Promise(requestAnimationFrame)) {
+                    const target = %s;
+                    target.scrollIntoView({block: 'nearest'});
+                    const box = JSON.stringify(target.getBoundingClientRect());
+                    equalFrames = box === before ? equalFrames + 1 : 0;
+                    if (equalFrames === 3) return JSON.parse(box);
+                    before = box;
+                  }
+                })()""".formatted(element(selector)));
         double x = box.get("x").asDouble() + box.get("width").asDouble() / 2;
         double y = box.get("y").asDouble() + box.get("height").asDouble() / 2;
         for (String type : List.of("mousePressed", "mouseReleased")) {

@@ -91,6 +91,8 @@ class ReplicasInBrowserIT extends PageInBrowser {
         awaitText("#transcript", "Stack trace");
         assertThat(text("#transcript")).containsOnlyOnce("was expecting comma").doesNotContain("at com.fasterxml");
         assertThat(screen.text()).contains("/logs tool").doesNotContain("at com.fasterxml");
+        // The end of the input scrolls the transcript once more.
+        await("!('busy' in heading.dataset)");
         clickOn(".folded summary");
         assertThat(text("#transcript")).contains("at com.fasterxml");
         type("/logs tool");
