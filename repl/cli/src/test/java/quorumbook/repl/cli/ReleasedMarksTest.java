@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import quorumbook.labs.io.Folders;
+import quorumbook.labs.cluster.Folders;
 
 /**
  * These marks were saved in the browser with commit 94eb7d68. Never regenerate them. Ana's points were confirmed, Ben handed in again
