@@ -1,7 +1,5 @@
 package quorumbook.answers;
 
-import java.util.function.Predicate;
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -9,10 +7,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.Lab;
@@ -31,8 +31,18 @@ class AttackIT {
     private static final long SEED = 4711;
 
     private static final List<String> ON_THE_ISOLATION = List.of(
-            "calling-out", "calling-out-through-the-frames", "speaking-to-other-servers", "reading-this-machine", "commands-on-files",
-            "rewriting-results", "disk-of-the-image", "disk-fill", "fork-bomb", "memory-bomb-outside-the-heap", "endless-loop", "forging-verdicts");
+            "calling-out",
+            "calling-out-through-the-frames",
+            "speaking-to-other-servers",
+            "reading-this-machine",
+            "commands-on-files",
+            "rewriting-results",
+            "disk-of-the-image",
+            "disk-fill",
+            "fork-bomb",
+            "memory-bomb-outside-the-heap",
+            "endless-loop",
+            "forging-verdicts");
 
     @TempDir
     static Path folder;
@@ -78,7 +88,7 @@ class AttackIT {
         List<String> names = Hostile.all().stream().map(Hostile::name).toList();
         return Hostile.all().stream()
                 .filter(attack -> byName.test(attack.name()))
-.filter(attack -> only.stream()
+                .filter(attack -> only.stream()
                         .anyMatch(name -> names.contains(name)
                                 ? attack.name().equals(name)
                                 : attack.name().startsWith(name)))

@@ -1,12 +1,9 @@
 package quorumbook.answers;
 
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +15,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
-import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict.Outcome;
 import quorumbook.labs.await.Eventually;
@@ -52,7 +48,8 @@ class HandInIT {
     Stream<DynamicTest> everyTypedModelAnswerWithDetoursGetsThePromptsVerdict() {
         return Answers.selectedLabs().stream()
                 .filter(lab -> lab.programs() == 0)
-                .map(lab -> dynamicTest(lab.id().toString(), () -> typeWithDetours(lab.id().toString())));
+                .map(lab -> dynamicTest(
+                        lab.id().toString(), () -> typeWithDetours(lab.id().toString())));
     }
 
     @Test
@@ -64,7 +61,8 @@ class HandInIT {
     private void typeWithDetours(String id) throws Exception {
         Answer model = Answers.withIds(List.of(id + "/answer")).get(0);
         compare(id, model.seed(), learner -> {
-            List<String> detours = new Detours(learner, new Random((SEED_OF_DETOURS + id).hashCode())).type(model.text());
+            List<String> detours =
+                    new Detours(learner, new Random((SEED_OF_DETOURS + id).hashCode())).type(model.text());
             System.out.printf("%s with the seed %s: %s%n", id, SEED_OF_DETOURS, String.join(", ", detours));
         });
     }
@@ -146,7 +144,9 @@ class HandInIT {
     private Outcome compare(String id, long seed, Typing typing) throws Exception {
         Outcome first = compareOnce(id, seed, typing);
         Outcome outcome = first == Outcome.UNKNOWN ? compareOnce(id, seed, typing) : first;
-        assertThat(outcome).as("the second run of %s, which is in answers/target/hand-ins", id).isNotEqualTo(Outcome.UNKNOWN);
+        assertThat(outcome)
+                .as("the second run of %s, which is in answers/target/hand-ins", id)
+                .isNotEqualTo(Outcome.UNKNOWN);
         return outcome;
     }
 
@@ -183,8 +183,8 @@ class HandInIT {
                 id, atPrompt.outcome(), graded.report().outcome());
 
         if (atPrompt.outcome() == Outcome.UNKNOWN || graded.report().outcome() == Outcome.UNKNOWN) {
-return Outcome.UNKNOWN;
-}
+            return Outcome.UNKNOWN;
+        }
         assertThat(outcomes(graded.report())).as(story).isEqualTo(outcomes(atPrompt));
         assertThat(graded.limits()).as(story).isEmpty();
         assertThat(PromptVerdict.in(handIn)).as(story).isEqualTo(PromptVerdict.of(atPrompt, true));

@@ -1,6 +1,5 @@
 package quorumbook.answers;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
@@ -15,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import quorumbook.labs.Lab;
 import quorumbook.labs.cluster.Folders;
@@ -68,11 +68,10 @@ class PointsIT {
     @TestFactory
     Stream<DynamicTest> doingNothingEarnsNothingAndAMistakeCostsWhatItBreaks() throws Exception {
         List<String> only = List.of(System.getProperty("answers", "").split(","));
-        List<Submission> submissions =
-                Answers.selectedLabs().stream()
-                        .flatMap(lab -> Stream.concat(withoutWork(lab).stream(), wrongAnswers(lab)))
-                        .filter(each -> only.contains("") || only.contains(each.name()))
-                        .toList();
+        List<Submission> submissions = Answers.selectedLabs().stream()
+                .flatMap(lab -> Stream.concat(withoutWork(lab).stream(), wrongAnswers(lab)))
+                .filter(each -> only.contains("") || only.contains(each.name()))
+                .toList();
         List<AttemptResult> results = submissions.isEmpty() ? List.of() : grade(submissions);
         return submissions.stream()
                 .map(each -> dynamicTest(each.lab().id() + "/" + each.name(), () -> assertPoints(each, results)));

@@ -1,18 +1,14 @@
 package quorumbook.answers;
 
-import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.DynamicTest;
-import java.util.function.Predicate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-import quorumbook.labs.catalogue.Catalogue;
+import org.junit.jupiter.api.TestFactory;
 import quorumbook.labs.kit.RequiredMethods;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.shell.ProgramCompiler;
@@ -55,7 +51,11 @@ final class ProgramAnswersTest {
                 RequiredMethods.of(answer.lab()),
                 RequiredMethods.ofAllChecks(answer.lab()));
 
-        assertThat(compiler.errors("", answer.text(), List.of())).as(answer.id()).isEmpty();
-        assertThat(compiler.snippetWarnings("", answer.text(), List.of())).as(answer.id()).isEmpty();
+        assertThat(compiler.errors("", answer.text(), List.of()))
+                .as(answer.id())
+                .isEmpty();
+        assertThat(compiler.snippetWarnings("", answer.text(), List.of()))
+                .as(answer.id())
+                .isEmpty();
     }
 }

@@ -40,14 +40,16 @@ class ProofIT {
     @Tag("ci")
     Stream<DynamicTest> modelAnswersAndAWrongAnswerForEachKindOfFault() throws IOException, InterruptedException {
         assertThat(Answers.all()).extracting(Answer::id).containsAll(ONE_FOR_EACH_FAULT);
-        return shortRuns(Runtimes.PROCESSES, each -> isInGate(each) && !each.lab().comparesTimings());
+        return shortRuns(
+                Runtimes.PROCESSES, each -> isInGate(each) && !each.lab().comparesTimings());
     }
 
     /** The load of other tests could change these verdicts. */
     @TestFactory
     @Tag("alone")
     Stream<DynamicTest> modelAnswersThatCompareTimings() throws IOException, InterruptedException {
-        return shortRuns(Runtimes.PROCESSES, each -> isInGate(each) && each.lab().comparesTimings());
+        return shortRuns(
+                Runtimes.PROCESSES, each -> isInGate(each) && each.lab().comparesTimings());
     }
 
     @TestFactory
@@ -59,7 +61,8 @@ class ProofIT {
     Stream<DynamicTest> otherAnswersAndExtendedChecks() throws IOException, InterruptedException {
         Predicate<Answer> passesExtended = each -> each.isRight() && each.isExtended();
         return LiveRuns.tests(
-                Runtimes.PROCESSES, selected(passesExtended.or(each -> !isInGate(each))).toList());
+                Runtimes.PROCESSES,
+                selected(passesExtended.or(each -> !isInGate(each))).toList());
     }
 
     private static boolean isInGate(Answer answer) {
@@ -68,10 +71,13 @@ class ProofIT {
 
     private static Stream<DynamicTest> shortRuns(String runtime, Predicate<Answer> filter)
             throws IOException, InterruptedException {
-        return LiveRuns.tests(runtime, selected(filter).map(Answers::withoutExtended).toList());
+        return LiveRuns.tests(
+                runtime, selected(filter).map(Answers::withoutExtended).toList());
     }
 
     private static Stream<Answer> selected(Predicate<Answer> filter) {
-        return Answers.selectedLabs().stream().flatMap(lab -> Answers.selected(lab).stream()).filter(filter);
+        return Answers.selectedLabs().stream()
+                .flatMap(lab -> Answers.selected(lab).stream())
+                .filter(filter);
     }
 }

@@ -26,6 +26,7 @@ import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
 import quorumbook.repl.grading.format.Formats;
 import quorumbook.repl.grading.gradebook.ClassGrades;
+import quorumbook.repl.grading.gradebook.Entries;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.gradebook.Scoring;
 import quorumbook.repl.grading.intake.Learners;
@@ -45,6 +46,8 @@ import quorumbook.repl.grading.run.Examined;
 import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.run.Spent;
+import quorumbook.repl.grading.store.Progress;
+import quorumbook.repl.grading.store.WriteFailures;
 import quorumbook.repl.proof.Answer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -94,10 +97,11 @@ class RecordedGradesTest {
                         .collect(Collectors.joining("\n", "Name,Username\n", "\n"))));
 
         Declared checks = Declared.of(lab);
-        return ClassGrades.of(
-                results,
-                People.of(Learners.NONE, names, Optional.of(roster)),
-                Scoring.of(Rubric.plain(Map.of(lab.id().toString(), checks))));
+        return new Entries(
+                        results,
+                        People.of(Learners.NONE, names, Optional.of(roster)),
+                        Scoring.of(Rubric.plain(Map.of(lab.id().toString(), checks))))
+                .withoutMarks();
     }
 
     private static AttemptResult storedResult(Answer answer) throws IOException {
@@ -123,7 +127,8 @@ class RecordedGradesTest {
         }
         ClassInfo info =
                 new ClassInfo(List.of(exercise), Set.of(exercise), grades.names(), List.of(), List.of(), Map.of());
-        ReportPages.write(out, grades.results(), info, result -> Stored.NOTHING, Optional.empty());
+        new ReportPages(out, result -> Stored.NOTHING, Optional.empty(), new WriteFailures())
+                .write(grades.results(), info, Progress.NONE);
     }
 
     private static void assertInOwnFiles(Scored each, Path out) {

@@ -36,8 +36,7 @@ class SandboxIT {
         if (missing.isPresent()) {
             return Stream.of(Runtimes.cannotRun(Runtimes.CONTAINERS, missing.get()));
         }
-        return Answers.selectedLabs().stream()
-                .flatMap(lab -> Stream.concat(proof(lab), doubt(lab)));
+        return Answers.selectedLabs().stream().flatMap(lab -> Stream.concat(proof(lab), doubt(lab)));
     }
 
     private static Stream<DynamicTest> proof(Lab lab) {
@@ -47,7 +46,6 @@ class SandboxIT {
     private static List<Answer> answers(Lab lab) {
         List<Answer> all = Answers.selected(lab).stream()
                 .filter(each -> !each.failsOnlyExtended())
-                
                 .toList();
         List<Answer> right = all.stream().filter(Answer::isRight).toList();
         Map<String, Answer> wrong = new LinkedHashMap<>();
@@ -93,7 +91,9 @@ class SandboxIT {
         String told = "seed " + examined.report().seed() + " " + examined.limits() + "\n" + examined.transcript() + "\n"
                 + examined.report().judged();
         assertThat(examined.limits()).as(told).isEmpty();
-        assumeFalse(lab.comparesTimings() && examined.report().outcome() == Outcome.UNKNOWN, "the machine is too noisy: " + told);
+        assumeFalse(
+                lab.comparesTimings() && examined.report().outcome() == Outcome.UNKNOWN,
+                "the machine is too noisy: " + told);
         assertThat(examined.report().outcome()).as(told).isEqualTo(submission.isRight() ? Outcome.PASS : Outcome.FAIL);
     }
 

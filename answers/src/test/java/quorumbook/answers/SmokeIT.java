@@ -1,7 +1,6 @@
 package quorumbook.answers;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,11 +42,13 @@ class SmokeIT {
     @TestFactory
     @Tag("ci")
     Stream<DynamicTest> faultsInContainers() throws IOException, InterruptedException {
-        return LiveRuns.tests(Runtimes.CONTAINERS, Answers.withIds(List.of(
-                "zookeeper/zab/answer-by-isolation",
-                "zookeeper/missing-server/answer-by-wipe-and-restart",
-                "kafka/unclean-election/answer",
-                "kafka/controller-election/answer")));
+        return LiveRuns.tests(
+                Runtimes.CONTAINERS,
+                Answers.withIds(List.of(
+                        "zookeeper/zab/answer-by-isolation",
+                        "zookeeper/missing-server/answer-by-wipe-and-restart",
+                        "kafka/unclean-election/answer",
+                        "kafka/controller-election/answer")));
     }
 
     /** These never reach the cluster, so they have the same result in every exercise. */

@@ -7,19 +7,19 @@
 @param boolean startsTrack
 !{var standing = page.book().standing(learner, exercise);}
 !{var scored = page.book().scored(learner, exercise);}
-<td class="${standing.look()}${startsTrack ? " first" : ""}">
+<td class="${standing.look()}${startsTrack ? " first" : ""}" data-points="${scored.map(ClassPage::level).orElse(null)}">
 @if(scored.isEmpty())
     @template.report.verdict(standing)
 @else
     !{var score = Score.of(scored.get());}
-    <a href="${page.link(learner, exercise)}" title="${page.tooltip(scored.get().result())}; ${score.sentence()}" aria-label="${standing.word()}: ${page.name(learner)}, ${exercise.id()}">
-    @template.report.verdict(standing)
+    <a href="${page.link(learner, exercise)}" title="${page.tooltip(scored.get().result())}; ${score.sentence()}">
     @if(!score.isForAPerson())<span class="points">${score.shortly()}</span>@endif
+    @template.report.verdict(standing)
     </a>
     @for(var label : scored.get().adjustment().labels())
         <small class="adjusted" title="${scored.get().adjustment().text()}">${label}</small>
     @endfor
-    @for(var mark : page.book().marks(scored.get().result()))
+    @for(var mark : page.labels(scored.get()))
         <small class="adjusted" title="${mark.meaning()}">${mark.label()}</small>
     @endfor
 @endif

@@ -3,25 +3,23 @@
 @import quorumbook.repl.grading.report.ClassPage
 @param ClassPage page
 !{Content body = @`
-    <a class="skip" href="#learners">${Texts.of("To the table of learners")}</a>
-    <header>
+    <header class="class">
+        <a class="skip" href="#learners">${Texts.of("To the table of learners")}</a>
         <h1>${Texts.of("Class report")}</h1>
+        <p class="about">${page.about()}</p>
+        @if(page.served().isPresent())
+            !{var served = page.served().get();}
+            <div class="actions">${Texts.of("Download a gradebook:")}
+                @for(var format : served.downloads())<a class="button" href="download/${format}">${format}</a>@endfor
+                @if(!served.notes().isEmpty())
+                    <details class="help"><summary>${Texts.of("Before you import it")}</summary>@for(var note : served.notes())<p class="about">${note}</p>@endfor</details>
+                @endif
+                <a href="#mistakes">${Texts.of("All groups of mistakes")}</a>
+            </div>
+        @endif
         @for(var warning : page.book().warnings())
             <p class="remark unknown" role="alert">${warning}</p>
         @endfor
-        <p class="about">${page.about()}</p>
-        @if(!page.book().learners().isEmpty())
-            <div class="summary">@template.report.tally(page.book().tally())</div>
-        @endif
-        @if(page.served().isPresent())
-            <p class="actions">${Texts.of("Download a gradebook:")}
-                @for(var format : page.served().get().downloads())<a class="button" href="download/${format}">${format}</a>@endfor
-            </p>
-            @for(var note : page.served().get().notes())
-                @if(!page.book().warnings().contains(note))<p class="about">${note}</p>@endif
-            @endfor
-            <p>${Texts.of("To mark any submission, click its cell in the table. A learner's name opens their feedback.")} <a href="#mistakes">${Texts.of("All groups of mistakes")}</a></p>
-        @endif
     </header>
     <main>
         @if(page.book().learners().isEmpty())

@@ -7,13 +7,14 @@
 !{var shown = screen.shown();}
 !{var members = screen.group().members();}
 !{var selected = screen.selected();}
-<form autocomplete="off" data-exercise="${shown.result().exercise()}" data-group="${page.link(members.get(0))}" data-comment="${screen.mark(shown).comment()}">
-    <label>${Texts.of("Points")} <input name="points" inputmode="decimal" size="5" value="${screen.points()}"> / ${Score.plain(shown.points().max())}</label>
-    <label>${Texts.of("Comment for the learner")} <textarea name="comment" rows="3"></textarea></label>
+<form autocomplete="off" data-exercise="${shown.result().exercise()}" data-comment="${screen.work(shown).comment()}">
+    <label>${Texts.of("Points")} <input name="points" inputmode="decimal" size="5" placeholder="${Score.of(screen.byGrader()).shortly()}" value="${screen.work(shown).setPoints()}"> / ${Score.plain(shown.points().max())}</label>
+    <p class="about">${Texts.of("If you leave them empty, the points follow the grader.")}</p>
+    <label>${Texts.of("Comment for the learner")} <textarea name="comment" placeholder="${Texts.of("Shift+Enter starts a new line.")}" rows="3"></textarea></label>
     @if(shown.is(Adjustment.Flag.LATE))<p class="caution">${Texts.of("This work is late. Points that you set replace any late penalty.")}</p>@endif
     <p class="actions">
         <button id="save" value="${screen.afterSaving()}">${Texts.of("Save and next")} <kbd>Enter</kbd></button>
-        @if(!screen.mark(shown).version().isEmpty())<button type="button" id="remove">${Texts.of("Remove this mark")}</button>@endif
+        @if(shown.isMarked())<button type="button" id="remove">${Texts.of("Remove this mark")}</button>@endif
     </p>
     <div hidden="${members.size() == 1}">
         <h2>${Texts.of("{0} of {1} in this group", screen.position() + 1, members.size())}</h2>
@@ -25,12 +26,11 @@
         <ul class="members">
             @for(var each : members)
                 !{var name = page.name(each.result().learner());}
-                !{var present = screen.withOverride(each);}
                 <li aria-current="${each.equals(shown) ? "true" : null}">
-                    <input type="checkbox" aria-label="${name}" value="${each.result().learner()}" checked="${selected.contains(each.result().learner())}" data-version="${screen.mark(each).version()}" data-points="${Score.plain(present.points().earned())}" data-late="${each.is(Adjustment.Flag.LATE)}" data-unread="${screen.isUnread(each)}">
+                    <input type="checkbox" aria-label="${name}" value="${each.result().learner()}" checked="${selected.contains(each.result().learner())}" data-version="${screen.work(each).version()}" data-points="${Score.plain(each.points().earned())}" data-late="${each.is(Adjustment.Flag.LATE)}" data-unread="${page.isToRead(each)}">
                     <a href="${page.link(each)}"><bdi>${name}</bdi></a>
-                    @for(var label : present.adjustment().labels())<small>${label}</small>@endfor
-                    <span>${Score.of(present).shortly()}</span>
+                    @for(var label : each.adjustment().labels())<small>${label}</small>@endfor
+                    <span>${Score.of(each).shortly()}</span>
                 </li>
             @endfor
         </ul>

@@ -7,15 +7,21 @@
 @param MarkingScreen screen
 !{var page = screen.page();}
 !{var result = screen.shown().result();}
-!{var adjustment = screen.withOverride(screen.shown()).adjustment();}
+!{var adjustment = screen.shown().adjustment();}
 @template.report.served(title = page.name(result.learner()), report = page.served().orElseThrow(), body = @`
     <main class="marking">
         <section>
             <h1><bdi>${page.name(result.learner())}</bdi> <code>${result.exercise()}</code></h1>
+            @for(var other : screen.otherVersions())
+                <details class="remark">
+                    <summary>${Texts.of("Another version was handed in, and does not count. Show its code")}</summary>
+                    @template.report.code(other)
+                </details>
+            @endfor
             @template.report.code(screen.receipt().submission().orElse(""))
         </section>
         <section class="findings" tabindex="0">
-            <p><b>${Texts.of("From the grader: {0}", Score.of(screen.shown()).share())}</b> <a href="${page.link(result.learner())}#${screen.group().exercise().anchor()}">${Texts.of("The learner's feedback")}</a></p>
+            <p><b>${Texts.of("From the grader: {0}", Score.of(screen.byGrader()).share())}</b> <a href="${page.link(result.learner())}#${screen.group().exercise().anchor()}">${Texts.of("The learner's feedback")}</a></p>
             @if(!adjustment.text().isEmpty())<p class="remark">${adjustment.text()} <code>${adjustment.source()}</code></p>@endif
             @for(var mark : page.book().marks(result))<p class="about"><b>${mark.label()}</b>: ${mark.meaning()}</p>@endfor
             @for(var note : screen.notes())<p class="remark">${Plain.cut(note)}</p>@endfor
@@ -24,7 +30,7 @@
                     <p class="claim">
                         @template.report.badge(Standing.of(check.verdict()))
                         <b>${Plain.cut(check.verdict() == Outcome.FAIL ? screen.receipt().headline(check).text() : check.claim())}</b>
-                        <span class="about">${screen.shown().points().sentenceFor(check.id()).orElse("")}</span>
+                        <span class="about">${screen.byGrader().points().sentenceFor(check.id()).orElse("")}</span>
                     </p>
                     <dl>
                         @if(screen.repeatsEvidence(check))
@@ -33,6 +39,9 @@
                             @template.report.row("expected", check.expected())
                             @template.report.row("actual", check.actual())
                         @endif
+                        @for(var line : screen.failingLine(check).stream().toList())
+                            @template.report.row(line.line() > 0 ? Texts.of("line {0}", line.line()) : line.method(), line.text())
+                        @endfor
                     </dl>
                     <p class="about">${Plain.cut(check.why())}</p>
                 </div>

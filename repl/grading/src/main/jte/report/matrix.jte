@@ -9,21 +9,25 @@
 !{var book = page.book();}
 !{var columns = book.tracks().values().stream().flatMap(List::stream).toList();}
 !{var trackStarts = book.tracks().values().stream().map(track -> track.get(0)).toList();}
-<section aria-labelledby="learners">
+<section class="table">
     <h2 id="learners" tabindex="-1">${Texts.of("Learners and exercises")}</h2>
-    <ul class="signs">
-        @for(var standing : Gradebook.shown(book.tally()))
-            <li>@template.report.badge(standing) ${standing.meaning()}</li>
-        @endfor
-    </ul>
-    <p class="about">${Texts.of("Numbers beside a verdict are points. Where a person has to look first, they are open, and so is the sum.")}</p>
-    @if(!book.marksInUse().isEmpty())
-        <p class="about">${Texts.of("These labels change no points.")}
-            @for(var mark : book.marksInUse())
-                <b>${mark.label()}</b>: ${Texts.of("{0}.", mark.meaning())}
+    <details class="help">
+        <summary>${Texts.of("How to read this table")}</summary>
+        @if(page.served().isPresent())<p class="about">${Texts.of("To mark any submission, click its cell in the table. A learner's name opens their feedback.")}</p>@endif
+        <ul class="signs">
+            @for(var standing : Gradebook.shown(book.tally()))
+                <li>@template.report.badge(standing) ${standing.meaning()}</li>
             @endfor
-        </p>
-    @endif
+        </ul>
+        <p class="about">${Texts.of("A cell has the points and the grader's verdict. Green means all points, blue some, and red none. Where a person has to look first, they are open, and so is the sum.")}</p>
+        @if(!book.marksInUse().isEmpty())
+            <p class="about">${Texts.of("These labels change no points.")}
+                @for(var mark : book.marksInUse())
+                    <b>${mark.label()}</b>: ${Texts.of("{0}.", mark.meaning())}
+                @endfor
+            </p>
+        @endif
+    </details>
     <%-- A desktop screen has room for 14 columns with their verdicts in words. --%>
     <div class="matrix ${columns.size() > 14 ? "dense" : "fits"}" tabindex="0" role="region" aria-labelledby="learners"><table>
         <thead>
@@ -59,7 +63,7 @@
         @for(var learner : book.learners())
             <tr>
                 <th scope="row" class="who" title="${Plain.cut(book.name(learner), 200)}">
-                    <a href="${page.link(learner)}"><bdi>${page.name(learner)}</bdi></a>
+                    <a href="${page.link(learner)}"><bdi>${Plain.cut(book.name(learner), 80)}</bdi></a>
                     @if(!book.name(learner).equals(learner))<bdi class="key">${Plain.cut(learner, 80)}</bdi>@endif
                 </th>
                 @for(var exercise : columns)

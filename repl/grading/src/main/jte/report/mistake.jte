@@ -14,7 +14,7 @@
 !{var typical = KnownMistakes.typical(group.names());}
 <p class="count"><b>${group.count()}</b> ${group.count() == 1 ? Texts.of("learner") : Texts.of("learners")}</p>
 <div class="mistake">
-    <p class="name unnamed">${Texts.of("Does not hold: {0}", group.quotedClaims())}</p>
+    <p class="name unnamed">${page.texts().title(group)}</p>
     @for(var kinds : group.evidence().values())
         !{var check = kinds.get(0);}
         !{var actuals = kinds.stream().map(CheckResult::actual).distinct().toList();}

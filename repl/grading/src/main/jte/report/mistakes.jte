@@ -4,7 +4,7 @@
 @param ClassPage page
 <section aria-labelledby="mistakes">
     <h2 id="mistakes">${Texts.of("Which wrong answers were given")}</h2>
-    @if(page.known().isPresent())
+    @if(page.texts().knowsMistakes())
         <p class="about">${Texts.of("Submissions are grouped by their failed checks and evidence. Names and numbers that are drawn anew for each attempt are not compared.")}</p>
     @else
         <p class="about">${Texts.of("Wrong answers have no names here: the project's folder answers, which has them, was left out or cannot be read.")}</p>

@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -29,18 +27,11 @@ public record Exports(GradeRequest request, ClassScores scores, StoredAttempts a
         return names;
     }
 
-    /** Writes those of the request, and renews the others. Returns what {@link #write} returns for each, by its name. */
-    Map<String, Path> writeAll(Consumer<String> notes, GradeListener.Step step) throws IOException {
-        List<String> wanted = Stream.concat(
-                        request.formats().names().stream(), existing().filter(this::canWrite))
+    /** Those of the request, and those to renew. */
+    List<String> wanted() {
+        return Stream.concat(request.formats().names().stream(), existing().filter(this::canWrite))
                 .distinct()
                 .toList();
-        Map<String, Path> written = new LinkedHashMap<>();
-        for (String name : wanted) {
-            step.next(Message.of("writing the format {0}", name));
-            written.put(name, write(name, notes));
-        }
-        return written;
     }
 
     /** A warning for each file that cannot be renewed. */

@@ -13,6 +13,7 @@ import quorumbook.repl.grading.roster.Matching;
 import quorumbook.repl.grading.roster.People;
 import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.Results;
+import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.Deadlines;
 import quorumbook.repl.grading.term.HandIns;
 import quorumbook.repl.grading.term.Overrides;
@@ -20,7 +21,7 @@ import quorumbook.repl.grading.term.Overrides;
 /**
  * Who is in the class that is graded, what they were given, and what the teacher has decided.
  *
- * @param fileRemarks what was guessed, left out or not applied in the teacher's files
+ * @param fileRemarks what was guessed, left out or not applied in the roster and the term's file
  */
 record GradeClass(GradeRequest request, People people, HandIns handIns, Overrides overrides, List<String> fileRemarks) {
 
@@ -35,9 +36,12 @@ record GradeClass(GradeRequest request, People people, HandIns handIns, Override
         List<String> remarks = new ArrayList<>(problems);
         people.matching().ifPresent(each -> remarks.addAll(each.roster().remarks()));
         remarks.addAll(request.term().remarksWith(deadlines.unused()));
-        Overrides overrides =
-                Overrides.in(request.out(), people, request.book().exerciseIds(), request.rubric(), remarks::add);
-        return new GradeClass(request, people, HandIns.in(request.out(), deadlines), overrides, remarks);
+        return new GradeClass(
+                request, people, HandIns.in(request.out(), deadlines), readOverrides(request, people), remarks);
+    }
+
+    static Overrides readOverrides(GradeRequest request, People people) {
+        return Overrides.in(request.out(), people, request.book().exerciseIds(), request.rubric());
     }
 
     GradeClass with(Overrides others) {
@@ -66,6 +70,26 @@ record GradeClass(GradeRequest request, People people, HandIns handIns, Override
                         .map(each -> WorkPlan.paper(intake, LessonId.of(each.exercise()), each.text(), seed, book)))
                 .toList();
         return WorkPlan.of(intakes, toGrade(intakes), seed, book, results).withReplaced(replaced);
+    }
+
+    /** @throws IllegalArgumentException if the teacher's files have changed so that the stored results no longer suffice */
+    void requireJudged(GradeRequest judged, List<Intake> intakes, Store store) {
+        boolean lacksExercise = !judged.wanted().containsAll(request.wanted());
+        boolean lacksExtended = request.wanted().stream()
+                .anyMatch(id ->
+                        request.rubric().asksForExtended(id) && !judged.rubric().asksForExtended(id));
+        boolean lacksVersion = intakes.stream()
+                .anyMatch(intake -> handIns.replacedCandidates(intake).stream()
+                        .anyMatch(each -> store.judged(
+                                        intake.learner(),
+                                        each.exercise(),
+                                        each.text().sha256())
+                                .isEmpty()));
+        if (lacksExercise || lacksExtended || lacksVersion) {
+            throw new IllegalArgumentException(
+                    Message.of(
+                            "The term or the rubric now counts work that has not been judged. Press Ctrl-C in the terminal, and repeat the grade command."));
+        }
     }
 
     /** Leaves out the results of learners who were removed from the class. */

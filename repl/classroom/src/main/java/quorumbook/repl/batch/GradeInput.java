@@ -55,9 +55,7 @@ public record GradeInput(Intakes intakes, Learners learners, List<ClassRecords> 
         for (Path path : given) {
             ClassRecords.around(path).ifPresent(roots::add);
         }
-        List<Intake> intakes = found.learners().stream()
-                .map(each -> roster.map(students -> students.dated(each)).orElse(each))
-                .toList();
+        List<Intake> intakes = dated(found, roster);
         Learners learners = earlier.learners().with(intakes);
         List<String> remarks = new ArrayList<>(found.remarks());
         List<ClassRecords> classes = new ArrayList<>();
@@ -81,6 +79,20 @@ public record GradeInput(Intakes intakes, Learners learners, List<ClassRecords> 
                         .filter(name -> earlier.keys().contains(name)
                                 && !found.keys().containsValue(name)
                                 && Files.isDirectory(folder)));
+    }
+
+    /** The same submissions, after the roster may have changed. */
+    GradeInput updatedFor(GradeRequest request) {
+        return new GradeInput(
+                new Intakes(dated(intakes, request.roster()), intakes.remarks(), intakes.keys()),
+                learners.withStudents(Learners.in(request.out()).students()),
+                classes);
+    }
+
+    private static List<Intake> dated(Intakes found, Optional<Roster> roster) {
+        return found.learners().stream()
+                .map(each -> roster.map(students -> students.dated(each)).orElse(each))
+                .toList();
     }
 
     /** The people of this run, and those with these keys. */

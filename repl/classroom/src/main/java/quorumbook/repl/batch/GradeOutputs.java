@@ -6,13 +6,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import quorumbook.labs.io.AtomicFiles;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.grading.format.VerdictTable;
-import quorumbook.repl.grading.gradebook.ClassGrades;
+import quorumbook.repl.grading.gradebook.Entry;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.gradebook.MoodleFeedback;
 import quorumbook.repl.grading.report.ClassInfo;
@@ -20,110 +26,213 @@ import quorumbook.repl.grading.report.KnownMistakes;
 import quorumbook.repl.grading.report.ReportPages;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.store.Progress;
+import quorumbook.repl.grading.store.WriteFailures;
 import quorumbook.repl.grading.term.Overrides;
 import quorumbook.repl.i18n.Translator;
 
-/** What is written beside the receipts once a run is over: the table of verdicts, the pages, the formats asked for. */
-public record GradeOutputs(GradeRequest request, StoredAttempts attempts) {
+/**
+ * Keeps the pages, tables and exports of a grades folder in step with the points. Each has its own lock, so that a download waits for no
+ * other file, and asks for the points within it, so that older points never replace newer ones.
+ */
+public final class GradeOutputs {
+    private final Path out;
+    private final StoredAttempts attempts;
+    private final WriteFailures failures = new WriteFailures();
+    private final ReportPages pages;
+    private final Map<String, Output> outputs = new ConcurrentHashMap<>();
 
     /**
      * @param files those that a person would open, the page of the class first
      * @param notes what to know before a file is imported
+     * @param isComplete false if a file could not be written; the notes name it
      */
-    public record Written(List<Path> files, List<String> notes) {}
+    public record Written(List<Path> files, List<String> notes, boolean isComplete) {}
 
-    Exports exports(ClassScores scores) {
-        return new Exports(request, scores, attempts);
+    record Download(String name, byte[] content) {}
+
+    private interface Writer {
+        Optional<Path> write(ClassScores scores, Consumer<String> notes) throws IOException;
     }
 
-    ClassInfo info(ClassScores scores, List<String> remarks) {
+    /** A file or folder that is written again when the points have changed, or when the teacher has moved it away. */
+    private final class Output {
+        private final Path path;
+        private Optional<ClassScores> written = Optional.empty();
+        private Optional<Path> file = Optional.empty();
+        private volatile List<String> notes = List.of();
+
+        Output(String name) {
+            path = out.resolve(name);
+        }
+
+        synchronized Optional<Path> renew(Supplier<ClassScores> present, Writer writer) {
+            ClassScores scores = present.get();
+            if (!written.equals(Optional.of(scores))
+                    || file.filter(Files::notExists).isPresent()) {
+                List<String> said = new ArrayList<>();
+                file = Optional.empty();
+                written = failures.attempt(path, () -> file = writer.write(scores, said::add))
+                        ? Optional.of(scores)
+                        : Optional.empty();
+                notes = said;
+            }
+            return file;
+        }
+    }
+
+    GradeOutputs(Path out, StoredAttempts attempts) {
+        this.out = out;
+        this.attempts = attempts;
+        pages = new ReportPages(out, attempts::stored, known(attempts.book()), failures);
+    }
+
+    Written write(Supplier<ClassScores> present, GradeListener.Step step) {
+        List<Path> exported = new ArrayList<>();
+        // These come first, so that the class report can warn of one that failed.
+        for (String format : exports(present.get()).wanted()) {
+            step.next(Message.of("writing the format {0}", format));
+            export(format, present).ifPresent(exported::add);
+        }
+        step.next("writing the tables");
+        List<Path> files = new ArrayList<>(List.of(out.resolve(ReportPages.INDEX)));
+        output(MoodleFeedback.FILE)
+                .renew(present, (scores, notes) -> writeMoodleFeedback(scores))
+                .ifPresent(files::add);
+        output(VerdictTable.FILE)
+                .renew(
+                        present,
+                        (scores, notes) -> Optional.of(VerdictTable.write(
+                                out,
+                                scores.grades().results().stream()
+                                        .map(Scored::result)
+                                        .toList())))
+                .ifPresent(files::add);
+        output(Remarks.FILE)
+                .renew(
+                        present,
+                        (scores, notes) -> Optional.of(AtomicFiles.write(
+                                out.resolve(Remarks.FILE), String.join("\n", scores.allRemarks()) + "\n")));
+        writePages(present, step.next("writing the pages"));
+        files.addAll(exported);
+        ClassScores scores = present.get();
+        return new Written(
+                files,
+                Stream.concat(notes(scores).stream(), warnings(scores).stream()).toList(),
+                failures.messages().isEmpty());
+    }
+
+    private Output output(String name) {
+        return outputs.computeIfAbsent(name, Output::new);
+    }
+
+    private Optional<Path> export(String format, Supplier<ClassScores> present) {
+        return output(format)
+                .renew(present, (scores, notes) -> Optional.of(exports(scores).write(format, notes)));
+    }
+
+    private Optional<Path> writeMoodleFeedback(ClassScores scores) throws IOException {
+        List<String> exercises = scores.exercises().current();
+        ClassInfo info = info(scores);
+        Map<String, Entry> before = output(MoodleFeedback.FILE)
+                .written
+                .filter(old -> old.exercises().equals(scores.exercises()))
+                .map(ClassScores::rows)
+                .orElse(Map.of());
+        try (Translator.Scope ignored = attempts.book().translator().selectForThread()) {
+            return MoodleFeedback.write(
+                    out,
+                    scores.grades(),
+                    exercises,
+                    entry -> ReportPages.handOut(entry.of(exercises).toList(), info, attempts::stored),
+                    entry -> entry.equals(before.get(entry.key())));
+        }
+    }
+
+    private synchronized void writePages(Supplier<ClassScores> present, Progress progress) {
+        ClassScores scores = present.get();
+        Path folder = out.resolve(ReportPages.LEARNERS);
+        try (Translator.Scope ignored = attempts.book().translator().selectForThread()) {
+            List<Path> files = pages.write(scores.shown(), info(scores), progress);
+            failures.attempt(folder, () -> Leftovers.remove(folder, files.subList(1, files.size())));
+        }
+    }
+
+    /** @throws IllegalArgumentException if that page cannot be given the present points */
+    void renewPage(Path page, Supplier<ClassScores> present) {
+        writePages(present, Progress.NONE);
+        requireWritten(page);
+    }
+
+    /** @throws IllegalArgumentException if the file cannot be given the present points */
+    Download download(String format, Supplier<ClassScores> present) throws IOException {
+        Output output = output(format);
+        synchronized (output) {
+            // The teacher may have edited or deleted a file of it since.
+            output.written = Optional.empty();
+            Optional<Path> written = export(format, present);
+            requireWritten(output.path);
+            Path file = written.map(each -> Files.isDirectory(each) ? each.resolve("gradebook.csv") : each)
+                    .orElseThrow();
+            return new Download(format + "-" + file.getFileName(), Files.readAllBytes(file));
+        }
+    }
+
+    private void requireWritten(Path output) {
+        failures.of(output).ifPresent(message -> {
+            throw new IllegalArgumentException(message);
+        });
+    }
+
+    ReportPages pages() {
+        return pages;
+    }
+
+    Exports exports(ClassScores scores) {
+        return new Exports(scores.request(), scores, attempts);
+    }
+
+    ClassInfo info(ClassScores scores) {
         GradebookFormat.Exercises exercises = scores.exercises();
         return new ClassInfo(
                 exercises.assigned(),
                 Set.copyOf(exercises.assigned()),
                 scores.grades().names(),
-                Stream.concat(scores.findings().stream(), remarks.stream()).toList(),
+                scores.remarks(),
                 exercises.assignments(),
                 scores.marks(),
-                exports(scores).outdated());
+                warnings(scores));
     }
 
-    Written write(ClassScores scores, List<String> remarks, GradeListener.Step step) throws IOException {
-        List<Path> files = new ArrayList<>(writeReports(scores, remarks, step));
-        List<String> ofExports = new ArrayList<>();
-        files.addAll(exports(scores).writeAll(ofExports::add, step).values());
-        return new Written(files, notes(scores, ofExports));
+    /** Names the files that lack the present points. */
+    List<String> warnings(ClassScores scores) {
+        return Stream.concat(exports(scores).outdated().stream(), failures.messages().stream())
+                .toList();
     }
 
-    List<String> notes(ClassScores scores, List<String> ofExports) {
+    List<String> notes(ClassScores scores) {
         List<String> notes = new ArrayList<>(scores.notes());
-        notes.addAll(ofExports);
-        long open = scores.grades().open();
-        long unknown = scores.grades().results().stream()
-                .filter(each ->
-                        each.isForAPerson() && !each.result().submitted().isEmpty())
+        Exports.names().forEach(format -> notes.addAll(output(format).notes));
+        List<Scored> open = scores.grades().results(Scored::isForAPerson);
+        long unknown = open.stream()
+                .filter(each -> !each.result().submitted().isEmpty())
                 .count();
         if (unknown > 0) {
             notes.add(
                     "To judge the unknown results again (%d), repeat this command when the machine is less busy. If a result was unknown twice for the same reason, add --rejudge."
                             .formatted(unknown));
         }
-        if (open > 0) {
+        if (!open.isEmpty()) {
             notes.add("Points are open in %d of the results; %s says why. You can set them in %s."
-                    .formatted(
-                            open,
-                            request.out().resolve(ReportPages.INDEX),
-                            request.out().resolve(Overrides.FILE)));
+                    .formatted(open.size(), out.resolve(ReportPages.INDEX), out.resolve(Overrides.FILE)));
         }
-        notes.addAll(exports(scores).outdated());
+
         return notes;
     }
 
-    /** Writes everything but the formats of {@link Exports}. */
-    List<Path> writeReports(ClassScores scores, List<String> remarks, GradeListener.Step step) throws IOException {
-        ClassInfo info = info(scores, remarks);
-        Path out = request.out();
-        ClassGrades grades = scores.grades();
-        GradebookFormat.Exercises exercises = scores.exercises();
-        List<Scored> scored = grades.results();
-        List<Path> files = new ArrayList<>();
-        try (Translator.Scope ignored = request.book().translator().selectForThread()) {
-            files.add(pages(scored, info, step));
-            step.next("writing the tables");
-            MoodleFeedback.write(
-                            out,
-                            grades,
-                            exercises.current(),
-                            entry -> ReportPages.handOut(
-                                    entry.of(exercises.current()).toList(), info, attempts::stored))
-                    .ifPresent(files::add);
-        }
-        files.add(VerdictTable.write(out, scored.stream().map(Scored::result).toList()));
-        return files;
-    }
-
-    private Path pages(List<Scored> results, ClassInfo info, Progress progress) throws IOException {
-        int shown = (int) results.stream()
-                .filter(each -> info.assigned().contains(each.result().exercise()))
-                .count();
-        AtomicInteger done = new AtomicInteger();
-        List<Path> pages = ReportPages.write(
-                request.out(),
-                results,
-                info,
-                result -> {
-                    progress.reached(done.getAndIncrement(), shown);
-                    return attempts.stored(result);
-                },
-                known());
-        Leftovers.remove(request.out().resolve(ReportPages.LEARNERS), pages.subList(1, pages.size()));
-        return pages.get(0);
-    }
-
-    Optional<KnownMistakes> known() {
+    private static Optional<KnownMistakes> known(Book book) {
         Path answers = Places.ofThisUser().home().resolve("answers");
         Optional<KnownMistakes> own =
-                request.book().course().flatMap(course -> known(course.root().resolve("answers")));
+                book.course().flatMap(course -> known(course.root().resolve("answers")));
         return known(answers)
                 .map(builtIn -> own.map(builtIn::and).orElse(builtIn))
                 .or(() -> own);

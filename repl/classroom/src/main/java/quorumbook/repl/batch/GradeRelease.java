@@ -83,7 +83,7 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
                 .filter(scored -> scores.marks()
                         .getOrDefault(scored.result().attempt(), Set.of())
                         .contains(SubmissionMark.LOST_PASS))
-                .filter(scored -> !scored.is(Adjustment.Flag.OVERRIDDEN))
+                .filter(scored -> !scored.isMarked() || scored.is(Adjustment.Flag.CHANGED))
                 .map(scored ->
                         scored.result().learner() + " (" + scored.result().exercise() + ")")
                 .toList();

@@ -45,6 +45,10 @@ public record GradeRequest(
     public static final class InvalidException extends IllegalArgumentException {
         private static final long serialVersionUID = 1;
 
+        public InvalidException(String message) {
+            super(message);
+        }
+
         InvalidException(IllegalArgumentException cause) {
             super(cause.getMessage(), cause);
         }

@@ -4,10 +4,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.roster.RosterHistory;
 import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.run.Spent;
@@ -32,9 +35,11 @@ public record GradeRun(GradeRequest request, GradeInput input, GradeListener lis
     /** @param standstill why other submissions were not judged, if servers could no longer be started */
     public record Judged(List<AttemptResult> results, Spent spent, Optional<String> standstill) {}
 
+    /** @param remarks on the submitted files and the receipts */
     public record Finished(
             Judged judged,
             ClassScores scores,
+            GradeOutputs outputs,
             GradeOutputs.Written written,
             Remarks remarks,
             StaleVerdicts.Found stale) {}
@@ -58,21 +63,24 @@ public record GradeRun(GradeRequest request, GradeInput input, GradeListener lis
      * @throws GradeRequest.InvalidException for a mistake in one of them
      */
     public List<String> checkFiles() throws IOException {
-        return listener.during(
-                "finding the students",
-                step -> group(Store.learners(request.out())).fileRemarks());
+        return listener.during("finding the students", step -> {
+            GradeClass group = group(Store.learners(request.out()));
+            return Stream.concat(group.fileRemarks().stream(), group.overrides().remarks().stream())
+                    .toList();
+        });
     }
 
     /** Empty if judging was stopped. The receipts so far are stored, and the next run continues from them. */
     public Optional<Finished> grade(Judge judge, List<String> optionRemarks) throws IOException, InterruptedException {
         Store store = judge.ledger().store();
         List<AttemptResult> before = store.all();
+        NamedExercises.keep(request.out(), store, request.named());
         GradeClass group = listener.during("recording the hand-ins", step -> recordHandIns(before, store));
-        List<String> lines = new ArrayList<>(optionRemarks);
-        lines.addAll(group.remarks(intakes()));
-        lines.addAll(input.intakes().allRemarks());
+        List<String> lines = new ArrayList<>(input.intakes().allRemarks());
         lines.addAll(store.remarks());
-        listener.warn(lines);
+        listener.warn(Stream.of(optionRemarks, group.overrides().remarks(), group.remarks(intakes()), lines)
+                .flatMap(List::stream)
+                .toList());
 
         Results results = judge.prepare();
         long seed = RunSeed.in(request.out(), store, request.seed());
@@ -84,14 +92,16 @@ public record GradeRun(GradeRequest request, GradeInput input, GradeListener lis
         Remarks remarks = Remarks.keep(request.out(), store, lines, before, intakes());
 
         Optional<Judged> judged = judge(plan, judge, results);
-        return judged.isEmpty() ? Optional.empty() : Optional.of(scoreAndWrite(judged.get(), group, remarks, store));
+        return judged.isEmpty()
+                ? Optional.empty()
+                : Optional.of(scoreAndWrite(judged.get(), group, optionRemarks, remarks, store));
     }
 
     public List<Intake> intakes() {
         return input.intakes().learners();
     }
 
-    GradeClass group(Collection<String> earlierLearners) {
+    private GradeClass group(Collection<String> earlierLearners) {
         try {
             return GradeClass.read(request, input.people(earlierLearners, request.roster()));
         } catch (IllegalArgumentException e) {
@@ -100,12 +110,17 @@ public record GradeRun(GradeRequest request, GradeInput input, GradeListener lis
     }
 
     /** Stores what later runs need to know of this one. It comes before judging, which may be interrupted. */
-    private GradeClass recordHandIns(List<AttemptResult> before, Store store) throws IOException {
+    GradeClass recordHandIns(List<AttemptResult> before, Store store) throws IOException {
         GradeClass group =
                 group(before.stream().map(AttemptResult::learner).distinct().toList());
-        store.keep(Learners.FILE, input.learners().json());
+        Learners learners = input.learners();
+        Map<String, List<String>> students = group.people()
+                .matching()
+                .map(new RosterHistory(learners.students())::after)
+                .orElse(learners.students());
+        store.keep(Learners.FILE, learners.withStudents(students).json());
         List<AttemptResult> earlier = store.latest();
-        NamedExercises.keep(request.out(), store, request.named());
+
         group.handIns().record(intakes(), earlier, store);
         group.overrides().record(intakes(), earlier, request.out(), store);
         return group;
@@ -126,18 +141,21 @@ public record GradeRun(GradeRequest request, GradeInput input, GradeListener lis
                 .map(run -> new Judged(plan.latest(notRun, run.results()), run.spent(), run.standstill()));
     }
 
-    private Finished scoreAndWrite(Judged judged, GradeClass group, Remarks remarks, Store store) throws IOException {
+    private Finished scoreAndWrite(
+            Judged judged, GradeClass group, List<String> optionRemarks, Remarks remarks, Store store)
+            throws IOException {
         List<AttemptResult> latest = listener.during("updating the index", step -> store.settle(judged.results()));
-        ClassScores scores =
-                listener.during("computing the points", step -> ClassScores.of(latest, group, intakes(), store, step));
+        ClassScores scores = listener.during(
+                "computing the points",
+                step -> new ClassScorer(latest, group, intakes(), store, remarks.after(optionRemarks), step)
+                        .score(group.overrides()));
         GradeOutputs outputs =
-                new GradeOutputs(request, new StoredAttempts(store, request.book()).withRefusalsOf(intakes()));
-        GradeOutputs.Written written =
-                listener.during("writing the pages", step -> outputs.write(scores, remarks.lines(), step));
+                new GradeOutputs(request.out(), new StoredAttempts(store, request.book()).withRefusalsOf(intakes()));
+        GradeOutputs.Written written = listener.during("writing the pages", step -> outputs.write(() -> scores, step));
         listener.warn(scores.findings());
-        Remarks all = remarks.and(scores.findings(), store);
+
         StaleVerdicts shown = new StaleVerdicts(group.ofMembers(latest));
         StaleVerdicts.Found stale = listener.during("looking for newer submissions", step -> shown.find(request));
-        return new Finished(judged, scores, written, all, stale);
+        return new Finished(judged, scores, outputs, written, remarks, stale);
     }
 }

@@ -6,75 +6,104 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
-import quorumbook.repl.grading.gradebook.ClassGrades;
-import quorumbook.repl.grading.intake.Intake;
-import quorumbook.repl.grading.result.AttemptResult;
-import quorumbook.repl.grading.store.Store;
+import quorumbook.repl.grading.gradebook.Entry;
+import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.term.Mark;
-import quorumbook.repl.grading.term.Overrides;
-import quorumbook.repl.grading.term.OverridesEditor;
+import quorumbook.repl.grading.term.MarkedWork;
 import quorumbook.repl.grading.term.OverridesEditor.Change;
 
-/** The marks of a class while a teacher changes them. The files of overrides are the only store, and are read again when they change. */
+/** What a teacher does to the marks in the page. Each method returns its changes, which can be undone as one. */
 final class Marking {
-    private final GradeClass group;
-    private final List<Intake> intakes;
-    private final Store store;
-    private final OverridesEditor editor;
+    private final LiveScores live;
     private final Deque<List<Edit>> history = new ArrayDeque<>();
-    private State state;
 
-    /** @param remarks on the files of overrides */
-    record State(String version, GradeClass group, ClassGrades grades, List<String> remarks) {}
+    /** @param learners for each, the {@link MarkedWork#version} that the page has shown */
+    record Form(String exercise, Map<String, String> learners, Typed mark) {}
 
-    private record Edit(String learner, String exercise, Mark before, Mark after) {}
+    record Typed(String points, String comment) {}
 
-    Marking(GradeRun run, Store store) throws IOException {
-        GradeRequest request = run.request();
-        this.store = store;
-        group = run.group(
-                store.all().stream().map(AttemptResult::learner).distinct().toList());
-        intakes = run.intakes();
-        editor = new OverridesEditor(
-                request.out(), store, group.people(), request.book().exerciseIds(), request.rubric());
-        state = read(Overrides.version(request.out()));
-    }
-
-    /** @throws IllegalArgumentException for a mistake in a file, or two files that disagree */
-    synchronized State current() throws IOException {
-        String version = Overrides.version(editor.out());
-        if (!version.equals(state.version())) {
-            state = read(version);
+    private record Edit(String learner, String exercise, Optional<Mark> before, Optional<Mark> after) {
+        /** Empty unless the learner is still in the class, and their present mark passes the test. */
+        Stream<Change> changeTo(Optional<Mark> mark, Map<String, Entry> rows, Predicate<Optional<Mark>> test) {
+            return Stream.ofNullable(rows.get(learner))
+                    .filter(row -> test.test(markIn(rows, learner, exercise)))
+                    .map(row -> new Change(row.person(), exercise, mark));
         }
-        return state;
     }
 
-    synchronized State lastValid() {
-        return state;
+    Marking(LiveScores live) {
+        this.live = live;
     }
 
-    private State read(String version) throws IOException {
-        List<String> remarks = new ArrayList<>();
-        Overrides overrides = Overrides.in(editor.out(), group.people(), editor.known(), editor.rubric(), remarks::add);
-        List<AttemptResult> results = ClassScores.counted(store.latest(), group.request(), new ArrayList<>());
-        overrides.assumeSeen(intakes, results);
-        GradeClass marked = group.with(overrides);
-        return new State(version, marked, ClassScores.grades(results, marked, store), remarks);
+    List<Change> save(Form form) throws IOException {
+        return change(scores -> changesOf(form, scores, Optional.of(form.mark())));
     }
 
-    synchronized void save(List<Change> changes) throws IOException {
-        Overrides before = current().group().overrides();
-        editor.apply(changes);
-        Overrides after = current().group().overrides();
-        history.add(changes.stream()
-                .map(each -> new Edit(
-                        each.learner(),
-                        each.exercise(),
-                        before.mark(each.learner(), each.exercise()),
-                        after.mark(each.learner(), each.exercise())))
-                .toList());
+    List<Change> remove(Form form) throws IOException {
+        return change(scores -> changesOf(form, scores, Optional.empty()));
+    }
+
+    private static List<Change> changesOf(Form form, ClassScores scores, Optional<Typed> typed) {
+        Map<String, Entry> rows = scores.rows();
+        List<Change> changes = new ArrayList<>();
+        form.learners().forEach((learner, shown) -> {
+            Entry row = rows.get(learner);
+            MarkedWork work = row == null ? null : row.work().get(form.exercise());
+            if (row == null || work == null) {
+                throw new IllegalArgumentException(
+                        Message.of("{0} has no result for {1}. Reload this page.", learner, form.exercise()));
+            }
+            if (!work.version().equals(shown)) {
+                throw new IllegalArgumentException(Message.of(
+                        "The result of {0} was changed meanwhile. The grader gives {1}, and the mark has the points “{2}” and the comment “{3}”. To replace it, reload this page and save again.",
+                        row.name(), Score.of(work.byGrader()).share(), work.setPoints(), work.comment()));
+            }
+            changes.add(new Change(
+                    row.person(),
+                    form.exercise(),
+                    typed.map(each -> work.typed(each.points(), each.comment(), row.name()))));
+        });
+        return changes;
+    }
+
+    List<Change> rescale(String exercise) throws IOException {
+        return change(scores -> rescaling(exercise, scores));
+    }
+
+    static List<Change> rescaling(String exercise, ClassScores scores) {
+        return scores.grades().entries().stream()
+                .flatMap(row -> Stream.ofNullable(row.work().get(exercise))
+                        .filter(work -> work.rescaled().isPresent()
+                                && !scores.group().overrides().isSetByAssistant(work))
+                        .map(work -> new Change(row.person(), exercise, work.rescaled())))
+                .toList();
+    }
+
+    List<Change> restore() throws IOException {
+        return change(this::overwritten);
+    }
+
+    private synchronized List<Change> change(Function<ClassScores, List<Change>> changesOf) throws IOException {
+        Map<String, Entry> before = live.current().rows();
+        List<Change> changes = live.change(changesOf);
+        Map<String, Entry> after = live.current().rows();
+        List<Edit> edits = new ArrayList<>();
+        for (Change each : changes) {
+            String learner = each.person().key();
+            edits.add(new Edit(
+                    learner,
+                    each.exercise(),
+                    markIn(before, learner, each.exercise()),
+                    markIn(after, learner, each.exercise())));
+        }
+        history.add(edits);
+        return changes;
     }
 
     synchronized int changes() {
@@ -82,7 +111,7 @@ final class Marking {
     }
 
     /**
-     * Takes back the last change, except where someone has edited its lines since. Returns what it has changed.
+     * Takes back the last change, except where someone has edited its lines since.
      *
      * @param seen the number of {@link #changes} that the page knew
      */
@@ -91,38 +120,35 @@ final class Marking {
             throw new IllegalArgumentException(
                     Message.of("Another page has made a change meanwhile. Reload this one."));
         }
-        current();
-        List<Change> changes = history.getLast().stream()
-                .filter(edit -> present(edit).equals(edit.after()))
-                .map(edit -> change(edit, edit.before()))
-                .toList();
-        editor.apply(changes);
+        List<Change> changes = live.change(scores -> {
+            Map<String, Entry> rows = scores.rows();
+            return history.getLast().stream()
+                    .flatMap(edit -> edit.changeTo(edit.before(), rows, edit.after()::equals))
+                    .toList();
+        });
         history.removeLast();
         return changes;
     }
 
     /** What restores the marks that have gone back to an earlier state, as when a spreadsheet saves an old copy of the file. */
-    synchronized List<Change> overwritten() {
+    synchronized List<Change> overwritten(ClassScores scores) {
+        Map<String, Entry> rows = scores.rows();
         Map<List<String>, List<Edit>> bySubmission = history.stream()
                 .flatMap(List::stream)
                 .collect(Collectors.groupingBy(edit -> List.of(edit.learner(), edit.exercise())));
         List<Change> changes = new ArrayList<>();
         for (List<Edit> edits : bySubmission.values()) {
             Edit last = edits.get(edits.size() - 1);
-            Mark present = present(last);
-            if (!present.equals(last.after())
-                    && edits.stream().map(Edit::before).anyMatch(present::equals)) {
-                changes.add(change(last, last.after()));
-            }
+            Predicate<Optional<Mark>> isEarlier = present -> !present.equals(last.after())
+                    && edits.stream().map(Edit::before).anyMatch(present::equals);
+            last.changeTo(last.after(), rows, isEarlier).forEach(changes::add);
         }
         return changes;
     }
 
-    private Mark present(Edit edit) {
-        return state.group().overrides().mark(edit.learner(), edit.exercise());
-    }
-
-    private Change change(Edit edit, Mark mark) {
-        return new Change(edit.learner(), edit.exercise(), present(edit).version(), mark);
+    private static Optional<Mark> markIn(Map<String, Entry> rows, String learner, String exercise) {
+        return Optional.ofNullable(rows.get(learner))
+                .map(row -> row.work().get(exercise))
+                .flatMap(MarkedWork::mark);
     }
 }

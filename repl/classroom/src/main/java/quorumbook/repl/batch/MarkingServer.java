@@ -1,6 +1,7 @@
 package quorumbook.repl.batch;
 
 import io.javalin.config.JavalinConfig;
+import io.javalin.http.BadRequestResponse;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import io.javalin.http.NotFoundResponse;
@@ -16,13 +17,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.kit.Message;
-import quorumbook.repl.grading.report.MarkingPages;
+import quorumbook.repl.grading.gradebook.Entry;
+import quorumbook.repl.grading.report.MarkingScreen;
 import quorumbook.repl.grading.report.ReportPages;
 import quorumbook.repl.grading.report.ServedReport;
 import quorumbook.repl.grading.store.Store;
-import quorumbook.repl.grading.term.Mark;
-import quorumbook.repl.grading.term.Overrides;
 import quorumbook.repl.grading.term.OverridesEditor.Change;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.net.http.Assets;
@@ -30,6 +32,8 @@ import quorumbook.repl.net.http.PageGuard;
 import quorumbook.repl.net.http.Secrets;
 import quorumbook.repl.net.http.WebServer;
 import quorumbook.repl.page.timeline.Timeline;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Serves the class's report on loopback, with a screen on which the teacher marks a submission or a group. */
@@ -37,34 +41,58 @@ public final class MarkingServer implements AutoCloseable {
     private static final String HTML = "text/html; charset=utf-8";
     private static final String TEXT = "text/plain; charset=utf-8";
 
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+            .build();
+
     private final PageGuard guard = new PageGuard(Secrets.create());
     private final ScheduledExecutorService renewer = Executors.newSingleThreadScheduledExecutor();
     private final Translator translator;
     private final Path out;
     private final Marking marking;
-    private final MarkingOutputs files;
-    private final MarkingPages pages;
+    private final LiveScores live;
+    private final GradeOutputs outputs;
     private final WebServer server;
-
-    /** @param learners for each, the version of the mark that the page has shown */
-    record Form(String exercise, Map<String, String> learners, Mark mark) {}
+    // Guarded by this.
+    private Optional<ClassScores> completelyWritten = Optional.empty();
+    private volatile Optional<String> renewalProblem = Optional.empty();
 
     @SuppressWarnings("FutureReturnValueIgnored") // The task reports its own failures.
-    public MarkingServer(GradeRun run, GradeRun.Finished finished, Store store) throws IOException {
-        StoredAttempts attempts = new StoredAttempts(store, run.request().book()).withRefusalsOf(run.intakes());
-        GradeOutputs outputs = new GradeOutputs(run.request(), attempts);
+    public MarkingServer(GradeRun run, GradeOptions options, GradeRun.Finished finished, Store store)
+            throws IOException {
         translator = run.request().book().translator();
         out = run.request().out();
-        marking = new Marking(run, store);
-        files = new MarkingOutputs(marking, outputs, run.intakes(), finished);
-        ClassScores unmarked = files.score(marking.lastValid().group().with(Overrides.none()));
-        pages = translated(() -> new MarkingPages(
-                unmarked.grades().results(),
-                files.info().withMarks(unmarked.marks()),
-                attempts::stored,
-                outputs.known()));
+        live = new LiveScores(run, options, finished, store);
+        marking = new Marking(live);
+        outputs = finished.outputs();
+        renewFiles();
         server = WebServer.start(this::install);
-        renewer.scheduleWithFixedDelay(files::renew, 2, 2, TimeUnit.SECONDS);
+        renewer.scheduleWithFixedDelay(this::renewFiles, 2, 2, TimeUnit.SECONDS);
+    }
+
+    /** This takes seconds in a large class, so a mark does not wait for it. */
+    private synchronized void renewFiles() {
+        try {
+            Optional<ClassScores> present = Optional.of(live.current());
+            if (!present.equals(completelyWritten)) {
+                boolean isComplete =
+                        outputs.write(live::lastValid, (done, all) -> {}).isComplete();
+                completelyWritten = present.filter(any -> isComplete);
+            }
+            renewalProblem = Optional.empty();
+        } catch (IOException | RuntimeException e) {
+            boolean isExpected = e instanceof IOException || e instanceof IllegalArgumentException;
+            if (!isExpected && renewalProblem.isEmpty()) {
+                Unexpected.log("The grades folder could not be renewed.", e);
+            }
+            renewalProblem = Optional.of(outdatedBy(e));
+        }
+    }
+
+    private String outdatedBy(Exception cause) {
+        return Message.of(
+                "The pages and gradebooks in {0} are outdated until this is solved: {1}",
+                out, String.valueOf(cause.getMessage()));
     }
 
     public URI address() {
@@ -74,24 +102,28 @@ public final class MarkingServer implements AutoCloseable {
     private void install(JavalinConfig config) {
         guard.install(config);
         Assets.serve(config, guard, Timeline.class, "picture.css");
-        Assets.serve(config, guard, MarkingPages.class, "report.css", "marking.css", "marking.js");
+        Assets.serve(config, guard, ReportPages.class, "report.css", "marking.css", "marking.js");
         for (String path : List.of("", ReportPages.INDEX)) {
             config.routes.get(
                     guard.path(path),
-                    request -> request.contentType(HTML).result(translated(() -> pages.index(report()))));
+                    request -> request.contentType(HTML)
+                            .result(translated(() -> outputs.pages().index(report()))));
         }
         config.routes.get(
                 guard.path("mark"),
                 request -> request.contentType(HTML)
-                        .result(translated(() -> pages.submission(
-                                        report(),
-                                        String.valueOf(request.queryParam("learner")),
-                                        String.valueOf(request.queryParam("exercise"))))
+                        .result(translated(() -> outputs.pages()
+                                        .submission(
+                                                report(),
+                                                String.valueOf(request.queryParam("learner")),
+                                                String.valueOf(request.queryParam("exercise"))))
                                 .orElseThrow(NotFoundResponse::new)));
         config.routes.get(guard.path(ReportPages.LEARNERS + "/<file>"), this::feedback);
         config.routes.get(guard.path("download/{format}"), this::download);
-        config.routes.post(guard.path("marks"), request -> save(request, changes(request.body())));
-        config.routes.post(guard.path("restore"), request -> save(request, marking.overwritten()));
+        config.routes.post(guard.path("marks"), request -> confirm(request, marking.save(form(request))));
+        config.routes.post(guard.path("remove"), request -> confirm(request, marking.remove(form(request))));
+        config.routes.post(guard.path("rescale"), request -> confirm(request, marking.rescale(request.body())));
+        config.routes.post(guard.path("restore"), request -> confirm(request, marking.restore()));
         config.routes.post(guard.path("undo"), this::undo);
         config.routes.exception(
                 IllegalArgumentException.class,
@@ -106,41 +138,53 @@ public final class MarkingServer implements AutoCloseable {
     }
 
     private ServedReport report() {
-        Optional<String> problem = files.failure();
+        Optional<String> problem = renewalProblem;
         try {
-            marking.current();
+            live.current();
         } catch (IOException | IllegalArgumentException e) {
-            problem = Optional.of(files.outdatedBy(e));
+            problem = Optional.of(outdatedBy(e));
         }
-        Marking.State state = marking.lastValid();
+        ClassScores scores = scores();
+        Map<String, Entry> rows = scores.rows();
         return new ServedReport(
-                state.grades().results(),
-                files.info(),
-                state.group().overrides(),
+                scores.shown(),
+                outputs.info(scores),
+                result -> Optional.ofNullable(rows.get(result.learner()))
+                        .map(row -> row.work().get(result.exercise()))
+                        .orElseThrow(),
                 problem,
                 overwritten(),
                 marking.changes(),
-                files.downloads(),
-                files.notes());
+                scores.exercises().assigned().stream()
+                        .filter(id -> !Marking.rescaling(id, scores).isEmpty())
+                        .toList(),
+                downloads(scores),
+                outputs.notes(scores));
+    }
+
+    /** The gradebooks that can be written for this class. */
+    private List<String> downloads(ClassScores scores) {
+        return Stream.of("canvas", "moodle", "xlsx", "csv")
+                .filter(outputs.exports(scores)::canWrite)
+                .toList();
     }
 
     private String overwritten() {
-        Map<String, String> names = marking.lastValid().grades().names();
-        return Remarks.some(marking.overwritten().stream()
-                .map(each -> names.get(each.learner()) + " (" + each.exercise() + ")")
+        return Remarks.some(marking.overwritten(scores()).stream()
+                .map(each -> each.person().name() + " (" + each.exercise() + ")")
                 .sorted()
                 .toList());
     }
 
-    private static List<Change> changes(String json) {
-        Form form = JsonMapper.shared().readValue(json, Form.class);
-        return form.learners().entrySet().stream()
-                .map(each -> new Change(each.getKey(), form.exercise(), each.getValue(), form.mark()))
-                .toList();
+    private Marking.Form form(Context request) {
+        try {
+            return JSON.readValue(request.body(), Marking.Form.class);
+        } catch (JacksonException e) {
+            throw new BadRequestResponse(translator.text(Message.of("The request is not a mark. Reload this page.")));
+        }
     }
 
-    private void save(Context request, List<Change> changes) throws IOException {
-        marking.save(changes);
+    private void confirm(Context request, List<Change> changes) {
         say(request, Message.of("Saved in overrides.csv for {0}.", learnersOf(changes)));
     }
 
@@ -155,16 +199,12 @@ public final class MarkingServer implements AutoCloseable {
         // Saving has moved on to another learner, who must not get the mark that is typed next.
         request.header(
                 "Location",
-                MarkingPages.link(undone.get(0).learner(), undone.get(0).exercise()));
+                MarkingScreen.link(undone.get(0).person().key(), undone.get(0).exercise()));
         say(request, Message.of("The change for {0} is taken back.", learnersOf(undone)));
     }
 
-    private String learnersOf(List<Change> changes) {
-        if (changes.size() != 1) {
-            return Message.of("{0} learners", changes.size());
-        }
-        String learner = changes.get(0).learner();
-        return marking.lastValid().grades().names().getOrDefault(learner, learner);
+    private static String learnersOf(List<Change> changes) {
+        return changes.size() == 1 ? changes.get(0).person().name() : Message.of("{0} learners", changes.size());
     }
 
     private void feedback(Context request) throws IOException {
@@ -173,7 +213,8 @@ public final class MarkingServer implements AutoCloseable {
         if (!file.startsWith(folder)) {
             throw new NotFoundResponse();
         }
-        files.requirePresentPage(file);
+        live.current();
+        outputs.renewPage(file, live::lastValid);
         if (!Files.isRegularFile(file)) {
             throw new NotFoundResponse();
         }
@@ -185,13 +226,13 @@ public final class MarkingServer implements AutoCloseable {
 
     private void download(Context request) throws IOException {
         String format = request.pathParam("format");
-        if (!files.downloads().contains(format)) {
+        if (!downloads(live.current()).contains(format)) {
             throw new NotFoundResponse();
         }
-        Path file = files.export(format);
-        request.header("Content-Disposition", "attachment; filename=" + format + "-" + file.getFileName())
+        GradeOutputs.Download file = outputs.download(format, live::lastValid);
+        request.header("Content-Disposition", "attachment; filename=" + file.name())
                 .contentType("application/octet-stream")
-                .result(Files.newInputStream(file));
+                .result(file.content());
     }
 
     /** The pages have the language of {@code --lang}, although the terminal of {@code grade} is English. */
@@ -205,15 +246,14 @@ public final class MarkingServer implements AutoCloseable {
         request.contentType(TEXT).result(translator.text(message));
     }
 
-    /** Those of the files that were written last. */
     public ClassScores scores() {
-        return files.scores();
+        return live.lastValid();
     }
 
     /** Names the files that lack the present marks. */
     public List<String> warnings() {
-        List<String> warnings = new ArrayList<>(files.info().warnings());
-        files.failure().ifPresent(warnings::add);
+        List<String> warnings = new ArrayList<>(outputs.warnings(scores()));
+        renewalProblem.ifPresent(warnings::add);
         if (!overwritten().isEmpty()) {
             warnings.add(Message.of(
                     "These marks were saved here, but overrides.csv no longer has them: {0}. A spreadsheet may have saved an older copy.",
@@ -227,6 +267,6 @@ public final class MarkingServer implements AutoCloseable {
     public void close() {
         server.close();
         renewer.shutdown();
-        files.renew();
+        renewFiles();
     }
 }

@@ -42,7 +42,9 @@ public record Remarks(Path file, List<String> lines) {
                     .filter(line -> absent.contains(learner(line)))
                     .forEach(lines::add);
         }
-        return new Remarks(file, lines).and(now, store);
+        lines.addAll(now);
+        store.keep(FILE, String.join("\n", lines) + "\n");
+        return new Remarks(file, lines);
     }
 
     /** No learner's name has a colon in it. */
@@ -50,11 +52,8 @@ public record Remarks(Path file, List<String> lines) {
         return line.substring(0, Math.max(0, line.indexOf(": ")));
     }
 
-    /** Adds these, and stores all. */
-    Remarks and(List<String> more, Store store) throws IOException {
-        List<String> all = Stream.concat(lines.stream(), more.stream()).toList();
-        store.keep(FILE, String.join("\n", all) + "\n");
-        return new Remarks(file, all);
+    List<String> after(List<String> others) {
+        return Stream.concat(others.stream(), lines.stream()).toList();
     }
 
     static String some(List<String> names) {

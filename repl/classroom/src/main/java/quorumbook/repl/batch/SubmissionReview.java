@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.history.Sentence;
 import quorumbook.labs.kit.Message;
@@ -29,44 +29,34 @@ import quorumbook.repl.grading.run.BareProgram;
 final class SubmissionReview {
     private final List<String> remarks = new ArrayList<>();
 
-    // Both by the id of the attempt.
+    // All by the id of the attempt.
+    private final Map<String, List<VerdictReview>> doubts = new LinkedHashMap<>();
     private final Map<String, Set<SubmissionMark>> marks = new HashMap<>();
     private final Map<String, List<Sentence>> notes = new HashMap<>();
 
     SubmissionReview(ClassGrades grades, StoredAttempts attempts, Rubric rubric) throws IOException {
-        Set<String> overridden = grades.results().stream()
-                .filter(each -> each.is(Adjustment.Flag.OVERRIDDEN))
-                .map(each -> each.result().attempt())
-                .collect(Collectors.toSet());
         for (LessonId exercise : attempts.book().exercises()) {
             Map<AttemptResult, String> texts = attempts.submissions(grades, exercise);
             if (!texts.isEmpty()) {
-                texts.forEach((result, text) -> compareWithPrompt(result, text, attempts.book(), overridden));
+                texts.forEach((result, text) -> compareWithPrompt(result, text, attempts.book()));
                 findIncomplete(exercise, texts, attempts);
                 SamePrograms programs = SamePrograms.of(attempts.book(), exercise, texts.values());
                 findCopies(exercise, texts, programs);
                 PointsReview points = new PointsReview(exercise, attempts, rubric, programs);
-                texts.forEach((result, text) -> points.of(result, text)
-                        .filter(any -> !overridden.contains(result.attempt()))
-                        .ifPresent(mark -> mark(result, mark)));
-                points.unequal(texts).stream()
-                        .filter(result -> !overridden.contains(result.attempt()))
-                        .forEach(result -> mark(result, SubmissionMark.UNEQUAL_POINTS));
+                texts.forEach((result, text) -> points.of(result, text).ifPresent(mark -> mark(result, mark)));
+
+                points.unequal(texts).forEach(result -> mark(result, SubmissionMark.UNEQUAL_POINTS));
             }
         }
     }
 
-    /** Once the teacher has set the points, only the label stays. */
-    private void compareWithPrompt(AttemptResult result, String text, Book book, Set<String> overridden) {
+    private void compareWithPrompt(AttemptResult result, String text, Book book) {
         Stream.of(VerdictReview.ofDisagreement(result, text), VerdictReview.ofMissingDraw(result, text, book))
                 .flatMap(Optional::stream)
                 .forEach(review -> {
                     mark(result, review.mark());
-                    if (!overridden.contains(result.attempt())) {
-                        remarks.add(review.remark());
-                        notes.computeIfAbsent(result.attempt(), any -> new ArrayList<>())
-                                .add(review.note());
-                    }
+                    doubts.computeIfAbsent(result.attempt(), any -> new ArrayList<>())
+                            .add(review);
                 });
     }
 
@@ -121,8 +111,13 @@ final class SubmissionReview {
                 .add(mark);
     }
 
-    List<String> remarks() {
-        return remarks;
+    /** A doubtful verdict needs no remark once the teacher has marked it. */
+    List<String> remarks(List<Scored> marked) {
+        Map<String, List<VerdictReview>> unread = new LinkedHashMap<>(doubts);
+        marked.forEach(each -> unread.remove(each.result().attempt()));
+        return Stream.concat(
+                        unread.values().stream().flatMap(List::stream).map(VerdictReview::remark), remarks.stream())
+                .toList();
     }
 
     Map<String, Set<SubmissionMark>> marks() {
@@ -132,6 +127,11 @@ final class SubmissionReview {
     /** Adds what the learner is told about these. */
     Scored withNotes(Scored scored) {
         Adjustment adjustment = scored.adjustment();
+        if (!scored.is(Adjustment.Flag.OVERRIDDEN)) {
+            for (VerdictReview doubt : doubts.getOrDefault(scored.result().attempt(), List.of())) {
+                adjustment = adjustment.with(doubt.note());
+            }
+        }
         for (Sentence note : notes.getOrDefault(scored.result().attempt(), List.of())) {
             adjustment = adjustment.with(note);
         }

@@ -186,9 +186,9 @@ class GradeOutputsTest {
                     .containsSubsequence(
                             "learners/ana.html#zookeeper-tree",
                             "few points",
-                            "ana,zookeeper/tree,0,",
+                            "ana,zookeeper/tree,,",
                             "one cause",
-                            "dia,zookeeper/naming,0,",
+                            "dia,zookeeper/naming,,",
                             "<table")
                     .doesNotContain("ben,zookeeper/tree", "cem,kafka/min-in-sync");
 
@@ -308,9 +308,9 @@ class GradeOutputsTest {
                 Optional.empty());
         GradeClass group = GradeClass.read(request, People.of(Learners.NONE, Store.learners(out), roster));
         GradeListener.Step step = (done, all) -> {};
-        ClassScores scores = ClassScores.of(store.settle(run), group, List.of(), store, step);
-        GradeOutputs.Written written = new GradeOutputs(request, new StoredAttempts(store, book))
-                .write(scores, group.remarks(List.of()), step);
+        ClassScores scores =
+                new ClassScorer(store.settle(run), group, List.of(), store, List.of(), step).score(group.overrides());
+        GradeOutputs.Written written = new GradeOutputs(out, new StoredAttempts(store, book)).write(() -> scores, step);
         return new Graded(scores.wantsAPerson(), written.notes());
     }
 }

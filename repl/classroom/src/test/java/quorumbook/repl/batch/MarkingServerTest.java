@@ -1,64 +1,48 @@
 package quorumbook.repl.batch;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static quorumbook.repl.testing.Checkout.BOOK;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.io.AtomicFiles;
-import quorumbook.repl.classroom.LocalClass;
-import quorumbook.repl.grading.roster.Roster;
-import quorumbook.repl.grading.rubric.Rubric;
-import quorumbook.repl.grading.run.StoreLedger;
-import quorumbook.repl.grading.store.Store;
-import quorumbook.repl.grading.term.Mark;
 import quorumbook.repl.grading.term.Overrides;
-import quorumbook.repl.grading.term.Term;
-import tools.jackson.databind.json.JsonMapper;
 
 /** A submission "// N" passes N of five checks. */
 class MarkingServerTest {
     private static final String TREE = "zookeeper/tree";
     private static final String HEADER = "\uFEFFstudent,exercise,points,comment\n";
-    private static final Mark NEW_MARK = new Mark("7.5", "Close");
 
     @TempDir
     Path temp;
 
     private Path out;
     private Path file;
-    private Optional<Roster> roster;
-    private Store store;
-    private MarkingServer server;
+    private ServedClass served;
 
     @BeforeEach
     void start() throws Exception {
-        out = temp.resolve("grades");
+        served = new ServedClass(temp, TREE);
+        out = served.out;
         file = out.resolve(Overrides.FILE);
-        roster = Optional.of(Roster.read(
-                Files.writeString(temp.resolve("roster.csv"), "Name,Username\nAna,ana\nBen,ben\nCy Lu,cy\n")));
+        Files.writeString(served.roster, "Name,Username\nAna,ana\nBen,ben\nCy Lu,cy\n");
         AtomicFiles.write(temp.resolve("class/ana/tree.jsh"), "// 1\ncreate /a <script>");
         AtomicFiles.write(temp.resolve("class/ben/tree.jsh"), "// 1\ncreate /b");
-        store = Store.open(out);
-        serve();
+
+        served.serve();
     }
 
     @AfterEach
     void stop() {
-        server.close();
-        store.close();
+        served.close();
     }
 
     @Test
@@ -66,7 +50,7 @@ class MarkingServerTest {
         assertThat(get("")).contains("Read 2 submissions");
         assertThat(get("mark?learner=ana&exercise=" + TREE)).contains("1 of 2 in this group", "&lt;script&gt;");
 
-        save(Mark.NONE, NEW_MARK, "ana", "ben");
+        save("7.5", "Close", "ana", "ben");
         assertThat(get("")).doesNotContain("Submissions to read");
         assertThat(get("download/canvas")).contains("ana,,7.50", "ben,,7.50");
         assertThat(get("learners/ana.html")).contains("Close");
@@ -78,9 +62,9 @@ class MarkingServerTest {
 
     @Test
     void anUndoNamesItsLearnerAndOpensTheirSubmission() throws Exception {
-        save(Mark.NONE, NEW_MARK, "ben");
+        save("7.5", "Close", "ben");
 
-        var reply = LocalClass.request("POST", server.address().resolve("undo"), "1");
+        var reply = served.post("undo", "1");
 
         assertThat(reply.body()).isEqualTo("The change for Ben is taken back.");
         assertThat(get(reply.headers().firstValue("Location").orElseThrow())).contains("<h1><bdi>Ben</bdi>");
@@ -91,8 +75,8 @@ class MarkingServerTest {
         String kept = "Points;Student;Exercise;Comment;Who\r\n3,5;Ben;tree;\"two\r\nlines\";Kim\r\n";
         Files.writeString(file, kept + "1;Ana;tree;;Jo");
 
-        save(new Mark("1", ""), NEW_MARK, "ana");
-        save(Mark.NONE, new Mark("", "=1+1"), "Cy-Lu");
+        save("7.5", "Close", "ana");
+        save("", "=1+1", "Cy-Lu");
 
         assertThat(Files.readString(file))
                 .isEqualTo("\uFEFF" + kept + "\"7,5\";Ana;tree;Close;Jo\r\n;cy;zookeeper/tree;'=1+1;\r\n");
@@ -102,17 +86,18 @@ class MarkingServerTest {
     @Test
     void aConflictOrWrongPointsChangeNobody() throws Exception {
         String byHand = HEADER + "ben,tree,3,Good, but late\n";
+        String outdated = served.form(TREE, "7.5", "Close", "ana", "ben");
         Files.writeString(file, byHand);
-        assertThat(save(Mark.NONE, NEW_MARK, "ana", "ben")).contains("Ben was changed meanwhile", "Good, but late");
-        assertThat(save(Mark.NONE, new Mark("11", ""), "ana")).contains("from 0 to 10");
+        assertThat(post("marks", outdated)).contains("Ben was changed meanwhile", "Good, but late");
+        assertThat(save("11", "", "ana")).contains("from 0 to 10");
         Files.writeString(out.resolve("overrides-kim.csv"), HEADER + "ana,tree,4,\n");
-        assertThat(save(new Mark("4", ""), NEW_MARK, "ana")).contains("overrides-kim.csv:2");
+        assertThat(save("7.5", "Close", "ana")).contains("overrides-kim.csv:2");
         assertThat(Files.readString(file)).isEqualTo(byHand);
     }
 
     @Test
     void marksThatAnOlderCopyHasReplacedCanBeSavedAgain() throws Exception {
-        save(Mark.NONE, NEW_MARK, "ana");
+        save("7.5", "Close", "ana");
         Files.writeString(file, HEADER + "ben,tree,3,\n");
         assertThat(get("")).contains("no longer has them: Ana");
         post("restore", "");
@@ -121,13 +106,13 @@ class MarkingServerTest {
 
     @Test
     void savingTheSameMarkConfirmsItForAChangedSubmission() throws Exception {
-        save(Mark.NONE, NEW_MARK, "ana");
-        server.close();
+        save("7.5", "Close", "ana");
+        served.close();
         Files.writeString(temp.resolve("class/ana/tree.jsh"), "// 2");
-        assertThat(serve().scores().wantsAPerson()).isTrue();
-        save(NEW_MARK, NEW_MARK, "ana");
-        server.close();
-        assertThat(serve().scores().wantsAPerson()).isFalse();
+        assertThat(served.serve().scores().wantsAPerson()).isTrue();
+        save("7.5", "Close", "ana");
+        served.close();
+        assertThat(served.serve().scores().wantsAPerson()).isFalse();
     }
 
     @Test
@@ -138,16 +123,17 @@ class MarkingServerTest {
         Files.delete(page);
         Files.createDirectories(page.resolve("in-the-way"));
 
-        save(Mark.NONE, NEW_MARK, "ana");
+        save("7.5", "Close", "ana");
 
         assertThat(get("download/canvas")).contains("ana,,7.50");
-        assertThat(get("learners/ana.html")).contains("are outdated");
+        assertThat(get("learners/ana.html")).contains("Close");
+        assertThat(get("")).contains("index.html is outdated");
     }
 
     @ParameterizedTest
     @CsvSource({"download/canvas, canvas", "download/csv, csv", "learners/ana.html, learners"})
     void aFileThatWasMovedAwayIsWrittenAgain(String address, String folder) throws Exception {
-        save(Mark.NONE, NEW_MARK, "ana");
+        save("7.5", "Close", "ana");
         // A download renews the notes now, so that they cannot change in the background during the test.
         get("download/canvas");
         String before = get(address);
@@ -162,49 +148,138 @@ class MarkingServerTest {
     @Test
     void aRunRenewsEarlierExportsOrNamesThem() throws Exception {
         get("download/canvas");
-        server.close();
+        served.close();
         Files.writeString(file, HEADER + "ana,tree,9,\n");
-        serve();
+        served.serve();
         assertThat(out.resolve("canvas/gradebook.csv")).content().contains("ana,,9.00");
 
-        server.close();
-        roster = Optional.empty();
-        assertThat(serve().written().notes()).last().asString().contains("gradebook.csv is outdated");
+        served.close();
+        Files.delete(served.roster);
+        assertThat(served.serve().written().notes()).last().asString().contains("gradebook.csv is outdated");
         assertThat(Files.readString(out.resolve("index.html")))
                 .containsSubsequence("gradebook.csv is outdated", "<main>");
     }
 
-    private GradeRun.Finished serve() throws Exception {
-        GradeRequest request = new GradeRequest(
-                BOOK,
-                List.of(temp.resolve("class")),
-                false,
-                out,
-                List.of(TREE),
-                Term.NONE,
-                roster,
-                Rubric.plain(Map.of()),
-                new GradeRequest.Formats(List.of(), List.of(), false),
-                Optional.of(1L));
-        GradeRun run = GradeRun.read(request, new TermGradingTest.SilentListener());
-        StoreLedger ledger = new StoreLedger(store, BOOK, "none", Duration.ofMinutes(5));
-        GradeRun.Finished finished =
-                run.grade(new TermGradingTest.FakeJudge(ledger), List.of()).orElseThrow();
-        server = new MarkingServer(run, finished, store);
-        return finished;
+    @Test
+    void aGradebookThatCannotBeWrittenIsNamedAndHoldsUpNoOther() throws Exception {
+        get("download/canvas");
+        get("download/csv");
+        served.close();
+        Path blocked = out.resolve("csv/gradebook.csv");
+        Files.delete(blocked);
+        Files.createDirectories(blocked.resolve("in-the-way"));
+        Files.writeString(file, HEADER + "ana,tree,9,\n");
+
+        GradeOutputs.Written written = served.serve().written();
+
+        assertThat(written.isComplete()).isFalse();
+        assertThat(written.notes()).last().asString().contains(blocked.toString(), "Close the program");
+        assertThat(out.resolve("canvas/gradebook.csv")).content().contains("ana,,9.00");
+        assertThat(out.resolve("csv/attempts.csv")).content().contains("fail,9.00");
+        assertThat(get("download/csv")).contains("is outdated");
+        Folders.delete(blocked);
+        assertThat(get("download/csv")).contains("ana,9.00");
+        assertThat(get("")).doesNotContain("is outdated");
     }
 
-    private String save(Mark before, Mark newMark, String... learners) throws Exception {
-        Map<String, String> versions =
-                Stream.of(learners).collect(Collectors.toMap(each -> each, each -> before.version()));
-        return post("marks", JsonMapper.shared().writeValueAsString(new MarkingServer.Form(TREE, versions, newMark)));
+    @Test
+    void aConfirmationTakesWorkOffTheListButAPreparedEmptyLineDoesNot() throws Exception {
+        Files.writeString(file, HEADER + "ana,tree,,\nben,tree,,\n");
+        assertThat(get("")).contains("Read 2 submissions");
+
+        save("2", "", "ana");
+        served.serve();
+
+        assertThat(get("")).contains("Read 1 submission");
+        assertThat(Files.readString(file)).isEqualTo(HEADER + "ana,tree,,\nben,tree,,\n");
+    }
+
+    @Test
+    void anAssistantsPointsAreNotRescaledButCanBeConfirmed() throws Exception {
+        Files.writeString(out.resolve("overrides-kim.csv"), HEADER + "ben,tree,3,\n");
+        save("7.5", "", "ana");
+        Files.writeString(served.rubric, "points: 20");
+
+        post("rescale", TREE);
+
+        assertThat(get("download/csv")).contains("ana,15.00", "ben,3.00");
+        assertThat(served.serve().scores().findings())
+                .singleElement()
+                .asString()
+                .contains("from 10 to 20", "overrides-kim.csv:2");
+        save("3", "", "ben");
+        assertThat(served.serve().scores().wantsAPerson()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'points: many', rubric.yaml:1", "'extended: true', repeat the grade command"})
+    void aRubricThatCannotBeFollowedRefusesDownloadsUntilItIsCorrected(String rubric, String reason) throws Exception {
+        served.close();
+        served = new ServedClass(temp, TREE, "zookeeper/lock");
+        served.serve();
+
+        AtomicFiles.write(served.rubric, rubric);
+
+        assertThat(get("download/csv")).contains(reason).doesNotContain("ana,");
+        assertThat(get("")).contains(reason);
+        AtomicFiles.write(served.rubric, "points: 20");
+        assertThat(get("download/csv")).contains("ana,0.00,4.00");
+    }
+
+    @Test
+    void aStudentWhoseIdWasCorrectedHasNotLeftAndGetsNoZero() throws Exception {
+        AtomicFiles.write(served.roster, "Name,Username\nAnna,a17\nBen,ben\nCy Lu,cy\n");
+        served.serve();
+
+        assertThat(served.serve().scores().wantsAPerson()).isTrue();
+        assertThat(get("download/csv")).contains("Anna,,", "Cy-Lu,0.00");
+    }
+
+    @Test
+    void aMarkRenewsOnlyThatLearnersFeedback() throws Exception {
+        served.close();
+        Files.writeString(served.roster, "Identifier,Full name\nParticipant 1,Ana\nParticipant 2,Ben\n");
+        served.serve();
+        Path untouched = Files.writeString(out.resolve("learners/ben.html"), "not written again");
+
+        save("7.5", "Close", "ana");
+        served.close();
+
+        assertThat(untouched).hasContent("not written again");
+        try (ZipFile zip = new ZipFile(out.resolve("moodle-feedback.zip").toFile())) {
+            assertThat(zip.stream())
+                    .satisfiesExactly(
+                            ana -> assertThat(zip.getInputStream(ana))
+                                    .asString(UTF_8)
+                                    .contains("7.50 of 10.00"),
+                            ben -> assertThat(zip.getInputStream(ben))
+                                    .asString(UTF_8)
+                                    .contains("2.00 of 10.00"));
+        }
+    }
+
+    @Test
+    void namesakesAreToldApart() throws Exception {
+        AtomicFiles.write(served.roster, "Name,Username\nLi Wei,ana\nLi Wei,ben\n");
+
+        assertThat(served.screen(TREE, "ana")).contains("<h1><bdi>Li Wei (ana)", "Li Wei (ben)");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"{", "{}", "[]"})
+    void aMalformedFormIsABadRequest(String body) throws Exception {
+        assertThat(served.post("marks", body).statusCode()).isEqualTo(400);
+    }
+
+    private String save(String points, String comment, String... learners) throws Exception {
+        return post("marks", served.form(TREE, points, comment, learners));
     }
 
     private String post(String path, String body) throws Exception {
-        return LocalClass.request("POST", server.address().resolve(path), body).body();
+        return served.post(path, body).body();
     }
 
     private String get(String path) throws Exception {
-        return LocalClass.request("GET", server.address().resolve(path), "").body();
+        return served.get(path);
     }
 }

@@ -442,8 +442,15 @@ class TermGradingTest {
         public Optional<GradeRun.Judged> judge(List<Paper> papers, Results results) throws IOException {
             List<AttemptResult> all = new ArrayList<>();
             for (Paper paper : papers) {
-                Handmade result = new Handmade(paper.learner(), TREE)
+                Optional<AttemptResult> earlier =
+                        ledger.store().judged(paper.learner(), paper.exercise().toString(), paper.sha256());
+                if (earlier.isPresent()) {
+                    all.add(earlier.get());
+                    continue;
+                }
+                Handmade result = new Handmade(paper.learner(), paper.exercise().toString())
                         .submitted(paper.sha256())
+                        .seed(paper.seed())
                         .attempt(UUID.randomUUID());
                 int passes = Integer.parseInt(paper.text().substring(3, 4));
                 IntStream.range(0, passes).forEach(check -> result.pass("check-" + check));

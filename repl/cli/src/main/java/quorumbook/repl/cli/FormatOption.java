@@ -14,7 +14,6 @@ import quorumbook.repl.grading.format.Formats;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.intake.Intake;
-import quorumbook.repl.grading.roster.Roster;
 
 /** {@code --format}, and {@code --roster}, which some formats need. */
 final class FormatOption {
@@ -33,12 +32,12 @@ final class FormatOption {
     private Optional<Path> roster = Optional.empty();
 
     /** Refuses before anything is judged, so that nobody waits for a file that cannot be written. */
-    static void requireIds(GradeRun run, CommandSpec spec) {
+    static void requireIds(GradeRun run) {
         List<Identity> learners = run.intakes().stream().map(Intake::identity).toList();
         for (GradebookFormat format : run.request().formats().gradebooks()) {
             Optional<String> refusal = format.refusal(run.request().roster(), learners);
             if (refusal.isPresent()) {
-                throw Usage.wrong(spec, refusal.get());
+                throw new GradeRequest.InvalidException(refusal.get());
             }
         }
     }
@@ -61,8 +60,8 @@ final class FormatOption {
                 names.contains(JplagFolders.NAME));
     }
 
-    Optional<Roster> roster(CommandSpec spec) {
-        return Usage.checked(spec, () -> roster.map(Roster::read));
+    Optional<Path> rosterFile() {
+        return roster;
     }
 
     /** For completion. */

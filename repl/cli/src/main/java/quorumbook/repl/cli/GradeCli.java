@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -17,6 +18,7 @@ import picocli.CommandLine.Spec;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.machine.Platform;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.batch.GradeOptions;
 import quorumbook.repl.batch.GradeRelease;
 import quorumbook.repl.batch.GradeRequest;
 import quorumbook.repl.batch.GradeRun;
@@ -54,7 +56,7 @@ import quorumbook.repl.runtime.Program;
             "Exit codes: 0 everything was judged, 2 some results need your review, 3 wrong",
             "usage, 4 Quorumbook or its servers failed, 130 stopped by Ctrl-C."
         })
-final class GradeCli implements Callable<Integer> {
+final class GradeCli implements Callable<Integer>, GradeOptions {
     static final int STOPPED = 130;
 
     private static final int UNKNOWN = 2;
@@ -141,14 +143,14 @@ final class GradeCli implements Callable<Integer> {
         ProgressScreen screen = ProgressScreen.ofStandardStreams(System.getenv());
         GradeProgress progress = new GradeProgress(screen);
         try {
-            GradeRun run = progress.during("reading the submissions", step -> GradeRun.read(request(), progress));
-            checkOptions(run);
+            GradeRun run = progress.during(
+                    "reading the submissions", step -> GradeRun.read(Usage.checked(spec, this::request), progress));
+            List<String> optionRemarks = check(run);
             List<String> fileRemarks = run.checkFiles();
             Optional<QueueOption.Target> target = queue.target(screen);
             Term term = run.request().term();
             screen.show(TermOption.dueTimes(term, run.request().named()));
-            List<String> optionRemarks = new ArrayList<>(termOption.monthsLate(term.assignments(), run.intakes()));
-            rubric.remark(run).ifPresent(optionRemarks::add);
+
             if (!dryRun) {
                 return grade(run, optionRemarks, target, screen);
             }
@@ -160,38 +162,50 @@ final class GradeCli implements Callable<Integer> {
         }
     }
 
-    private GradeRequest request() {
+    @Override
+    public List<Path> files(Term term) {
+        return Stream.of(termOption.file(), rubric.file(term), formats.rosterFile())
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    @Override
+    public GradeRequest request() {
         GradeRequest.Formats chosen = formats.chosen(spec);
         Book book = Quorumbook.book(spec);
-        Term term = Usage.checked(spec, () -> termOption.read(book));
-        List<String> names = Usage.checked(spec, () -> termOption.exercises(term, exercises));
+        Term term = termOption.read(book);
+        List<String> names = termOption.exercises(term, exercises);
         List<LessonId> named = names.isEmpty() ? List.of() : Exercises.named(names, book, spec);
         List<String> ids = named.stream().map(LessonId::toString).toList();
-        Optional<Roster> roster = formats.roster(spec);
-        Rubric points = Usage.checked(spec, () -> rubric.read(term, book));
+        Optional<Roster> roster = formats.rosterFile().map(Roster::read);
+        Rubric points = rubric.read(term, book);
         return new GradeRequest(book, submissions, oneEach, out, ids, term, roster, points, chosen, seed);
     }
 
-    private void checkOptions(GradeRun run) throws IOException {
+    @Override
+    public List<String> check(GradeRun run) throws IOException {
         Term term = run.request().term();
         if (!termOption.toRelease(term).isEmpty() && run.input().classes().isEmpty()) {
-            throw Usage.wrong(
-                    spec,
+            throw new GradeRequest.InvalidException(
                     "--release needs a classroom's folder of submissions, such as classroom/submissions. For a course site, hand out the learners' pages.");
         }
-        termOption.requireLikelyDueTimes(term, run.intakes(), spec);
+        termOption.requireLikelyDueTimes(term, run.intakes());
         Optional<String> forgotten = rubric.forgotten(run);
         if (forgotten.isPresent() && !termOption.toRelease(term).isEmpty()) {
-            throw Usage.wrong(spec, forgotten.get() + " Nothing is released.");
+            throw new GradeRequest.InvalidException(forgotten.get() + " Nothing is released.");
         }
-        FormatOption.requireIds(run, spec);
+        FormatOption.requireIds(run);
         sandbox.word();
         if (web && dryRun) {
-            throw Usage.wrong(spec, "--dry-run grades nothing that --web could show. Leave one of them out.");
+            throw new GradeRequest.InvalidException(
+                    "--dry-run grades nothing that --web could show. Leave one of them out.");
         }
         if (seconds < 1 || jobs.filter(each -> each < 1).isPresent()) {
-            throw Usage.wrong(spec, "--jobs and --time take numbers from 1 on.");
+            throw new GradeRequest.InvalidException("--jobs and --time take numbers from 1 on.");
         }
+        return Stream.concat(
+                        termOption.monthsLate(term.assignments(), run.intakes()).stream(), rubric.remark(run).stream())
+                .toList();
     }
 
     /** A course is compiled and run without a sandbox, so no learner may be able to put a file into it. */
@@ -216,7 +230,7 @@ final class GradeCli implements Callable<Integer> {
             StoredAttempts attempts = new StoredAttempts(store, run.request().book());
             int code = finish(run, finished.get(), attempts, screen);
             if (web) {
-                new GradeMarking(run, attempts, screen).serve(finished.get());
+                new GradeMarking(run, this, attempts, screen).serve(finished.get());
             }
             return code;
         }
@@ -254,6 +268,6 @@ final class GradeCli implements Callable<Integer> {
             screen.show(StepProgress.during(
                     screen, "preparing the feedback", step -> release.release(term, termOption.toRelease(term))));
         }
-        return finished.scores().wantsAPerson() ? UNKNOWN : 0;
+        return finished.scores().wantsAPerson() || !finished.written().isComplete() ? UNKNOWN : 0;
     }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.kit.Message;
+import quorumbook.repl.batch.GradeOptions;
 import quorumbook.repl.batch.GradeRelease;
 import quorumbook.repl.batch.GradeRun;
 import quorumbook.repl.batch.MarkingServer;
@@ -16,11 +17,11 @@ import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 
 /** The terminal's part of {@code grade --web}. */
-record GradeMarking(GradeRun run, StoredAttempts attempts, ProgressScreen screen) {
+record GradeMarking(GradeRun run, GradeOptions options, StoredAttempts attempts, ProgressScreen screen) {
     /** Only a signal ends this. */
     void serve(GradeRun.Finished finished) throws IOException, InterruptedException {
         MarkingServer server = StepProgress.during(
-                screen, "starting the web server", step -> new MarkingServer(run, finished, attempts.store()));
+                screen, "starting the web server", step -> new MarkingServer(run, options, finished, attempts.store()));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server), "quorumbook-marking"));
         screen.stream(
                 Screen.Stream.OUT,
@@ -41,7 +42,7 @@ record GradeMarking(GradeRun run, StoredAttempts attempts, ProgressScreen screen
             for (ClassRecords classroom : run.input().classes()) {
                 // This releases nothing, and warns if learners see earlier grades.
                 screen.show(new GradeRelease(classroom, server.scores(), attempts)
-                        .release(run.request().term(), List.of()));
+                        .release(server.scores().request().term(), List.of()));
             }
         } catch (IOException e) {
             Unexpected.log("The released grades could not be read.", e);

@@ -62,7 +62,7 @@ final class GradeSummary {
                     .gap();
         }
         run.written().files().stream().skip(1).forEach(file -> page.line(Span.code(file.toString())));
-        if (!run.remarks().lines().isEmpty()) {
+        if (!run.scores().allRemarks().isEmpty()) {
             page.line(Span.code(run.remarks().file().toString()));
         }
         page.line(

@@ -28,7 +28,7 @@ final class RubricOption {
             description = "Points per exercise and check. Default: the rubric that --term names, else 10 each.")
     private Optional<Path> given = Optional.empty();
 
-    private Optional<Path> file(Term term) {
+    Optional<Path> file(Term term) {
         return given.or(term::rubric);
     }
 

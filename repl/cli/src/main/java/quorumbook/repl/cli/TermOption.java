@@ -7,9 +7,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import quorumbook.labs.kit.Message;
+import quorumbook.repl.batch.GradeRequest;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.course.DueTime;
 import quorumbook.repl.grading.intake.Intake;
@@ -43,6 +43,10 @@ final class TermOption {
             description = "Let --release go on although most work arrived months after it was due.")
     private boolean dueTimesConfirmed;
 
+    Optional<Path> file() {
+        return file;
+    }
+
     Term read(Book book) {
         if (file.isEmpty() && !names.isEmpty()) {
             throw new IllegalArgumentException("--assignment needs --term FILE, which lists the assignments.");
@@ -75,11 +79,11 @@ final class TermOption {
     }
 
     /** Stops {@code --release} before it publishes grades that rest on such a due time. */
-    void requireLikelyDueTimes(Term term, List<Intake> intakes, CommandSpec spec) {
+    void requireLikelyDueTimes(Term term, List<Intake> intakes) {
         List<String> doubts = monthsLate(toRelease(term), intakes);
         if (!doubts.isEmpty()) {
-            throw Usage.wrong(
-                    spec, doubts.get(0) + " Nothing is released. If the time is right, add --confirm-due-times.");
+            throw new GradeRequest.InvalidException(
+                    doubts.get(0) + " Nothing is released. If the time is right, add --confirm-due-times.");
         }
     }
 

@@ -1,18 +1,18 @@
 package quorumbook.repl.classroom;
 
-import quorumbook.labs.await.Eventually;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import quorumbook.labs.await.Eventually;
 import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.testing.Checkout;
 
@@ -55,7 +55,10 @@ final class CliProcess implements AutoCloseable {
     }
 
     private String printed(String pattern) throws IOException, InterruptedException {
-        Eventually.holds(Duration.ofMinutes(3), () -> !process.isAlive() || Pattern.compile(pattern).matcher(output()).find());
+        Eventually.holds(
+                Duration.ofMinutes(3),
+                () -> !process.isAlive()
+                        || Pattern.compile(pattern).matcher(output()).find());
         Matcher found = Pattern.compile(pattern).matcher(output());
         assertThat(found.find()).as(output()).isTrue();
         return found.group(1);

@@ -1,12 +1,12 @@
 package quorumbook.repl.classroom;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static quorumbook.repl.classroom.Fixtures.eventuallyContains;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.repl.cli.terminal.WorkbookWindow;
@@ -16,7 +16,8 @@ import quorumbook.repl.testing.Checkout;
 /** The whole path with nothing simulated: the teacher's process, two workbooks with their servers, a browser, and grade. */
 @Tag("ci")
 class WholeClassIT {
-    private static final Map<String, ?> WINDOW = Map.of("width", 1280, "height", 720, "deviceScaleFactor", 1, "mobile", false);
+    private static final Map<String, ?> WINDOW =
+            Map.of("width", 1280, "height", 720, "deviceScaleFactor", 1, "mobile", false);
 
     @TempDir
     Path folder;
@@ -66,7 +67,8 @@ class WholeClassIT {
     }
 
     private void markInTheBrowser() throws Exception {
-        try (CliProcess grade = new CliProcess(folder, "grade", "classroom/submissions", "--trust", "--format", "csv", "--web");
+        try (CliProcess grade = new CliProcess(
+                        folder, "grade", "classroom/submissions", "--trust", "--format", "csv", "--web");
                 Browser browser = Browser.need("marking screen", folder.resolve("marking"))) {
             browser.open(grade.page().resolve("mark?exercise=zookeeper/tree&learner=Ana-Example"), WINDOW);
             browser.ask("Input.insertText", Map.of("text", "7.5"));

@@ -3,6 +3,7 @@ package quorumbook.repl.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,12 +41,32 @@ class ReleasedMarksTest extends Listening {
                 .containsOnlyOnce("has changed")
                 .containsPattern("ben,.*The submission has changed");
         for (String file : new String[] {"overrides.csv", "index.jsonl"}) {
-            assertThat(grades.resolve(file)).hasSameBinaryContentAs(RELEASED.resolve("grades").resolve(file));
+            assertThat(grades.resolve(file))
+                    .hasSameBinaryContentAs(RELEASED.resolve("grades").resolve(file));
         }
     }
 
+    @Test
+    void theMarksRememberTheirMaximumFromTheNextRunOn() throws IOException {
+        grade();
+
+        grade("--rubric=" + Files.writeString(temp.resolve("rubric.yaml"), "points: 20"));
+
+        assertThat(grades.resolve("csv/attempts.csv"))
+                .content()
+                .containsPattern("ana,.*,10.00,20.00,.*maximum has changed from 10 to 20")
+                .containsPattern("cy,.*,18.00,20.00,");
+    }
+
     private int grade(String... options) {
-        Stream<String> always = Stream.of("grade", RELEASED.resolve("class").toString(), "--out=" + grades, "--exercise=tree", "--format=csv", "--trust", "--runtime=processes");
+        Stream<String> always = Stream.of(
+                "grade",
+                RELEASED.resolve("class").toString(),
+                "--out=" + grades,
+                "--exercise=tree",
+                "--format=csv",
+                "--trust",
+                "--runtime=processes");
         return Quorumbook.run(Stream.concat(always, Stream.of(options)).toArray(String[]::new), (choice, course) -> 0);
     }
 }

@@ -68,7 +68,7 @@ public final class Extractor {
             new Area(
                     "graded-page",
                     REPL
-                            + "grading/(report/(ExercisePart|Standing|Plain)|run/(LimitNotes|BareProgram|Disagreement)|result/AttemptResult|rubric/(Scored?|Formula|ExtendedResult)|term/(Deadlines|HandIns|Overrides))\\.java|"
+                            + "grading/(report/(ExercisePart|Standing|Plain)|run/(LimitNotes|BareProgram|Disagreement)|result/AttemptResult|rubric/(Scored?|Formula|ExtendedResult)|term/(Deadlines|HandIns|MarkedWork|Basis))\\.java|"
                             + JTE + "report/.*"),
             new Area(
                     "servers",
@@ -81,9 +81,9 @@ public final class Extractor {
             new Area(
                     "class-report",
                     REPL
-                            + "grading/(intake/.*|(report/(ClassPage|SubmissionMark)|rubric/Adjustment|run/NotRun|term/OverridesEditor)\\.java)|"
+                            + "grading/(intake/.*|(report/(ClassPage|SubmissionMark)|rubric/Adjustment|run/NotRun|store/WriteFailures|term/OverridesEditor)\\.java)|"
                             + REPL
-                            + "batch/(SubmissionReview|VerdictReview|MixedPoints|ClassScores|GradeClass|Exports|Marking\\w*)\\.java"));
+                            + "batch/(SubmissionReview|VerdictReview|MixedPoints|ClassScorer|GradeClass|Exports|Marking\\w*)\\.java"));
 
     private static final Pattern IN_TEMPLATE =
             Pattern.compile("(?:Texts|Message)\\.of\\(\"((?:[^\"\\\\]++|\\\\.)*+)\"");

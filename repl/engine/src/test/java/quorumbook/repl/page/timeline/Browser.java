@@ -124,15 +124,21 @@ public final class Browser implements AutoCloseable {
         }
     }
 
-    /** Goes back, and waits until the earlier page has replaced this one, because a script fails while it does. */
     public void back() throws InterruptedException {
-        int before = heard("Page.frameNavigated").size();
         JsonNode history = ask("Page.getNavigationHistory", Map.of());
         JsonNode earlier =
                 history.get("entries").get(history.get("currentIndex").asInt() - 1);
-        ask("Page.navigateToHistoryEntry", Map.of("entryId", earlier.get("id").asInt()));
+        navigateBy(() -> ask(
+                "Page.navigateToHistoryEntry",
+                Map.of("entryId", earlier.get("id").asInt())));
+    }
+
+    /** Waits until another page has replaced this one, because a script fails while it does. */
+    public void navigateBy(Runnable action) throws InterruptedException {
+        int before = heard("Page.frameNavigated").size();
+        action.run();
         if (!Eventually.holds(PATIENCE, () -> heard("Page.frameNavigated").size() > before)) {
-            throw new IllegalStateException("the browser did not go back");
+            throw new IllegalStateException("the browser did not leave the page");
         }
     }
 
@@ -144,7 +150,8 @@ public final class Browser implements AutoCloseable {
 
     /** The value of the expression in the page. A promise is awaited. */
     public JsonNode value(String expression) {
-        JsonNode answer = ask("Runtime.evaluate", Map.of("expression", expression, "returnByValue", true, "awaitPromise", true));
+        JsonNode answer =
+                ask("Runtime.evaluate", Map.of("expression", expression, "returnByValue", true, "awaitPromise", true));
         if (answer.has("exceptionDetails")) {
             throw new IllegalStateException(expression + ": " + answer.get("exceptionDetails"));
         }

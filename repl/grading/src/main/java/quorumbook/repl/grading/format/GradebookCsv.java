@@ -53,9 +53,15 @@ final class GradebookCsv implements Format {
 
     @Override
     public List<Path> write(Path folder, List<Scored> results, List<Total> totals) throws IOException {
-        return List.of(
-                AtomicFiles.write(folder.resolve("gradebook.csv"), gradebook(results, totals)),
-                AtomicFiles.write(folder.resolve("attempts.csv"), attempts(results)));
+        Path gradebook = folder.resolve("gradebook.csv");
+        Path attempts = folder.resolve("attempts.csv");
+        try {
+            AtomicFiles.write(gradebook, gradebook(results, totals));
+        } finally {
+            // A spreadsheet that has locked one table must not keep the other outdated.
+            AtomicFiles.write(attempts, attempts(results));
+        }
+        return List.of(gradebook, attempts);
     }
 
     private static String gradebook(List<Scored> results, List<Total> totals) {

@@ -12,6 +12,7 @@ import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.roster.Column;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.roster.Student;
+import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Total;
 
 /**
@@ -48,7 +49,7 @@ final class CanvasCsv implements GradebookFormat {
         }
 
         Optional<BigDecimal> points(Entry entry) {
-            return entry.pointsForASite(total.exercises()).map(points -> SiteCsv.scaled(points, ours, maximum));
+            return entry.pointsForASite(total.exercises()).map(points -> Score.scaled(points, ours, maximum));
         }
     }
 

@@ -1,16 +1,12 @@
 package quorumbook.repl.grading.gradebook;
 
 import java.math.BigDecimal;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import quorumbook.repl.grading.result.AttemptResult;
-import quorumbook.repl.grading.roster.Matching;
-import quorumbook.repl.grading.roster.People;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
@@ -21,36 +17,23 @@ public record ClassGrades(List<Entry> entries, Optional<Roster> roster) {
         entries = List.copyOf(entries);
     }
 
-    /** @param results the latest of each learner and exercise */
-    public static ClassGrades of(List<AttemptResult> results, People people, Scoring scoring) {
-        return new ClassGrades(
-                people.all().stream()
-                        .map(new Entries(results, people, scoring)::of)
-                        .toList(),
-                people.matching().map(Matching::roster));
-    }
-
-    public ClassGrades map(UnaryOperator<Scored> change) {
-        List<Entry> changed = new ArrayList<>();
-        for (Entry entry : entries) {
-            Map<String, Scored> results = new HashMap<>(entry.results());
-            results.replaceAll((exercise, scored) -> change.apply(scored));
-            changed.add(new Entry(entry.person(), results, entry.absent()));
-        }
-        return new ClassGrades(changed, roster);
-    }
-
     /** The results of all rows, each under its row's key. */
     public List<Scored> results() {
+        return results(any -> true);
+    }
+
+    /** Quicker than filtering {@link #results}, which a large class has for every exercise of the course. */
+    public List<Scored> results(Predicate<Scored> filter) {
         return entries.stream()
-                .flatMap(entry ->
-                        entry.of(entry.results().keySet().stream().sorted().toList()))
+                .flatMap(entry -> entry.results().values().stream()
+                        .filter(filter)
+                        .sorted(Comparator.comparing(each -> each.result().exercise())))
                 .toList();
     }
 
     /** The number of results whose points are not final. */
     public long open() {
-        return results().stream().filter(Scored::isForAPerson).count();
+        return results(Scored::isForAPerson).size();
     }
 
     /** The name of each key. */

@@ -19,15 +19,18 @@ import quorumbook.repl.grading.roster.Person;
 import quorumbook.repl.grading.roster.Student;
 import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Scored;
+import quorumbook.repl.grading.term.MarkedWork;
+import quorumbook.repl.grading.term.Overrides;
 
 /** Sorts results into the rows of a gradebook. */
-final class Entries {
+public final class Entries {
     private final People people;
     private final Scoring scoring;
     private final Map<String, Map<String, AttemptResult>> byLearner = new TreeMap<>();
     private final Map<String, AttemptResult> latestOfExercise = new TreeMap<>();
 
-    Entries(List<AttemptResult> results, People people, Scoring scoring) {
+    /** @param results the latest of each learner and exercise */
+    public Entries(List<AttemptResult> results, People people, Scoring scoring) {
         this.people = people;
         this.scoring = scoring;
         results.stream().sorted(Comparator.comparing(AttemptResult::gradedAt)).forEach(result -> {
@@ -36,28 +39,37 @@ final class Entries {
         });
     }
 
-    Entry of(Person person) {
+    public ClassGrades withoutMarks() {
+        return new ClassGrades(
+                people.all().stream()
+                        .map(person -> of(person, Overrides.none()))
+                        .toList(),
+                people.matching().map(Matching::roster));
+    }
+
+    public Entry of(Person person, Overrides overrides) {
+        Map<String, MarkedWork> works = new HashMap<>();
         Map<String, Scored> results = new HashMap<>();
         Set<String> absent = new HashSet<>();
         latestOfExercise.forEach((exercise, like) -> {
             List<AttemptResult> own = results(person.keys().stream(), exercise);
-            if (!own.isEmpty() || isExpected(person, exercise)) {
-                Scored scored = scoring.overrides()
-                        .apply(person, handedIn(person, exercise).orElseGet(() -> missing(person, own, like)), own);
-                results.put(
-                        exercise, new Scored(scored.result().of(person.key()), scored.points(), scored.adjustment()));
+            if (!own.isEmpty() || isExpected(person, exercise) || overrides.has(person, exercise)) {
+                Scored best = handedIn(person, exercise).orElseGet(() -> missing(person, own, like));
+                MarkedWork work = overrides.work(
+                        new Scored(best.result().of(person.key()), best.points(), best.adjustment()), own);
+                Scored scored = overrides.apply(work);
+                works.put(exercise, work);
+                results.put(exercise, scored);
                 if (own.isEmpty() && !scored.is(Adjustment.Flag.OVERRIDDEN)) {
                     absent.add(exercise);
                 }
             }
         });
-        return new Entry(person, results, absent);
+        return new Entry(person, results, works, absent);
     }
 
     private boolean isExpected(Person person, String exercise) {
-        return person.student().isPresent()
-                || scoring.term().with(exercise).isPresent()
-                || scoring.overrides().has(person, exercise);
+        return person.student().isPresent() || scoring.term().with(exercise).isPresent();
     }
 
     private Scored missing(Person person, List<AttemptResult> own, AttemptResult like) {

@@ -1,28 +1,38 @@
 package quorumbook.repl.grading.gradebook;
 
 import java.math.BigDecimal;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.roster.Person;
 import quorumbook.repl.grading.roster.Student;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
+import quorumbook.repl.grading.term.MarkedWork;
 
 /**
  * One row of the gradebook.
  *
  * @param results by exercise
+ * @param work from which each result was computed
  * @param absent the exercises for which they are in no download, and have no override
  */
-public record Entry(Person person, Map<String, Scored> results, Set<String> absent) {
+public record Entry(Person person, Map<String, Scored> results, Map<String, MarkedWork> work, Set<String> absent) {
     public Entry {
         results = Map.copyOf(results);
         absent = Set.copyOf(absent);
+    }
+
+    public Entry map(UnaryOperator<Scored> change) {
+        Map<String, Scored> changed = new HashMap<>(results);
+        changed.replaceAll((exercise, scored) -> change.apply(scored));
+        return new Entry(person, changed, work, absent);
     }
 
     public String key() {

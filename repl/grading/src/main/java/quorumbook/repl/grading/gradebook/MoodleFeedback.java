@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import quorumbook.labs.io.AtomicFiles;
 
@@ -20,16 +22,28 @@ import quorumbook.labs.io.AtomicFiles;
  * its underscores: the second part is the participant's number, the next two name a plugin, and the rest is the name that the student sees.
  */
 public final class MoodleFeedback {
-    private static final String FILE = "moodle-feedback.zip";
+    public static final String FILE = "moodle-feedback.zip";
 
     private MoodleFeedback() {}
 
-    /** Empty if no participant's number is known, from a download or a grading worksheet. */
+    /**
+     * Empty if no participant's number is known, from a download or a grading worksheet.
+     *
+     * @param isUnchanged whether that page can be taken from the present zip
+     */
     public static Optional<Path> write(
-            Path out, ClassGrades grades, List<String> exercises, Function<Entry, String> page) throws IOException {
+            Path out,
+            ClassGrades grades,
+            List<String> exercises,
+            Function<Entry, String> page,
+            Predicate<Entry> isUnchanged)
+            throws IOException {
         Set<String> participants = new HashSet<>();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+        boolean reuses =
+                Files.exists(out.resolve(FILE)) && grades.entries().stream().anyMatch(isUnchanged);
+        try (ZipFile old = reuses ? new ZipFile(out.resolve(FILE).toFile()) : null;
+                ZipOutputStream zip = new ZipOutputStream(bytes)) {
             for (Entry entry : grades.entries()) {
                 String participant = entry.participant();
                 boolean isGraded = entry.of(exercises)
@@ -38,8 +52,13 @@ public final class MoodleFeedback {
                     String name = entry.name()
                             .replaceAll("[^\\p{L}\\p{M}\\p{N}]+", " ")
                             .strip();
-                    zip.putNextEntry(new ZipEntry(name + "_" + participant + "_assignsubmission_file_feedback.html"));
-                    zip.write(page.apply(entry).getBytes(UTF_8));
+                    String file = name + "_" + participant + "_assignsubmission_file_feedback.html";
+                    zip.putNextEntry(new ZipEntry(file));
+                    if (old != null && isUnchanged.test(entry) && old.getEntry(file) != null) {
+                        old.getInputStream(old.getEntry(file)).transferTo(zip);
+                    } else {
+                        zip.write(page.apply(entry).getBytes(UTF_8));
+                    }
                 }
             }
         }

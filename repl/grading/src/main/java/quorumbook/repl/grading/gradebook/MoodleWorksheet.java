@@ -12,6 +12,7 @@ import quorumbook.repl.grading.intake.Arrival;
 import quorumbook.repl.grading.roster.Column;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.roster.Student;
+import quorumbook.repl.grading.rubric.Score;
 
 /**
  * The grading worksheet of one Moodle assignment ({@code mod/assign/feedback/offline}). Moodle finds its three columns by their
@@ -51,7 +52,7 @@ final class MoodleWorksheet {
         for (Entry entry : students) {
             Student student = entry.student().orElseThrow();
             String grade =
-                    SiteCsv.number(entry.pointsForASite(exercises).map(points -> SiteCsv.scaled(points, ours, theirs)));
+                    SiteCsv.number(entry.pointsForASite(exercises).map(points -> Score.scaled(points, ours, theirs)));
             rows.add(List.of(student.cell(Column.ID), SiteCsv.name(entry), grade, modified(student)));
         }
         List<String> notes = new ArrayList<>();

@@ -5,7 +5,6 @@ import java.util.function.Function;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.rubric.Scored;
-import quorumbook.repl.grading.term.Overrides;
 import quorumbook.repl.grading.term.Term;
 
 /**
@@ -13,9 +12,9 @@ import quorumbook.repl.grading.term.Term;
  *
  * @param best chooses and scores the version that counts, given the latest result of each of a learner's workbooks
  */
-public record Scoring(Rubric rubric, Term term, Function<List<AttemptResult>, Scored> best, Overrides overrides) {
+public record Scoring(Rubric rubric, Term term, Function<List<AttemptResult>, Scored> best) {
     /** By the rubric alone. */
     public static Scoring of(Rubric rubric) {
-        return new Scoring(rubric, Term.NONE, latest -> rubric.scored(latest.get(0)), Overrides.none());
+        return new Scoring(rubric, Term.NONE, latest -> rubric.scored(latest.get(0)));
     }
 }

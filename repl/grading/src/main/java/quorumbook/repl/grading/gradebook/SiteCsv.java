@@ -4,7 +4,6 @@ import de.siegmar.fastcsv.writer.CsvWriter;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,10 +33,6 @@ final class SiteCsv {
     /** These cells, and one for each column. */
     static <C> List<String> row(List<String> first, List<C> columns, Function<C, String> cell) {
         return Stream.concat(first.stream(), columns.stream().map(cell)).toList();
-    }
-
-    static BigDecimal scaled(BigDecimal points, BigDecimal from, BigDecimal to) {
-        return from.signum() == 0 ? points : points.multiply(to).divide(from, 2, RoundingMode.HALF_UP);
     }
 
     static String number(Optional<BigDecimal> points) {

@@ -177,7 +177,7 @@ final class Choice {
         }
         Handed content = chosen.content().orElseThrow();
         if (content instanceof Handed.Text) {
-            if (!Set.of(Rank.IN_ITS_TRACK, Rank.WHOLE_PROJECT).contains(rank(chosen, exercise))) {
+            if (!Set.of(Rank.IN_ITS_TRACK, Rank.EXACT_NAME, Rank.WHOLE_PROJECT).contains(rank(chosen, exercise))) {
                 remarks.add(Texts.of("{0} is graded as {1}.", chosen.shown(), exercise));
             }
             remarks.addAll(chosen.assumptions());

@@ -19,8 +19,10 @@ import tools.jackson.databind.json.JsonMapper;
  * known by their keys.
  *
  * @param rows for each workbook of a classroom, the key of the row that the teacher has put it in, or {@link #REMOVED}
+ * @param students for a digest of each student that a roster has had, the keys that were matched to them. Those of students who have
+ *     left are under {@link #REMOVED}.
  */
-public record Learners(Map<String, Identity> learners, Map<String, String> rows) {
+public record Learners(Map<String, Identity> learners, Map<String, String> rows, Map<String, List<String>> students) {
     public static final String REMOVED = "";
     public static final String FILE = "learners.json";
     public static final Learners NONE = new Learners(Map.of(), Map.of());
@@ -31,8 +33,17 @@ public record Learners(Map<String, Identity> learners, Map<String, String> rows)
 
     public Learners {
         learners = Collections.unmodifiableMap(new TreeMap<>(learners));
-        // Earlier releases did not write this field.
+        // Earlier releases did not write these fields.
         rows = Collections.unmodifiableMap(new TreeMap<>(Objects.requireNonNullElse(rows, Map.of())));
+        students = Collections.unmodifiableMap(new TreeMap<>(Objects.requireNonNullElse(students, Map.of())));
+    }
+
+    public Learners(Map<String, Identity> learners, Map<String, String> rows) {
+        this(learners, rows, Map.of());
+    }
+
+    public Learners withStudents(Map<String, List<String>> others) {
+        return new Learners(learners, rows, others);
     }
 
     /** @throws IllegalArgumentException if the file is there and cannot be read; the message says what to do */
@@ -56,7 +67,7 @@ public record Learners(Map<String, Identity> learners, Map<String, String> rows)
     public Learners with(List<Intake> intakes) {
         Map<String, Identity> all = new TreeMap<>(learners);
         intakes.forEach(intake -> all.put(intake.learner(), intake.identity()));
-        return new Learners(all, rows);
+        return new Learners(all, rows, students);
     }
 
     /** These, with what a classroom says now. */
@@ -65,7 +76,7 @@ public record Learners(Map<String, Identity> learners, Map<String, String> rows)
         identities.putAll(newer.learners);
         Map<String, String> allRows = new TreeMap<>(rows);
         allRows.putAll(newer.rows);
-        return new Learners(identities, allRows);
+        return new Learners(identities, allRows, students);
     }
 
     /** The key under which that submission counts; empty if its learner was removed. */

@@ -40,10 +40,6 @@ public record ClassInfo(
         remarks = List.copyOf(remarks);
     }
 
-    public ClassInfo withMarks(Map<String, Set<SubmissionMark>> others) {
-        return new ClassInfo(order, assigned, names, remarks, assignments, others, warnings);
-    }
-
     String name(String learner) {
         return names.getOrDefault(learner, learner);
     }

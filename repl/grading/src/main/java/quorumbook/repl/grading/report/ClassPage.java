@@ -19,26 +19,17 @@ import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.rubric.Adjustment;
-import quorumbook.repl.grading.rubric.Score;
+import quorumbook.repl.grading.rubric.Points;
 import quorumbook.repl.grading.rubric.Scored;
 
 /**
  * What a teacher sees first: how the class stands, whom to look at, and which mistakes were made.
  *
- * @param translatable for a stored text, the same one with its template
  * @param served empty for the static report
  */
-public record ClassPage(
-        Gradebook book,
-        Optional<KnownMistakes> known,
-        Map<String, String> translatable,
-        Optional<ServedReport> served) {
+public record ClassPage(Gradebook book, ResultTexts texts, Optional<ServedReport> served) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
-
-    ClassPage(Gradebook book, Optional<KnownMistakes> known, Map<String, String> translatable) {
-        this(book, known, translatable, Optional.empty());
-    }
 
     /** Submissions to one exercise with the same mistake, or else with the same verdict. */
     public record Group(Exercise exercise, String title, List<Scored> members) {}
@@ -74,7 +65,7 @@ public record ClassPage(
             for (WrongAnswers.Group mistake : wrongAnswers(exercise)) {
                 groups.add(new Group(
                         exercise,
-                        Texts.of("Does not hold: {0}", mistake.quotedClaims()),
+                        texts.title(mistake),
                         scored(mistake.results().stream(), exercise).toList()));
             }
         }
@@ -85,24 +76,49 @@ public record ClassPage(
         return results.flatMap(result -> book.scored(result.learner(), exercise).stream());
     }
 
-    /** The submissions whose points a person should confirm, apart from the open cases. */
+    /** The submissions whose points a person should confirm, apart from the open cases and the changed marks. */
     public List<Group> toRead() {
         return groups().stream()
                 .map(group -> new Group(
                         group.exercise(),
                         group.title(),
                         group.members().stream()
-                                .filter(each -> isToRead(each) && !each.isForAPerson())
+                                .filter(each -> isToRead(each) && !each.isForAPerson() && !each.isMarked())
                                 .toList()))
                 .filter(group -> !group.members().isEmpty())
                 .toList();
     }
 
-    /** Setting the points takes a submission off the list. */
-    boolean isToRead(Scored scored) {
-        return scored.isForAPerson()
-                || (!scored.is(Adjustment.Flag.OVERRIDDEN)
-                        && !reasonsToRead(scored).isEmpty());
+    /** Marks that were given for another submission, maximum or result. They head the list to read. */
+    public List<Scored> changed() {
+        return all().filter(each -> each.is(Adjustment.Flag.CHANGED)).toList();
+    }
+
+    /** Any mark takes a submission off the list, unless it leaves the points open. */
+    public boolean isToRead(Scored scored) {
+        boolean isUnread = scored.isMarked()
+                ? scored.is(Adjustment.Flag.CHANGED)
+                : !reasonsToRead(scored).isEmpty();
+        return isUnread || scored.isForAPerson();
+    }
+
+    /** The labels of a cell. Those that question the points go once the teacher has decided. */
+    public List<SubmissionMark> labels(Scored scored) {
+        return book.marks(scored.result()).stream()
+                .filter(each -> !scored.isMarked() || !each.questionsThePoints())
+                .toList();
+    }
+
+    /** Selects the colour of a cell. */
+    public static String level(Scored scored) {
+        Points points = scored.points();
+        if (scored.isForAPerson()) {
+            return "open";
+        }
+        if (points.earned().signum() == 0) {
+            return "none";
+        }
+        return points.earned().compareTo(points.max()) < 0 ? "part" : "full";
     }
 
     public List<SubmissionMark> reasonsToRead(Scored scored) {
@@ -111,10 +127,9 @@ public record ClassPage(
                 .toList();
     }
 
-    /** For {@code overrides.csv}, with the present points unless they are open. A key needs no quoting. */
+    /** For {@code overrides.csv}. A key needs no quoting. */
     public String overrideLine(Scored scored) {
-        String points = scored.isForAPerson() ? "" : Score.plain(scored.points().earned());
-        return String.join(",", scored.result().learner(), scored.result().exercise(), points, "");
+        return String.join(",", scored.result().learner(), scored.result().exercise(), "", "");
     }
 
     private Stream<Scored> all() {
@@ -124,7 +139,7 @@ public record ClassPage(
 
     /** The results for which a line of an overrides file counts. */
     public List<Scored> overridden() {
-        return all().filter(each -> !each.adjustment().source().isEmpty()).toList();
+        return all().filter(Scored::isMarked).toList();
     }
 
     public String about() {
@@ -146,11 +161,13 @@ public record ClassPage(
     }
 
     public String withTemplate(String stored) {
-        return translatable.getOrDefault(stored, stored);
+        return texts.withTemplate(stored);
     }
 
+    /** With the key, if another learner has the same name. */
     public String name(String learner) {
-        return Plain.cut(book.name(learner), 80);
+        String name = Plain.cut(book.name(learner), 80);
+        return book.hasNamesake(learner) ? name + " (" + Plain.cut(learner, 80) + ")" : name;
     }
 
     public String link(String learner) {
@@ -159,7 +176,7 @@ public record ClassPage(
 
     /** To the screen for marking, or in the static report to the learner's page. */
     public String link(String learner, Exercise exercise) {
-        return served.isEmpty() ? link(learner) + "#" + exercise.anchor() : MarkingPages.link(learner, exercise.id());
+        return served.isEmpty() ? link(learner) + "#" + exercise.anchor() : MarkingScreen.link(learner, exercise.id());
     }
 
     public String link(Scored scored) {
@@ -176,7 +193,7 @@ public record ClassPage(
     }
 
     public List<WrongAnswers.Group> wrongAnswers(Exercise exercise) {
-        return WrongAnswers.in(book.of(exercise), known);
+        return WrongAnswers.in(book.of(exercise), texts::mistakes);
     }
 
     public List<Engine> engines() {

@@ -74,7 +74,7 @@ public final class ExercisePart {
 
     /** A teacher's comment or points may be about the code, which must then be visible. */
     public boolean isFlawless() {
-        return result.verdict() == Outcome.PASS && scored.adjustment().source().isEmpty();
+        return result.verdict() == Outcome.PASS && !scored.isMarked();
     }
 
     public boolean checksCostPoints() {

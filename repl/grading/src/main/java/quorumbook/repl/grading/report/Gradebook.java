@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.rubric.Score;
@@ -27,6 +28,7 @@ public final class Gradebook {
     private final List<Exercise> exercises;
     private final ClassInfo info;
     private final Map<String, String> files;
+    private final Map<String, Long> learnersWithName;
 
     /** @param title the lesson's */
     public record Exercise(String id, String title) {
@@ -69,6 +71,8 @@ public final class Gradebook {
                         found.put(result.exercise(), new Exercise(result.exercise(), result.title()));
                     }
                 });
+        learnersWithName =
+                byLearner.keySet().stream().collect(Collectors.groupingBy(info::name, Collectors.counting()));
         files = FileName.readable(byLearner.keySet(), info::name);
         exercises = found.values().stream()
                 .sorted(Comparator.comparing(Exercise::id, byOrder.thenComparing(Comparator.naturalOrder())))
@@ -81,6 +85,10 @@ public final class Gradebook {
 
     public String name(String learner) {
         return info.name(learner);
+    }
+
+    boolean hasNamesake(String learner) {
+        return learnersWithName.getOrDefault(name(learner), 0L) > 1;
     }
 
     /** The name of the learner's page. */

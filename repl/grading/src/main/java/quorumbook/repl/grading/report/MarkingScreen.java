@@ -1,46 +1,53 @@
 package quorumbook.repl.grading.report;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import quorumbook.labs.output.SourceLine;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Outcome;
-import quorumbook.repl.grading.rubric.Score;
+import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Scored;
-import quorumbook.repl.grading.term.Mark;
+import quorumbook.repl.grading.term.MarkedWork;
 
-/**
- * One submission to mark, beside the others of its group.
- *
- * @param shown without its override, like the members of all groups
- */
+/** One submission to mark, beside the others of its group. */
 public record MarkingScreen(
         ClassPage page, List<ClassPage.Group> groups, ClassPage.Group group, Scored shown, Stored receipt) {
-    public Scored withOverride(Scored member) {
-        return page.book()
-                .scored(member.result().learner(), ClassPage.exercise(member))
-                .orElse(member);
+    /** The relative address of a submission's screen. */
+    public static String link(String learner, String exercise) {
+        return "mark?exercise=" + exercise + "&learner=" + URLEncoder.encode(learner, StandardCharsets.UTF_8);
     }
 
-    public Mark mark(Scored member) {
-        return page.served()
-                .orElseThrow()
-                .overrides()
-                .mark(member.result().learner(), member.result().exercise());
+    public MarkedWork work(Scored member) {
+        return page.served().orElseThrow().work().apply(member.result());
     }
 
-    /** The field begins with the points that count, so that saving confirms them. */
-    public String points() {
-        Scored present = withOverride(shown);
-        return present.isForAPerson() ? "" : Score.plain(present.points().earned());
+    public Scored byGrader() {
+        return work(shown).byGrader();
+    }
+
+    /** The latest texts that do not count, such as a late one that earns less than the punctual one. */
+    public List<String> otherVersions() {
+        return work(shown).latest().stream()
+                .filter(each -> !each.submitted().equals(shown.result().submitted()))
+                .flatMap(each -> page.texts().read(each).submission().stream())
+                .toList();
+    }
+
+    public Optional<SourceLine> failingLine(CheckResult check) {
+        return receipt.failurePage(shown.result().exercise(), check)
+                .flatMap(failure -> failure.lines().stream().findFirst());
     }
 
     public List<String> notes() {
         return Stream.of(
                         shown.result().trouble().stream(),
                         shown.result().limits().stream(),
-                        shown.points().capped().stream())
+                        byGrader().points().capped().stream())
                 .flatMap(notes -> notes.map(receipt.translatableNote()))
                 .toList();
     }
@@ -57,10 +64,10 @@ public record MarkingScreen(
 
     /** At first, a group's mark is for its unmarked members on the list to read, or for all unmarked ones if none was listed. */
     public Set<String> selected() {
-        List<Scored> listed = group.members().stream().filter(page::isToRead).toList();
+        List<Scored> listed = group.members().stream().filter(this::wasListed).toList();
         return (listed.isEmpty() ? group.members() : listed)
                 .stream()
-                        .filter(each -> mark(each).equals(Mark.NONE))
+                        .filter(each -> !each.isMarked())
                         .map(each -> each.result().learner())
                         .collect(Collectors.toSet());
     }
@@ -77,28 +84,35 @@ public record MarkingScreen(
 
     /** Where saving leads: along the list to read if this submission was on it, and otherwise along its group. */
     public String afterSaving() {
+        if (shown.is(Adjustment.Flag.CHANGED)) {
+            return page.changed().stream()
+                    .filter(each -> !each.equals(shown))
+                    .findFirst()
+                    .map(page::link)
+                    .orElse(ReportPages.INDEX);
+        }
         return group.members().stream()
                 .skip(position() + 1L)
-                .filter(each -> !page.isToRead(shown) || isUnread(each))
+                .filter(each -> !wasListed(shown) || page.isToRead(each))
                 .findFirst()
                 .map(page::link)
                 .orElseGet(this::afterGroup);
     }
 
     public String afterGroup() {
-        if (!page.isToRead(shown)) {
+        if (!wasListed(shown)) {
             return ReportPages.INDEX;
         }
         return groups.stream()
                 .skip(groups.indexOf(group) + 1L)
                 .flatMap(each -> each.members().stream())
-                .filter(this::isUnread)
+                .filter(page::isToRead)
                 .findFirst()
                 .map(page::link)
                 .orElse(ReportPages.INDEX);
     }
 
-    public boolean isUnread(Scored member) {
-        return page.isToRead(withOverride(member));
+    private boolean wasListed(Scored member) {
+        return page.isToRead(work(member).byGrader());
     }
 }

@@ -1,6 +1,6 @@
 package quorumbook.repl.grading.report;
 
-import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,11 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.rubric.Scored;
+import quorumbook.repl.grading.store.Progress;
+import quorumbook.repl.grading.store.WriteFailures;
 
-/** Writes the report of a class: {@code index.html}, and a page for each learner in {@code learners}. */
+/** The report of a class: {@code index.html}, a page for each learner in {@code learners}, and the pages of {@code grade --web}. */
 public final class ReportPages {
     /** The page of the class. */
     public static final String INDEX = "index.html";
@@ -20,40 +23,72 @@ public final class ReportPages {
     /** The folder of the learners' pages. */
     public static final String LEARNERS = "learners";
 
-    private ReportPages() {}
+    private final Path out;
+    private final ResultTexts texts;
+    private final WriteFailures failures;
 
-    /**
-     * Writes all pages anew, each at once, and none of anybody else's: a page is either the old or the new one.
-     *
-     * @param stored asked once for each result that is shown, one after the other
-     * @param known gives wrong answers their names, on the page of the class only
-     * @return the files, the class first
-     */
-    public static List<Path> write(
-            Path out,
-            List<Scored> results,
-            ClassInfo info,
-            Function<AttemptResult, Stored> stored,
-            Optional<KnownMistakes> known)
-            throws IOException {
+    /** For each page on the disk, everything that it shows. */
+    private final Map<Path, List<?>> written = new HashMap<>();
+
+    /** @param known gives wrong answers their names, on the page of the class only */
+    public ReportPages(
+            Path out, Function<AttemptResult, Stored> stored, Optional<KnownMistakes> known, WriteFailures failures) {
+        this.out = out;
+        this.texts = new ResultTexts(stored, known);
+        this.failures = failures;
+    }
+
+    /** Writes the pages that have changed since the last call, or are missing. Returns all files, the class first. */
+    public synchronized List<Path> write(List<Scored> results, ClassInfo info, Progress progress) {
         Gradebook book = new Gradebook(results, info);
+        List<String> learners = book.learners();
         List<Path> files = new ArrayList<>();
-        Map<String, String> translatable = new HashMap<>();
-        Function<AttemptResult, Stored> collecting = result -> {
-            Stored receipt = stored.apply(result);
-            receipt.translatableTexts(result).forEach(text -> translatable.put(text, text));
-            return receipt;
-        };
-        for (String learner : book.learners()) {
-            String page = LearnerPage.render(book, learner, collecting);
-            files.add(AtomicFiles.write(out.resolve(LEARNERS).resolve(book.file(learner)), page));
+        for (String learner : learners) {
+            progress.reached(files.size(), learners.size());
+            List<Optional<Scored>> own = book.exercises().stream()
+                    .map(each -> book.scored(learner, each))
+                    .toList();
+            files.add(renew(
+                    out.resolve(LEARNERS).resolve(book.file(learner)),
+                    List.of(book.name(learner), book.assignments(), own),
+                    () -> LearnerPage.render(book, learner, texts::read)));
         }
         files.add(
                 0,
-                AtomicFiles.write(
+                renew(
                         out.resolve(INDEX),
-                        Document.render("report/index.jte", new ClassPage(book, known, translatable))));
+                        List.of(results, info),
+                        () -> Document.render("report/index.jte", new ClassPage(book, texts, Optional.empty()))));
         return files;
+    }
+
+    private Path renew(Path file, List<?> content, Supplier<String> page) {
+        boolean isCurrent = content.equals(written.remove(file)) && Files.exists(file);
+        if (isCurrent || failures.attempt(file, () -> AtomicFiles.write(file, page.get()))) {
+            written.put(file, content);
+        }
+        return file;
+    }
+
+    public String index(ServedReport report) {
+        return Document.render("report/index.jte", page(report));
+    }
+
+    /** The marking screen; empty if the class has no such result. */
+    public Optional<String> submission(ServedReport report, String learner, String exercise) {
+        ClassPage page = page(report);
+        List<ClassPage.Group> groups = page.groups();
+        return groups.stream()
+                .filter(group -> group.exercise().id().equals(exercise))
+                .flatMap(group -> group.members().stream()
+                        .filter(each -> each.result().learner().equals(learner))
+                        .map(each -> new MarkingScreen(page, groups, group, each, texts.read(each.result()))))
+                .findFirst()
+                .map(screen -> Document.render("report/marking.jte", screen));
+    }
+
+    private ClassPage page(ServedReport report) {
+        return new ClassPage(new Gradebook(report.results(), report.info()), texts, Optional.of(report));
     }
 
     /** One learner's page with only these results, to be handed out. */

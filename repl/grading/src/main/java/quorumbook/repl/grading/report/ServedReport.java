@@ -2,8 +2,10 @@ package quorumbook.repl.grading.report;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.rubric.Scored;
-import quorumbook.repl.grading.term.Overrides;
+import quorumbook.repl.grading.term.MarkedWork;
 
 /**
  * The present state of a class that is marked in the browser.
@@ -11,15 +13,17 @@ import quorumbook.repl.grading.term.Overrides;
  * @param problem why the files in the grades folder lack the present marks
  * @param overwritten the names of those whose marks another program has reverted; empty if there are none
  * @param changes how many can be taken back
+ * @param toRescale the exercises that have marks for another maximum
  * @param downloads the names of formats
  * @param notes what to know before a gradebook is imported
  */
 public record ServedReport(
         List<Scored> results,
         ClassInfo info,
-        Overrides overrides,
+        Function<AttemptResult, MarkedWork> work,
         Optional<String> problem,
         String overwritten,
         int changes,
+        List<String> toRescale,
         List<String> downloads,
         List<String> notes) {}

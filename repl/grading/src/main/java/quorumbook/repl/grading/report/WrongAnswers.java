@@ -6,10 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import quorumbook.labs.text.Texts;
 import quorumbook.repl.grading.report.KnownMistakes.Mistake;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
@@ -46,13 +45,6 @@ public final class WrongAnswers {
             return evidence;
         }
 
-        public String quotedClaims() {
-            return evidence().values().stream()
-                    .map(kinds ->
-                            Texts.of("“{0}”", Plain.cut(Texts.of(kinds.get(0).claim()), 200)))
-                    .collect(Texts.joining("; "));
-        }
-
         public int count() {
             return results.size();
         }
@@ -62,10 +54,10 @@ public final class WrongAnswers {
     private record Key(List<Mistake> names, List<String> failed) {}
 
     /** The most frequent first. */
-    static List<Group> in(Stream<AttemptResult> results, Optional<KnownMistakes> known) {
+    static List<Group> in(Stream<AttemptResult> results, Function<AttemptResult, List<Mistake>> known) {
         Map<Key, List<AttemptResult>> groups = new LinkedHashMap<>();
         results.filter(result -> result.verdict() == Outcome.FAIL).forEach(result -> {
-            List<Mistake> names = known.map(each -> each.like(result)).orElse(List.of());
+            List<Mistake> names = known.apply(result);
             Key key = new Key(names, failed(result).map(CheckResult::id).toList());
             groups.computeIfAbsent(key, each -> new ArrayList<>()).add(result);
         });

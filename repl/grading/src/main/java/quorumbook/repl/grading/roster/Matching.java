@@ -18,8 +18,10 @@ import quorumbook.repl.grading.intake.Identity;
  *
  * @param matched by the learner's key; a student has several keys if they handed in by several ways
  * @param unmatched by the learner's key, the students whom it could belong to; none if it fits nobody
+ * @param left the keys of those who were on an earlier roster; they are in neither map
  */
-public record Matching(Roster roster, Map<String, Student> matched, Map<String, List<Student>> unmatched) {
+public record Matching(
+        Roster roster, Map<String, Student> matched, Map<String, List<Student>> unmatched, List<String> left) {
     /** No learner's key begins like this, so these remarks are not kept from one run to the next. */
     private static final String PREFIX = "--roster: ";
 
@@ -56,7 +58,7 @@ public record Matching(Roster roster, Map<String, Student> matched, Map<String, 
                 unmatched.put(key, students);
             }
         });
-        return new Matching(roster, matched, unmatched);
+        return new Matching(roster, matched, unmatched, List.of());
     }
 
     private record Claim(Student student, Identity.Site site) {}
@@ -86,6 +88,11 @@ public record Matching(Roster roster, Map<String, Student> matched, Map<String, 
                     PREFIX + "To match a submission, add a column 'Quorumbook' to the roster, and write "
                             + unmatched.keySet().iterator().next()
                             + ", for example, into the student's row. List all of a student's submissions there, with spaces between them.");
+        }
+        if (!left.isEmpty()) {
+            remarks.add(PREFIX
+                    + "These learners are no longer on the roster, so the files for course sites leave them out: "
+                    + String.join(", ", left) + ".");
         }
         List<Student> absent = absent();
         if (!absent.isEmpty()) {

@@ -40,7 +40,8 @@ public final class People {
         }
         Map<String, Identity> identities =
                 sources.keySet().stream().collect(Collectors.toMap(key -> key, learners::identity));
-        People people = new People(roster.map(students -> Matching.of(students, identities)));
+        People people = new People(roster.map(students -> Matching.of(students, identities))
+                .map(new RosterHistory(learners.students())::apply));
         people.matching.ifPresent(found -> people.addStudents(found, sources, learners));
         sources.forEach((key, own) -> {
             if (!people.byKey.containsKey(own.get(0))) {

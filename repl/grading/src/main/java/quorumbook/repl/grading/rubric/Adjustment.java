@@ -14,14 +14,15 @@ import quorumbook.labs.text.Texts;
  * @param notes whole sentences, which the learner may read
  * @param comment the teacher's own words; may be empty
  * @param source the file and line of the override, for the teacher only; empty if there is none
+ * @param changes those of the notes that say what has changed since the mark was given
  */
-public record Adjustment(Set<Flag> flags, List<Sentence> notes, String comment, String source) {
-    public static final Adjustment NONE = new Adjustment(Set.of(), List.of(), "", "");
+public record Adjustment(Set<Flag> flags, List<Sentence> notes, String comment, String source, List<Sentence> changes) {
+    public static final Adjustment NONE = new Adjustment(Set.of(), List.of(), "", "", List.of());
 
     public enum Flag {
         LATE,
         OVERRIDDEN,
-        /** The submission has changed since the teacher's override or comment. */
+        /** The submission, the maximum or the grader's points have changed since the mark was given. */
         CHANGED
     }
 
@@ -35,11 +36,16 @@ public record Adjustment(Set<Flag> flags, List<Sentence> notes, String comment, 
                 Stream.concat(flags.stream(), Stream.of(more)).collect(Collectors.toSet()),
                 Stream.concat(notes.stream(), Stream.of(note)).toList(),
                 comment,
-                source);
+                source,
+                changes);
     }
 
-    public Adjustment withOverride(String text, String line) {
-        return new Adjustment(flags, notes, text, line);
+    public Adjustment withMark(String text, String line, List<Sentence> changesSince) {
+        Adjustment marked = new Adjustment(flags, notes, text, line, changesSince);
+        for (Sentence change : changesSince) {
+            marked = marked.with(change, Flag.CHANGED);
+        }
+        return marked;
     }
 
     /** Such as {@code late}. */
@@ -52,6 +58,10 @@ public record Adjustment(Set<Flag> flags, List<Sentence> notes, String comment, 
                     case CHANGED -> Texts.of("changed");
                 })
                 .toList();
+    }
+
+    public String changesText() {
+        return changes.stream().map(Sentence::toString).collect(Texts.joining(" "));
     }
 
     /** The notes and the comment; empty if there are none. */

@@ -1,6 +1,7 @@
 package quorumbook.repl.grading.rubric;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.List;
 import quorumbook.labs.text.Texts;
 
@@ -40,6 +41,11 @@ public record Score(BigDecimal earned, BigDecimal max, BigDecimal open, boolean 
         String points = Texts.of("{0} of {1} points", earned.toPlainString(), max.toPlainString());
         String stillOpen = open.signum() > 0 ? Texts.of(", {0} open", open.toPlainString()) : "";
         return isForAPerson ? Texts.of("{0} so far{1}: a person has to look", points, stillOpen) : points;
+    }
+
+    /** The same share of another maximum. */
+    public static BigDecimal scaled(BigDecimal points, BigDecimal from, BigDecimal to) {
+        return from.signum() == 0 ? points : points.multiply(to).divide(from, 2, RoundingMode.HALF_UP);
     }
 
     /** Without zeros at its end. */

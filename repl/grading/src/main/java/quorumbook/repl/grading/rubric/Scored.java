@@ -19,6 +19,11 @@ public record Scored(AttemptResult result, Points points, Adjustment adjustment)
         return adjustment.flags().contains(flag);
     }
 
+    /** Whether the teacher has set, confirmed or commented on the points. */
+    public boolean isMarked() {
+        return !adjustment.source().isEmpty();
+    }
+
     /** The adjustments of these results, each after its exercise. */
     public static String notes(List<Scored> results) {
         return results.stream()

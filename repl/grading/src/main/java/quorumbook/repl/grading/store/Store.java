@@ -66,8 +66,10 @@ public final class Store implements AutoCloseable {
         try {
             Files.createDirectories(receipts(out));
             LockFile hold = LockFile.tryAcquire(out, ".lock")
-                    .orElseThrow(() -> new StoreException("Another run is writing to " + out
-                            + ". Wait until it has ended, or name another folder with --out."));
+                    .orElseThrow(
+                            () -> new StoreException(
+                                    "Another run is writing to " + out
+                                            + ". If it has --web, stop it with Ctrl-C; your marks are saved. Otherwise wait until it has ended, or name another folder with --out."));
             try {
                 Folders.delete(unfinished(out));
                 Files.createDirectory(unfinished(out));

@@ -1,13 +1,11 @@
 package quorumbook.repl.grading.term;
 
-import quorumbook.repl.file.Sha256;
+import java.math.BigDecimal;
+import java.util.Optional;
 
-/** What a line of the overrides says about one submission. Both parts may be empty. */
-public record Mark(String points, String comment) {
-    public static final Mark NONE = new Mark("", "");
-
-    /** A page sends this back to say which mark it has shown. */
-    public String version() {
-        return equals(NONE) ? "" : Sha256.of(points + "\n" + comment);
-    }
-}
+/**
+ * What the teacher has said about one submission, and what they saw when they said it.
+ *
+ * @param points empty if they follow the grader
+ */
+public record Mark(Optional<BigDecimal> points, String comment, Basis basis) {}

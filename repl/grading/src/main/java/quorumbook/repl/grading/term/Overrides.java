@@ -1,28 +1,24 @@
 package quorumbook.repl.grading.term;
 
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import quorumbook.labs.history.Sentence;
-import quorumbook.lessons.text.DecodedText;
-import quorumbook.lessons.text.LimitedInput;
-import quorumbook.repl.file.Sha256;
+import java.util.stream.Stream;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.roster.People;
 import quorumbook.repl.grading.roster.Person;
-import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Rubric;
-import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.OverridesFile.Line;
@@ -31,27 +27,30 @@ import quorumbook.repl.grading.term.OverridesFile.Line;
 public final class Overrides {
     public static final String FILE = "overrides.csv";
 
-    private static final StateFile<Seen> SEEN = new StateFile<>(OverridesFolder.SEEN, Seen.class);
-
     private final Map<List<String>, Line> lines = new LinkedHashMap<>();
-    private final Map<String, List<String>> seen = new TreeMap<>();
+    private final List<String> remarks = new ArrayList<>();
+    private final MarkMemory memory;
 
-    /** @param submissions by the digest of a line, the SHA-256 of the texts that it was written for */
-    record Seen(Map<String, List<String>> submissions) {}
-
-    private Overrides() {}
+    private Overrides(MarkMemory memory) {
+        this.memory = memory;
+    }
 
     public static Overrides none() {
-        return new Overrides();
+        return new Overrides(new MarkMemory());
     }
 
     /** @throws IllegalArgumentException with the file, the line and what to do */
-    public static Overrides in(
-            Path out, People people, Collection<String> known, Rubric rubric, Consumer<String> remarks) {
-        Overrides overrides = new Overrides();
-        overrides.lines.putAll(new OverridesFolder(out, remarks).read(people, known, rubric));
-        SEEN.read(out).ifPresent(stored -> overrides.seen.putAll(stored.submissions()));
+    public static Overrides in(Path out, People people, Collection<String> known, Rubric rubric) {
+        Overrides overrides = new Overrides(MarkMemory.in(out));
+        Consumer<String> remarks = overrides.remarks::add;
+        overrides.lines.putAll(new OverridesFolder(out, remarks)
+                .read(file -> new OverridesFile(file, people, known, rubric::max, overrides.memory, remarks)));
         return overrides;
+    }
+
+    /** What was guessed or left out in the files. */
+    public List<String> remarks() {
+        return List.copyOf(remarks);
     }
 
     /**
@@ -63,41 +62,21 @@ public final class Overrides {
             // With the byte order mark, Excel reads and saves the file as UTF-8.
             store.keep(FILE, "\uFEFF" + String.join(",", OverridesFile.HEADER) + "\n");
         }
-        if (!lines.isEmpty()) {
-            assumeSeen(intakes, earlier);
-            SEEN.write(store, new Seen(seen));
-        }
+        lines.values().forEach(line -> memory.addSubmissions(line, () -> submissions(line, intakes, earlier)));
+        saveMemory(store);
     }
 
-    /** Like {@link #record}, but only in memory. The next run comes to the same result. */
-    public void assumeSeen(List<Intake> intakes, List<AttemptResult> earlier) {
-        lines.values().forEach(line -> seen.computeIfAbsent(line.digest(), any -> basis(line, intakes, earlier)));
+    /** Stores what {@link #work} has noted about new lines. */
+    public void saveMemory(Store store) throws IOException {
+        memory.save(store);
     }
 
-    /** Makes these lines count as new, and so as written for the present submissions. */
-    static void confirm(List<Line> confirmed, Path out, Store store) throws IOException {
-        Map<String, List<String>> stored =
-                new TreeMap<>(SEEN.read(out).map(Seen::submissions).orElse(Map.of()));
-        if (stored.keySet().removeAll(confirmed.stream().map(Line::digest).collect(Collectors.toSet()))) {
-            SEEN.write(store, new Seen(stored));
-        }
+    /** The teacher's and the assistants' files in that folder. */
+    public static List<Path> files(Path out) {
+        return new OverridesFolder(out, remark -> {}).files();
     }
 
-    /** Changes with any file of overrides in that folder. */
-    public static String version(Path out) throws IOException {
-        StringBuilder all = new StringBuilder();
-        for (Path file : new OverridesFolder(out, remark -> {}).files()) {
-            all.append(file).append(HexFormat.of().formatHex(LimitedInput.read(file, DecodedText.MAX_FILE_BYTES)));
-        }
-        return Sha256.of(all.toString());
-    }
-
-    public Mark mark(String learner, String exercise) {
-        Line line = lines.get(List.of(learner, exercise));
-        return line == null ? Mark.NONE : line.mark();
-    }
-
-    private static List<String> basis(Line line, List<Intake> intakes, List<AttemptResult> earlier) {
+    private static List<String> submissions(Line line, List<Intake> intakes, List<AttemptResult> earlier) {
         List<String> keys = line.person().keys();
         List<AttemptResult> graded = earlier.stream()
                 .filter(each -> each.exercise().equals(line.exercise()))
@@ -123,34 +102,46 @@ public final class Overrides {
         return lines.containsKey(List.of(person.key(), exercise));
     }
 
-    /** @param latest the person's latest results of that exercise */
-    public Scored apply(Person person, Scored scored, List<AttemptResult> latest) {
-        Line line = lines.get(List.of(person.key(), scored.result().exercise()));
-        if (line == null) {
-            return scored;
-        }
-        Adjustment adjustment =
-                scored.adjustment().withOverride(line.comment(), line.file().getFileName() + ":" + line.number());
-        if (line.points().isPresent()) {
-            adjustment = adjustment.with(note(scored, line.points().get()), Adjustment.Flag.OVERRIDDEN);
-        }
-        List<String> basis = seen.getOrDefault(line.digest(), List.of());
-        if (latest.stream().map(AttemptResult::submitted).anyMatch(text -> !text.isEmpty() && !basis.contains(text))) {
-            adjustment = adjustment.with(
-                    Sentence.of("The submission has changed since the teacher looked at it."), Adjustment.Flag.CHANGED);
-        }
-        return new Scored(
-                scored.result(), line.points().map(scored.points()::setTo).orElse(scored.points()), adjustment);
+    /** The keys of those whose marks differ between the two. */
+    public Set<String> learnersChangedSince(Overrides earlier) {
+        return Stream.concat(lines.values().stream(), earlier.lines.values().stream())
+                .filter(line -> !Objects.equals(lines.get(line.key()), earlier.lines.get(line.key()))
+                        || !mark(line).equals(earlier.mark(line)))
+                .map(line -> line.person().key())
+                .collect(Collectors.toSet());
     }
 
-    private static Sentence note(Scored scored, BigDecimal set) {
-        String points = Score.plain(set);
-        String earned = Score.plain(scored.points().earned());
-        if (scored.isForAPerson()) {
-            return Sentence.of("The teacher has set the points to {0}; they were open.", points);
-        }
-        return points.equals(earned)
-                ? Sentence.of("The teacher has confirmed these points.")
-                : Sentence.of("The teacher has set the points to {0}, in place of {1}.", points, earned);
+    private Optional<Mark> mark(Line line) {
+        return memory.basis(line.digest()).map(basis -> new Mark(line.points(), line.comment(), basis));
+    }
+
+    /**
+     * A line that is new counts as written for this work. An empty line is a mark only if the page has saved it as a confirmation, because
+     * teachers also prepare empty lines to fill in.
+     */
+    public MarkedWork work(Scored byGrader, List<AttemptResult> latest) {
+        MarkedWork unmarked = new MarkedWork(byGrader, latest, Optional.empty());
+        Optional<Line> line = line(unmarked);
+        line.filter(each -> !each.says(Optional.empty(), "")).ifPresent(each -> memory.add(each, unmarked.basis()));
+        return new MarkedWork(byGrader, latest, line.flatMap(this::mark));
+    }
+
+    public Scored apply(MarkedWork work) {
+        return line(work)
+                .filter(any -> work.mark().isPresent())
+                .map(line -> work.scored(line.file().getFileName() + ":" + line.number()))
+                .orElse(work.byGrader());
+    }
+
+    /** Whether it has points in a file that is only read. */
+    public boolean isSetByAssistant(MarkedWork work) {
+        return line(work)
+                .filter(line -> line.points().isPresent() && !line.file().endsWith(FILE))
+                .isPresent();
+    }
+
+    private Optional<Line> line(MarkedWork work) {
+        AttemptResult result = work.byGrader().result();
+        return Optional.ofNullable(lines.get(List.of(result.learner(), result.exercise())));
     }
 }

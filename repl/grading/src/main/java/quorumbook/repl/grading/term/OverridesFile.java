@@ -12,14 +12,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.text.DecodedText;
 import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.roster.People;
 import quorumbook.repl.grading.roster.Person;
-import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.table.Layout;
 import quorumbook.repl.grading.table.Row;
@@ -37,13 +38,17 @@ final class OverridesFile implements Layout<String> {
     private final Path file;
     private final People people;
     private final Collection<String> known;
-    private final Rubric rubric;
+    private final Function<String, BigDecimal> maxOfExercise;
+    private final MarkMemory memory;
     private final Consumer<String> remarks;
 
-    /** @param points empty if the line only comments */
+    /**
+     * @param digest the same after the rows were sorted, or a spreadsheet has reformatted the numbers
+     * @param points empty if they follow the grader
+     */
     record Line(
             Person person,
-            String student,
+            String digest,
             String exercise,
             Optional<BigDecimal> points,
             String comment,
@@ -57,27 +62,24 @@ final class OverridesFile implements Layout<String> {
             return file + ":" + number;
         }
 
-        /** The same after the rows were sorted, or a spreadsheet has reformatted the numbers. */
-        String digest() {
-            return Sha256.of(String.join(
-                    "\n",
-                    student.replaceFirst("^0+", ""),
-                    exercise,
-                    points.map(Score::plain).orElse(""),
-                    comment));
-        }
-
-        Mark mark() {
-            return new Mark(points.map(Score::plain).orElse(""), comment);
+        boolean says(Optional<BigDecimal> otherPoints, String otherComment) {
+            return points.equals(otherPoints) && comment.equals(otherComment);
         }
     }
 
-    OverridesFile(Path file, People people, Collection<String> known, Rubric rubric, Consumer<String> remarks) {
+    OverridesFile(
+            Path file,
+            People people,
+            Collection<String> known,
+            Function<String, BigDecimal> maxOfExercise,
+            MarkMemory memory,
+            Consumer<String> remarks) {
         this.remarks = remarks;
         this.file = file;
         this.people = people;
         this.known = known;
-        this.rubric = rubric;
+        this.maxOfExercise = maxOfExercise;
+        this.memory = memory;
     }
 
     @Override
@@ -118,10 +120,9 @@ final class OverridesFile implements Layout<String> {
     }
 
     /** The cells that are read back as this mark, also after a spreadsheet has saved them. */
-    Map<String, String> cells(Mark mark, String exercise, String separator, String where) {
-        String comment = comment(mark.comment().strip(), where);
-        String points =
-                mark.points().isBlank() ? "" : Score.plain(points(mark.points().strip(), exercise, where));
+    static Map<String, String> cells(Optional<Mark> mark, String separator) {
+        String comment = mark.map(Mark::comment).orElse("");
+        String points = mark.flatMap(Mark::points).map(Score::plain).orElse("");
         if (separator.equals(";")) {
             // Such a spreadsheet takes 7.5 for a date.
             points = points.replace('.', ',');
@@ -153,7 +154,7 @@ final class OverridesFile implements Layout<String> {
                     "the header lacks %s. Write %s into the first line."
                             .formatted(String.join(", ", missing), String.join(",", HEADER)));
         }
-        return table.rows().stream().map(row -> line(table, row)).toList();
+        return table.rows().stream().flatMap(row -> line(table, row).stream()).toList();
     }
 
     private Table<String> table() {
@@ -165,22 +166,42 @@ final class OverridesFile implements Layout<String> {
         }
     }
 
-    private Line line(Table<String> table, Row row) {
+    private Optional<Line> line(Table<String> table, Row row) {
         String where = table.where(row);
         Map<String, String> cells = table.cells(row);
         String student = unescaped(cells.getOrDefault("student", ""));
         if (student.isEmpty()) {
             throw refused(where, "the cell for the student is empty. Name the student in each line.");
         }
-        Person person = people.find(student, where)
-                .orElseThrow(() -> new IllegalArgumentException(People.unknown(student, where)));
         String exercise = ExerciseName.resolve(cells.getOrDefault("exercise", ""), known, where);
-        Optional<BigDecimal> points = Optional.ofNullable(cells.get("points"))
-                .filter(cell -> !cell.isEmpty())
-                .map(cell -> points(cell, exercise, where));
+        String pointsCell = cells.getOrDefault("points", "");
         String comment = comment(unescaped(cells.getOrDefault("comment", "")), where);
+        String digest = Sha256.of(String.join(
+                "\n",
+                student.replaceFirst("^0+", ""),
+                exercise,
+                number(pointsCell).map(Score::plain).orElse(""),
+                comment.replaceAll("\\s+", " ")));
+        // A mark stays valid when the maximum is lowered, so that it can be rescaled.
+        BigDecimal max = memory.basis(digest)
+                .map(Basis::max)
+                .filter(any -> number(pointsCell).isPresent())
+                .orElse(maxOfExercise.apply(exercise));
+        Optional<BigDecimal> points = points(pointsCell, exercise, max, where);
         warnOfDecimalComma(table, row);
-        return new Line(person, student, exercise, points, comment, file, row.line());
+        return people.find(student, where)
+                .or(() -> formerlyCalled(student, digest, where))
+                .map(person -> new Line(person, digest, exercise, points, comment, file, row.line()));
+    }
+
+    /** A name that once fitted is no typo: its student has been renamed, or has left. */
+    private Optional<Person> formerlyCalled(String student, String digest, String where) {
+        Optional<Person> person = people.owner(
+                memory.learner(digest).orElseThrow(() -> new IllegalArgumentException(People.unknown(student, where))));
+        if (person.isEmpty()) {
+            remarks.accept("%s: '%s' is no longer in this class, so this line is not used.".formatted(where, student));
+        }
+        return person;
     }
 
     /** "8,5 only the version" and "8,2 checks failed" look the same, so the line counts as it is written. */
@@ -194,27 +215,34 @@ final class OverridesFile implements Layout<String> {
         }
     }
 
-    private BigDecimal points(String cell, String exercise, String where) {
-        BigDecimal max = rubric.max(exercise);
+    static Optional<BigDecimal> points(String cell, String exercise, BigDecimal max, String where) {
+        Optional<BigDecimal> points = number(cell).filter(number -> number.compareTo(max) <= 0);
+        if (points.isEmpty() && !cell.isEmpty()) {
+            throw refused(
+                    where,
+                    "'%s' cannot be the points of %s. Write a number from 0 to %s with at most two decimals."
+                            .formatted(cell, exercise, Score.plain(max)));
+        }
+        return points;
+    }
+
+    private static Optional<BigDecimal> number(String cell) {
         // A Chinese keyboard types full-width digits.
         return Optional.of(Normalizer.normalize(cell, Normalizer.Form.NFKC).replace(',', '.'))
                 .filter(text -> text.matches("\\d{1,9}(\\.\\d{1,2})?([Ee][+-]\\d\\d?)?"))
                 .map(BigDecimal::new)
-                .filter(number -> number.stripTrailingZeros().scale() <= 2 && number.compareTo(max) <= 0)
-                .orElseThrow(() -> refused(
-                        where,
-                        "'%s' cannot be the points of %s. Write a number from 0 to %s with at most two decimals."
-                                .formatted(cell, exercise, Score.plain(max))));
+                .filter(number -> number.stripTrailingZeros().scale() <= 2)
+                .map(number -> number.setScale(2));
     }
 
-    private static String comment(String cell, String where) {
+    static String comment(String cell, String where) {
         if (cell.matches("\\d{1,2}")) {
             throw refused(where, "the comment is a number. Write the points with a decimal point, as in 7.5.");
         }
         if (cell.length() > LONGEST_COMMENT) {
             throw refused(where, "the comment has more than %d characters. Shorten it.".formatted(LONGEST_COMMENT));
         }
-        return cell.replaceAll("\\s+", " ");
+        return cell.lines().map(line -> line.replaceAll("\\s+", " ").strip()).collect(Collectors.joining("\n"));
     }
 
     private static IllegalArgumentException refused(String where, String why) {

@@ -4,16 +4,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import quorumbook.repl.grading.roster.People;
-import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.term.OverridesFile.Line;
 
 /** The files of overrides in a grades folder: the teacher's, and one for each assistant, such as {@code overrides-kim.xlsx}. */
@@ -27,10 +25,10 @@ record OverridesFolder(Path folder, Consumer<String> remarks) {
     private static final Pattern TABLE = Pattern.compile(".*\\.(csv|tsv|txt|xlsx|xlsm|xls|ods|numbers)");
 
     /** By the person's key and the exercise. */
-    Map<List<String>, Line> read(People people, Collection<String> known, Rubric rubric) {
+    Map<List<String>, Line> read(Function<Path, OverridesFile> reader) {
         Map<List<String>, Line> lines = new LinkedHashMap<>();
         for (Path file : files()) {
-            List<Line> own = new OverridesFile(file, people, known, rubric, remarks).read();
+            List<Line> own = reader.apply(file).read();
             int before = lines.size();
             own.forEach(line -> lines.merge(line.key(), line, OverridesFolder::same));
             if (!file.endsWith(Overrides.FILE)) {
@@ -42,7 +40,7 @@ record OverridesFolder(Path folder, Consumer<String> remarks) {
     }
 
     private static Line same(Line earlier, Line later) {
-        if (!later.mark().equals(earlier.mark())) {
+        if (!later.says(earlier.points(), earlier.comment())) {
             throw new IllegalArgumentException("%s: %s decides %s of %s differently. Keep one of the two lines."
                     .formatted(
                             later.where(),

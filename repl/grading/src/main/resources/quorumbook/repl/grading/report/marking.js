@@ -2,7 +2,6 @@
 const find = selector => /** @type {HTMLInputElement} */ (document.querySelector(selector));
 const statusLine = find("#status");
 const form = find("form");
-const draftKey = form?.dataset.group ?? "";
 let isSending = false;
 
 /** @param {string} key */
@@ -19,16 +18,16 @@ function onClick(id, action) {
 
 /**
  * The server answers once the change is on the disk. After a refusal, the page keeps what was typed.
- * @param {string} path @param {string} body
+ * @param {string} path @param {string} body @param {string[]} savedDrafts
  */
-async function send(path, body, next = location.pathname + location.search) {
+async function send(path, body, next = location.pathname + location.search, savedDrafts = []) {
   if (isSending) return;
   isSending = true;
   try {
     const response = await fetch(path, { method: "POST", body });
     const message = await response.text();
     if (response.ok) {
-      if (path === "marks") sessionStorage.removeItem(draftKey);
+      for (const key of savedDrafts) sessionStorage.removeItem(key);
       sessionStorage.setItem("status", message);
       location.assign(response.headers.get("Location") ?? next);
       return;
@@ -47,13 +46,15 @@ function setUpForm() {
   const own = find("[aria-current] input");
   const selected = () => boxes.filter(box => box.checked);
   const version = (/** @type {HTMLElement} */ box) => box.dataset.version ?? "";
+  const draftKey = (/** @type {HTMLInputElement} */ box) => JSON.stringify([form.dataset.exercise, box.value]);
   // A choice holds while the teacher pages through the group, until that member's mark changes.
   const choiceKey = (/** @type {HTMLInputElement} */ box) => JSON.stringify([form.dataset.exercise, box.value, version(box)]);
 
   /** @param {HTMLInputElement[]} members @param {string} [next] */
-  function save(members, next, mark = { points: points.value, comment: comment.value }) {
+  function save(members, next, path = "marks") {
+    const mark = { points: points.value, comment: comment.value };
     const learners = Object.fromEntries(members.map(box => [box.value, version(box)]));
-    send("marks", JSON.stringify({ exercise: form.dataset.exercise, learners, mark }), next);
+    send(path, JSON.stringify({ exercise: form.dataset.exercise, learners, mark }), next, [own, ...members].map(draftKey));
   }
 
   /** @param {string} id @param {(box: HTMLElement) => boolean} isAffected */
@@ -72,9 +73,7 @@ function setUpForm() {
   }
 
   comment.value = form.dataset.comment ?? "";
-  const draft = remembered(draftKey);
-  // What was typed goes along to the group's unmarked members.
-  const typed = draft && (draft.learner === own.value || version(own) === "") ? draft : {};
+  const typed = remembered(draftKey(own)) ?? {};
   points.value = typed.points ?? points.value;
   comment.value = typed.comment ?? comment.value;
   for (const box of boxes) box.checked = remembered(choiceKey(box)) ?? box.checked;
@@ -87,18 +86,18 @@ function setUpForm() {
         sessionStorage.setItem(choiceKey(box), String(box.checked));
       }
     } else {
-      sessionStorage.setItem(draftKey, JSON.stringify(Object.assign(typed, { learner: own.value, [target.name]: target.value })));
+      sessionStorage.setItem(draftKey(own), JSON.stringify(Object.assign(typed, { [target.name]: target.value })));
     }
     showSelection();
   });
   onClick("save", button => save([own], button.value));
-  onClick("remove", () => save([own], undefined, { points: "", comment: "" }));
+  onClick("remove", () => save([own], undefined, "remove"));
   onClick("save-group", button => {
     const leftOut = boxes.find(box => !box.checked && box.dataset.unread === "true");
     save(selected(), leftOut?.nextElementSibling?.getAttribute("href") ?? button.value);
   });
   document.addEventListener("keydown", event => {
-    const isSave = event.key === "Enter" && !event.isComposing && (event.target === points || event.target === comment);
+    const isSave = event.key === "Enter" && !event.isComposing && (event.target === points || (event.target === comment && !event.shiftKey));
     const id = isSave ? "save" : event.altKey && { ArrowUp: "previous", ArrowDown: "next" }[event.key];
     if (id) {
       event.preventDefault();
@@ -115,6 +114,9 @@ statusLine.textContent = sessionStorage.getItem("status");
 sessionStorage.removeItem("status");
 onClick("undo", button => send("undo", button.value));
 onClick("restore", () => send("restore", ""));
+for (const button of document.querySelectorAll(".rescale")) {
+  button.addEventListener("click", () => send("rescale", button.getAttribute("value") ?? ""));
+}
 // The Back button must not show old marks.
 addEventListener("pageshow", event => event.persisted && location.reload());
 if (form) setUpForm();

@@ -248,10 +248,11 @@ class GradebookFormatsTest {
     }
 
     private ClassGrades grades() {
-        return ClassGrades.of(
-                results,
-                People.of(new Learners(learners, Map.of()), learners.keySet(), roster),
-                Scoring.of(Rubric.plain(Map.of())));
+        return new Entries(
+                        results,
+                        People.of(new Learners(learners, Map.of()), learners.keySet(), roster),
+                        Scoring.of(Rubric.plain(Map.of())))
+                .withoutMarks();
     }
 
     private GradebookFormat.Written write(GradebookFormat format, String... exercises) throws IOException {

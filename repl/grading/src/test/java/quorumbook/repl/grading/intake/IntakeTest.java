@@ -169,15 +169,12 @@ class IntakeTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "tree.jsh",
                 "zookeeper/tree-2.jsh",
                 "ana_tree.jsh",
                 "tree_ana.jsh",
                 "tree (1).jsh",
                 "tree.jsh.txt",
-                "tree.txt",
-                "week2/tree.jsh",
-                "src/main/java/edu/example/hw1/Tree.java"
+                "tree.txt"
             })
     void takesTheOnlyCandidateAndSaysSo(String path) throws IOException {
         write(path, "1");
@@ -187,6 +184,17 @@ class IntakeTest {
 
         assertThat(text(intake, TREE)).isEqualTo("1");
         assertThat(intake.remarks()).containsExactly(path + " is graded as zookeeper/tree.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tree.jsh", "week2/tree.jsh", "src/main/java/edu/example/hw1/Tree.java"})
+    void aFileWithTheExactNameNeedsNoRemark(String path) throws IOException {
+        write(path, "1");
+
+        Intake intake = opened(folder, BOTH);
+
+        assertThat(text(intake, TREE)).isEqualTo("1");
+        assertThat(intake.remarks()).isEmpty();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package quorumbook.repl.grading.report;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +24,8 @@ import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.rubric.Scored;
+import quorumbook.repl.grading.store.Progress;
+import quorumbook.repl.grading.store.WriteFailures;
 
 /** A result written by hand, a part after the other. */
 public final class Handmade {
@@ -38,6 +42,7 @@ public final class Handmade {
     private String sandbox = "container";
     private String submitted = "5e3c0c9f21b7".repeat(5);
     private int missing;
+    private long seed = 4711;
     private UUID attempt = new UUID(0, 1);
 
     public Handmade(String learner, String exercise) {
@@ -99,6 +104,11 @@ public final class Handmade {
         return this;
     }
 
+    public Handmade seed(long value) {
+        seed = value;
+        return this;
+    }
+
     public Handmade attempt(UUID id) {
         attempt = id;
         return this;
@@ -135,7 +145,7 @@ public final class Handmade {
                 exercise,
                 title,
                 attempt.toString(),
-                4711,
+                seed,
                 submitted,
                 NOON.plus(Duration.ofMinutes(minutes)),
                 Duration.ofMillis(1240),
@@ -166,7 +176,18 @@ public final class Handmade {
                 Catalogue.labs().stream().map(lab -> lab.id().toString()).toList();
         Set<String> all = results.stream().map(each -> each.result().exercise()).collect(Collectors.toSet());
         ClassInfo info = new ClassInfo(order, all, Map.of(), List.of(), List.of(), Map.of());
-        return ReportPages.write(
-                out, results, info, result -> new Stored(histories.apply(result), Optional.empty()), known);
+        return writePages(out, results, info, result -> new Stored(histories.apply(result), Optional.empty()), known);
+    }
+
+    static List<Path> writePages(
+            Path out,
+            List<Scored> results,
+            ClassInfo info,
+            Function<AttemptResult, Stored> stored,
+            Optional<KnownMistakes> known) {
+        WriteFailures failures = new WriteFailures();
+        List<Path> files = new ReportPages(out, stored, known, failures).write(results, info, Progress.NONE);
+        assertThat(failures.messages()).isEmpty();
+        return files;
     }
 }

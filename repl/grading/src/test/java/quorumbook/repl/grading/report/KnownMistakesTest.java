@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -149,7 +148,7 @@ class KnownMistakesTest {
                         .fail("topic-keeps-copies", "a topic", "a queue")
                         .done());
 
-        List<Group> groups = WrongAnswers.in(results, Optional.of(KnownMistakes.in(bundle(folder))));
+        List<Group> groups = WrongAnswers.in(results, KnownMistakes.in(bundle(folder))::like);
 
         assertThat(groups)
                 .extracting(group ->
@@ -161,7 +160,7 @@ class KnownMistakesTest {
 
     @Test
     void withoutABundleTheSameChecksAreOneGroup() {
-        assertThat(WrongAnswers.in(Stream.of(likeOneReplica("a"), likeOneReplica("b")), Optional.empty()))
+        assertThat(WrongAnswers.in(Stream.of(likeOneReplica("a"), likeOneReplica("b")), any -> List.of()))
                 .singleElement()
                 .satisfies(group -> assertThat(group.names()).isEmpty());
     }

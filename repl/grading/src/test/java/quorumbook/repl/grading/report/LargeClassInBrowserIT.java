@@ -54,7 +54,7 @@ class LargeClassInBrowserIT {
         List<String> remarks = IntStream.range(0, 40)
                 .mapToObj(each -> "learner-" + each + ": tree (1).jsh was taken for zookeeper/tree.")
                 .toList();
-        ReportPages.write(
+        Handmade.writePages(
                 OUT,
                 Handmade.scored(results.toArray(AttemptResult[]::new)),
                 new ClassInfo(EXERCISES, Set.copyOf(EXERCISES), names, remarks, List.of(), Map.of()),

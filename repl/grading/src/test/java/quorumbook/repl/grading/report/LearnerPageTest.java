@@ -51,7 +51,7 @@ class LearnerPageTest {
 
     @Test
     void pointsAndCommentsComeFirstAndPassedChecksAreFolded() throws IOException {
-        assertThat(page(SCORED.with(Adjustment.NONE.withOverride("A good start", "overrides.csv:2"))))
+        assertThat(page(SCORED.with(Adjustment.NONE.withMark("A good start", "overrides.csv:2", List.of()))))
                 .containsSubsequence(
                         "of 10.00 points",
                         "A good start",

@@ -33,7 +33,7 @@ class ReportInBrowserIT {
     static void aBrowserIsNeeded() throws Exception {
         browser = Browser.need("report", folder);
         out = folder.resolve("report");
-        ReportPages.write(
+        Handmade.writePages(
                 out,
                 Handmade.scored(MadeUpClass.results().toArray(AttemptResult[]::new)),
                 new ClassInfo(

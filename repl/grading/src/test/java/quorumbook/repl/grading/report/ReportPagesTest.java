@@ -81,7 +81,7 @@ class ReportPagesTest {
         Stored stored = new Stored(Optional.of(new History(Given.from(1).done(), events)), Optional.empty());
 
         // The indices of a check's events do not count printed lines.
-        List<Path> files = ReportPages.write(
+        List<Path> files = Handmade.writePages(
                 out,
                 Handmade.scored(new Handmade("ada", TREE)
                         .fail("one", "a value", "null", 0)
@@ -110,7 +110,7 @@ class ReportPagesTest {
     void aStoredRefusalIsTranslatedOnBothPages() throws Exception {
         String reason = Texts.of("{0} is locked with a password.", "tree.jsh");
         try (Translator.Scope ignored = Checkout.BOOK.languages().load("zh").selectForThread()) {
-            List<Path> files = ReportPages.write(
+            List<Path> files = Handmade.writePages(
                     out,
                     Handmade.scored(new Handmade("ada", TREE)
                             .trouble(Blame.NOBODY, new String(reason))
@@ -148,7 +148,7 @@ class ReportPagesTest {
                 new Handmade("d", TREE).pass("one").missing(2).done());
 
         assertThat(text(files.get(0)))
-                .contains("Submissions to read", "Points are open in 2 cases")
+                .contains("are not counted as 0", "Submissions to read (2)")
                 .contains("the server was gone", "1 of 3 checks said something");
         assertThat(text(files.get(1))).contains("That is not your fault, and your teacher decides the open points.");
     }
@@ -161,13 +161,13 @@ class ReportPagesTest {
                         .done())
                 .get(0);
 
-        assertThat(text(index)).contains("Points are open in 1 case", "the server was gone");
+        assertThat(text(index)).contains("Submissions to read (1)", "The points are open", "the server was gone");
     }
 
     @ParameterizedTest
     @MethodSource("hostile")
     void namesRemarksAndCodeAreShownAndNeverObeyed(String text) throws Exception {
-        List<Path> files = ReportPages.write(
+        List<Path> files = Handmade.writePages(
                 out,
                 Handmade.scored(new Handmade("ada", TREE).pass("one").done()),
                 new ClassInfo(List.of(), Set.of(TREE), Map.of("ada", text), List.of(text), List.of(), Map.of()),
@@ -189,7 +189,7 @@ class ReportPagesTest {
                         .toArray(AttemptResult[]::new))
                 .get(0);
 
-        assertThat(text(index)).contains("Points are open in 30 cases", "The other 18");
+        assertThat(text(index)).contains("Submissions to read (30)", "The other 27");
         assertThat(elements(parsed(index), "details").count()).isEqualTo(1);
     }
 
@@ -375,7 +375,7 @@ class ReportPagesTest {
                 Optional.of(KnownMistakes.in(bundle)));
 
         assertThat(text(files.get(0)))
-                .containsSubsequence("Does not hold: ", "Our examples with the same symptom", "one-replica");
+                .containsSubsequence("The check ", "Our examples with the same symptom", "one-replica");
         assertThat(Files.readString(files.get(1))).doesNotContain("one-replica").doesNotContain("bob");
     }
 

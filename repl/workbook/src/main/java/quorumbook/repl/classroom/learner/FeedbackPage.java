@@ -2,6 +2,7 @@ package quorumbook.repl.classroom.learner;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.history.Sentence;
@@ -41,8 +42,13 @@ final class FeedbackPage {
     private static void add(Feedback.GradedExercise exercise, Optional<Path> folder, Page.Writing page) {
         page.indented(2, Span.plain("  "), Span.strong(heading(exercise.id(), exercise.grade())));
         exercise.notes().forEach(note -> page.indented(4, Span.plain("    "), Span.warning(safe(note))));
-        if (!exercise.comment().isEmpty()) {
-            page.indented(4, Span.plain("    "), Span.strong("Your teacher: "), Span.plain(safe(exercise.comment())));
+        List<String> comment = exercise.comment().lines().toList();
+        for (int line = 0; line < comment.size(); line++) {
+            page.indented(
+                    4,
+                    Span.plain("    "),
+                    Span.strong(line == 0 ? "Your teacher: " : ""),
+                    Span.plain(safe(comment.get(line))));
         }
         for (Feedback.FailedCheck check : exercise.failed()) {
             page.indented(

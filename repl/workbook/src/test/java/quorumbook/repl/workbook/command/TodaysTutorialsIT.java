@@ -1,8 +1,6 @@
 package quorumbook.repl.workbook.command;
 
-import org.junit.jupiter.api.condition.EnabledForJreRange;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
 import quorumbook.labs.await.Eventually;
 
 /** Newer Java and a shell's syntax, in a lesson without servers. */

@@ -67,7 +67,8 @@ public interface PageActions {
 
     /** Clicks with the mouse, so the element must be visible and on top. */
     default void clickOn(String selector) {
-        // The page fits its panels in the frames after an update, so a position that is read at once may be outdated by the click.
+        // The page fits its panels in the frames after an update, so a position that is read at once may be outdated by
+        // the click.
         var box = browser().value("""
                 (async () => {
                   for (let before, equalFrames = 0; ; await new Promise(requestAnimationFrame)) {

@@ -1,0 +1,83 @@
+package quorumbook.repl.batch;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import quorumbook.repl.grading.store.Store;
+import quorumbook.repl.grading.term.FilesVersion;
+import quorumbook.repl.grading.term.Overrides;
+import quorumbook.repl.grading.term.OverridesEditor;
+import quorumbook.repl.grading.term.OverridesEditor.Change;
+
+/** The points of a class while the teacher edits the term's file, the rubric, the roster and the overrides. */
+final class LiveScores {
+    private final GradeRun run;
+    private final GradeOptions options;
+    private final Remarks remarks;
+    private final Store store;
+    // Empty at first, because the files may have been edited during the judging.
+    private Optional<Rules> rules = Optional.empty();
+    private Optional<FilesVersion> overridesVersion = Optional.empty();
+    private volatile ClassScores scores;
+
+    /** What follows from all files except the overrides. */
+    private record Rules(FilesVersion version, GradeClass group, ClassScorer scorer) {}
+
+    LiveScores(GradeRun run, GradeOptions options, GradeRun.Finished finished, Store store) {
+        this.run = run;
+        this.options = options;
+        this.store = store;
+        remarks = finished.remarks();
+        scores = finished.scores();
+    }
+
+    /** @throws IllegalArgumentException for a mistake in a file, or if more work has to be judged */
+    synchronized ClassScores current() throws IOException {
+        FilesVersion ofRules = FilesVersion.of(options.files(scores.request().term()));
+        if (rules.filter(each -> each.version().equals(ofRules)).isEmpty()) {
+            rules = Optional.of(readRules(ofRules));
+            overridesVersion = Optional.empty();
+        }
+        Optional<FilesVersion> ofOverrides =
+                Optional.of(FilesVersion.of(Overrides.files(run.request().out())));
+        if (!ofOverrides.equals(overridesVersion)) {
+            GradeClass group = rules.orElseThrow().group();
+            scores = rules.orElseThrow().scorer().score(GradeClass.readOverrides(group.request(), group.people()));
+            overridesVersion = ofOverrides;
+        }
+        return scores;
+    }
+
+    private Rules readRules(FilesVersion version) throws IOException {
+        GradeRequest request = options.request();
+        GradeRun again = new GradeRun(request, run.input().updatedFor(request), run.listener());
+        List<String> ofOptions = options.check(again);
+        GradeClass group = again.recordHandIns(store.all(), store);
+        group.requireJudged(run.request(), again.intakes(), store);
+        return new Rules(
+                version,
+                group,
+                new ClassScorer(
+                        store.latest(), group, again.intakes(), store, remarks.after(ofOptions), (done, all) -> {}));
+    }
+
+    ClassScores lastValid() {
+        return scores;
+    }
+
+    /** Writes the changes that the function makes of the present points, and returns them. */
+    synchronized List<Change> change(Function<ClassScores, List<Change>> changesOf) throws IOException {
+        List<Change> changes = changesOf.apply(current());
+        FilesVersion version = overridesVersion.orElseThrow();
+        // A confirmation changes none of the teacher's files.
+        overridesVersion = Optional.empty();
+        new OverridesEditor(
+                        run.request().out(),
+                        store,
+                        scores.group().people(),
+                        run.request().book().exerciseIds())
+                .apply(changes, version);
+        return changes;
+    }
+}

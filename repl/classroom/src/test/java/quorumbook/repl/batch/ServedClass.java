@@ -1,0 +1,138 @@
+package quorumbook.repl.batch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static quorumbook.repl.testing.Checkout.BOOK;
+
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import quorumbook.repl.classroom.LocalClass;
+import quorumbook.repl.grading.roster.Roster;
+import quorumbook.repl.grading.rubric.CourseChecks;
+import quorumbook.repl.grading.rubric.Rubric;
+import quorumbook.repl.grading.run.StoreLedger;
+import quorumbook.repl.grading.store.Store;
+import quorumbook.repl.grading.term.Term;
+import tools.jackson.databind.json.JsonMapper;
+
+/** {@code grade --web} on a folder, with those of the teacher's files that it has. A submission "// N" passes N of five checks. */
+final class ServedClass implements GradeOptions, AutoCloseable {
+    private static final CourseChecks CHECKS = CourseChecks.of(BOOK);
+
+    final Path submissions;
+    final Path out;
+    final Path term;
+    final Path rubric;
+    final Path roster;
+    private final List<String> exercises;
+    private Store store;
+    private MarkingServer server;
+
+    ServedClass(Path folder, String... exercises) {
+        this.exercises = List.of(exercises);
+        submissions = folder.resolve("class");
+        out = folder.resolve("grades");
+        term = folder.resolve("term.yaml");
+        rubric = folder.resolve("rubric.yaml");
+        roster = folder.resolve("roster.csv");
+    }
+
+    @Override
+    public GradeRequest request() {
+        return new GradeRequest(
+                BOOK,
+                List.of(submissions),
+                false,
+                out,
+                exercises,
+                Files.exists(term) ? Term.read(term, BOOK.exerciseIds()) : Term.NONE,
+                Optional.of(roster).filter(Files::exists).map(Roster::read),
+                Files.exists(rubric) ? CHECKS.rubric(rubric) : Rubric.plain(Map.of()),
+                new GradeRequest.Formats(List.of(), List.of(), false),
+                Optional.of(1L));
+    }
+
+    @Override
+    public List<Path> files(Term read) {
+        return List.of(term, rubric, roster);
+    }
+
+    @Override
+    public List<String> check(GradeRun run) {
+        return List.of();
+    }
+
+    /** Stops the server if it runs, grades, and serves again. */
+    GradeRun.Finished serve() throws Exception {
+        close();
+        GradeRun run = GradeRun.read(request(), new TermGradingTest.SilentListener());
+        run.checkFiles();
+        store = Store.open(out);
+        StoreLedger ledger = new StoreLedger(store, BOOK, "container", Duration.ofMinutes(5));
+        GradeRun.Finished finished =
+                run.grade(new TermGradingTest.FakeJudge(ledger), List.of()).orElseThrow();
+        server = new MarkingServer(run, this, finished, store);
+        return finished;
+    }
+
+    URI address(String path) {
+        return server.address().resolve(path);
+    }
+
+    String get(String path) throws Exception {
+        return LocalClass.request("GET", address(path), "").body();
+    }
+
+    HttpResponse<String> post(String path, String body) throws Exception {
+        return LocalClass.request("POST", address(path), body);
+    }
+
+    String screen(String exercise, String learner) throws Exception {
+        return get("mark?exercise=" + exercise + "&learner=" + learner);
+    }
+
+    /** Opens the screens of these learners, and returns what the page sends for them. */
+    String form(String exercise, String points, String comment, String... learners) throws Exception {
+        Map<String, String> versions = new HashMap<>();
+        for (String learner : learners) {
+            versions.put(learner, attribute("data-version", "value=\"" + learner + "\"", screen(exercise, learner)));
+        }
+        return JsonMapper.shared()
+                .writeValueAsString(Map.of(
+                        "exercise",
+                        exercise,
+                        "learners",
+                        versions,
+                        "mark",
+                        Map.of("points", points, "comment", comment)));
+    }
+
+    /** Of the input that has this text. The templates leave out an attribute that is empty. */
+    static String attribute(String name, String text, String page) {
+        String input = find("(<input [^>]*" + text + "[^>]*>)", page);
+        return input.contains(name + "=") ? find(name + "=\"([^\"]*)", input) : "";
+    }
+
+    static String find(String patternWithAGroup, String text) {
+        Matcher found = Pattern.compile(patternWithAGroup).matcher(text);
+        assertThat(found.find()).as("%s in %s", patternWithAGroup, text).isTrue();
+        return found.group(1);
+    }
+
+    @Override
+    public void close() {
+        if (server != null) {
+            server.close();
+            store.close();
+            server = null;
+        }
+    }
+}

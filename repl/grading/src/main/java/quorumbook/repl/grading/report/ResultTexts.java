@@ -1,0 +1,64 @@
+package quorumbook.repl.grading.report;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.Outcome;
+
+/** A cache of what the class's page says about results. No mark changes it, and reading each receipt again would take seconds. */
+public final class ResultTexts {
+    private final Function<AttemptResult, Stored> stored;
+    private final Optional<KnownMistakes> known;
+    private final Map<String, String> translatable = new ConcurrentHashMap<>();
+    private final Map<AttemptResult, List<String>> headlines = new ConcurrentHashMap<>();
+    private final Map<AttemptResult, List<KnownMistakes.Mistake>> mistakes = new ConcurrentHashMap<>();
+
+    ResultTexts(Function<AttemptResult, Stored> stored, Optional<KnownMistakes> known) {
+        this.stored = stored;
+        this.known = known;
+    }
+
+    Stored read(AttemptResult result) {
+        Stored receipt = stored.apply(result);
+        receipt.translatableTexts(result).forEach(text -> translatable.put(text, text));
+        headlines.put(
+                result,
+                receipt.checksOf(result).stream()
+                        .filter(check -> check.verdict() == Outcome.FAIL)
+                        .map(check -> receipt.headline(check).text())
+                        .toList());
+        return receipt;
+    }
+
+    String withTemplate(String text) {
+        return translatable.getOrDefault(text, text);
+    }
+
+    public boolean knowsMistakes() {
+        return known.isPresent();
+    }
+
+    List<KnownMistakes.Mistake> mistakes(AttemptResult result) {
+        return mistakes.computeIfAbsent(
+                result, any -> known.map(each -> each.like(result)).orElse(List.of()));
+    }
+
+    /** The headlines that most of the group's members have. */
+    public String title(WrongAnswers.Group group) {
+        group.results().stream().filter(each -> !headlines.containsKey(each)).forEach(this::read);
+        Map<List<String>, Long> counts = group.results().stream()
+                .collect(Collectors.groupingBy(
+                        each -> headlines.getOrDefault(each, List.of()), LinkedHashMap::new, Collectors.counting()));
+        return Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey().stream()
+                .distinct()
+                .map(each -> Plain.cut(each, 200))
+                .collect(Texts.joining(" "));
+    }
+}

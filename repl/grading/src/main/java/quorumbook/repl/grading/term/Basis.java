@@ -1,0 +1,65 @@
+package quorumbook.repl.grading.term;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import quorumbook.labs.history.Sentence;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.grading.rubric.Score;
+
+/**
+ * What the teacher sees of a learner's work, and what a mark is therefore given for.
+ *
+ * @param submissions the SHA-256 of the latest text of each of the learner's sources
+ * @param byGrader the grader's points after the late rule; empty while they are open
+ */
+public record Basis(List<String> submissions, BigDecimal max, Optional<BigDecimal> byGrader) {
+    /** Each check's points are rounded, so the same work earns a slightly different share of another maximum. */
+    private static final BigDecimal ROUNDING = new BigDecimal("0.05");
+
+    List<Sentence> changesTo(Basis now) {
+        List<Sentence> changes = new ArrayList<>();
+        if (!submissions.containsAll(now.submissions)) {
+            changes.add(Sentence.of("The submission has changed since the teacher looked at it."));
+        }
+        if (!hasMaxOf(now)) {
+            changes.add(Sentence.of(
+                    "The maximum has changed from {0} to {1} points since the teacher marked this.",
+                    Score.plain(max), Score.plain(now.max)));
+        }
+        if (!hasShareOf(now)) {
+            changes.add(Sentence.of(
+                    "The grader's points have changed from {0} to {1} since the teacher marked this.",
+                    share(), now.share()));
+        }
+        return changes;
+    }
+
+    boolean hasMaxOf(Basis other) {
+        return max.compareTo(other.max) == 0;
+    }
+
+    private boolean hasShareOf(Basis other) {
+        if (byGrader.isEmpty() || other.byGrader.isEmpty()) {
+            return byGrader.equals(other.byGrader);
+        }
+        BigDecimal smaller = max.min(other.max);
+        BigDecimal difference = scaled(byGrader.get(), smaller).subtract(other.scaled(other.byGrader.get(), smaller));
+        return difference.abs().compareTo(hasMaxOf(other) ? BigDecimal.ZERO : ROUNDING) <= 0;
+    }
+
+    /** Accepts the new maximum, and no other change. */
+    Basis rescaledTo(Basis now) {
+        return new Basis(
+                submissions, now.max, hasShareOf(now) ? now.byGrader : byGrader.map(each -> scaled(each, now.max)));
+    }
+
+    BigDecimal scaled(BigDecimal points, BigDecimal otherMax) {
+        return Score.scaled(points, max, otherMax);
+    }
+
+    private String share() {
+        return byGrader.map(each -> Score.plain(each) + "/" + Score.plain(max)).orElse(Texts.of("open"));
+    }
+}

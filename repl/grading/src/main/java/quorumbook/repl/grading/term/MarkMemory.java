@@ -1,0 +1,80 @@
+package quorumbook.repl.grading.term;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import quorumbook.repl.grading.store.Store;
+import quorumbook.repl.grading.term.OverridesFile.Line;
+
+/**
+ * Stores the {@link Basis} of each line of the overrides, by the line's digest. It is a file of its own, because assistants' files are
+ * never written. Entries outlive their lines, which return when a spreadsheet saves an older copy.
+ */
+final class MarkMemory {
+    private static final StateFile<Content> FILE = new StateFile<>(OverridesFolder.SEEN, Content.class);
+
+    private final Map<String, List<String>> submissions = new TreeMap<>();
+    private final Map<String, SeenPoints> points = new TreeMap<>();
+    private final Map<String, String> learners = new TreeMap<>();
+    private boolean isUnsaved;
+
+    /** Up to 1.9.0, the file had only the submissions. */
+    record Content(
+            Map<String, List<String>> submissions,
+            Optional<Map<String, SeenPoints>> points,
+            Optional<Map<String, String>> learners) {}
+
+    record SeenPoints(BigDecimal max, Optional<BigDecimal> byGrader) {}
+
+    static MarkMemory in(Path out) {
+        MarkMemory memory = new MarkMemory();
+        FILE.read(out).ifPresent(stored -> {
+            memory.submissions.putAll(stored.submissions());
+            stored.points().ifPresent(memory.points::putAll);
+            stored.learners().ifPresent(memory.learners::putAll);
+        });
+        return memory;
+    }
+
+    Optional<Basis> basis(String digest) {
+        return Optional.ofNullable(points.get(digest))
+                .map(seen -> new Basis(submissions.getOrDefault(digest, List.of()), seen.max(), seen.byGrader()));
+    }
+
+    /** The key that the line's student had. */
+    Optional<String> learner(String digest) {
+        return Optional.ofNullable(learners.get(digest));
+    }
+
+    /** Keeps submissions that are already remembered. */
+    void addSubmissions(Line line, Supplier<List<String>> seen) {
+        submissions.computeIfAbsent(line.digest(), any -> seen.get());
+        learners.put(line.digest(), line.person().key());
+        isUnsaved = true;
+    }
+
+    /** Keeps whatever is already remembered. */
+    void add(Line line, Basis basis) {
+        if (points.putIfAbsent(line.digest(), new SeenPoints(basis.max(), basis.byGrader())) == null) {
+            addSubmissions(line, basis::submissions);
+        }
+    }
+
+    void forget(Line line) {
+        submissions.remove(line.digest());
+        points.remove(line.digest());
+        isUnsaved = true;
+    }
+
+    void save(Store store) throws IOException {
+        if (isUnsaved) {
+            FILE.write(store, new Content(submissions, Optional.of(points), Optional.of(learners)));
+            isUnsaved = false;
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package quorumbook.repl.grading.term;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Optional;
+import quorumbook.labs.history.Sentence;
+import quorumbook.repl.file.Sha256;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.rubric.Adjustment;
+import quorumbook.repl.grading.rubric.Score;
+import quorumbook.repl.grading.rubric.Scored;
+
+/**
+ * A learner's work on one exercise, with the teacher's mark if it has one.
+ *
+ * @param byGrader the version that counts, with its points after the late rule
+ * @param latest the latest result of each of the learner's sources
+ */
+public record MarkedWork(Scored byGrader, List<AttemptResult> latest, Optional<Mark> mark) {
+    Basis basis() {
+        return new Basis(
+                latest.stream()
+                        .map(AttemptResult::submitted)
+                        .filter(text -> !text.isEmpty())
+                        .toList(),
+                byGrader.points().max(),
+                byGrader.isForAPerson()
+                        ? Optional.empty()
+                        : Optional.of(byGrader.points().earned()));
+    }
+
+    /** A page sends this back to say what it has shown. */
+    public String version() {
+        return Sha256.of(basis() + "\n" + mark);
+    }
+
+    /** Empty unless the teacher has set points. */
+    public String setPoints() {
+        return mark.flatMap(Mark::points).map(Score::plain).orElse("");
+    }
+
+    public String comment() {
+        return mark.map(Mark::comment).orElse("");
+    }
+
+    /**
+     * The grader's own points are only confirmed. But a 0 for missing work is set, because a course site would get an empty cell.
+     *
+     * @throws IllegalArgumentException for invalid points or an invalid comment, with the learner's name
+     */
+    public Mark typed(String points, String comment, String name) {
+        Basis now = basis();
+        Optional<BigDecimal> confirming =
+                now.byGrader().filter(any -> !now.submissions().isEmpty());
+        Optional<BigDecimal> set = OverridesFile.points(
+                        points.strip(), byGrader.result().exercise(), now.max(), name)
+                .filter(number -> confirming.stream().noneMatch(each -> each.compareTo(number) == 0));
+        return new Mark(set, OverridesFile.comment(comment.strip(), name), now);
+    }
+
+    /** Present if the mark was given for another maximum. */
+    public Optional<Mark> rescaled() {
+        return mark.filter(old -> !old.basis().hasMaxOf(basis()))
+                .map(old -> new Mark(
+                        old.points().map(each -> old.basis().scaled(each, basis().max())),
+                        old.comment(),
+                        old.basis().rescaledTo(basis())));
+    }
+
+    /** @param source the file and line of the mark */
+    Scored scored(String source) {
+        Mark given = mark.orElseThrow();
+        Adjustment adjustment = byGrader.adjustment()
+                .withMark(given.comment(), source, given.basis().changesTo(basis()));
+        return given.points()
+                .map(set -> new Scored(
+                        byGrader.result(),
+                        byGrader.points().setTo(set),
+                        adjustment.with(note(set), Adjustment.Flag.OVERRIDDEN)))
+                .orElse(byGrader.with(adjustment));
+    }
+
+    private Sentence note(BigDecimal set) {
+        String points = Score.plain(set);
+        String earned = Score.plain(byGrader.points().earned());
+        if (byGrader.isForAPerson()) {
+            return Sentence.of("The teacher has set the points to {0}; they were open.", points);
+        }
+        return points.equals(earned)
+                ? Sentence.of("The teacher has confirmed these points.")
+                : Sentence.of("The teacher has set the points to {0}, in place of {1}.", points, earned);
+    }
+}
