@@ -5,6 +5,10 @@
 command -v javac >/dev/null || { echo 'A JDK is needed.' >&2; exit 1; }
 command -v mvn >/dev/null || { echo 'Maven is needed.' >&2; exit 1; }
 
+# Two runs would share the tester's copy.
+exec 9>>/run/lock/quorumbook-ci
+flock --nonblock 9 || { echo 'Another .ci/run or .ci/full is running. Wait until it has ended.' >&2; exit 1; }
+
 temp=$(mktemp -d)
 started_docker=no
 
@@ -32,10 +36,22 @@ as_tester() {
     # The group of Docker's socket may use the engine.
     groups=$(stat -L -c %g /var/run/docker.sock 2>/dev/null || id -g $tester)
     as_root setpriv --reuid $tester --regid "$(id -g $tester)" --groups "$groups" \
-        env -i --chdir=$copy "${variables[@]}" "$@" </dev/null
+        env -i --default-signal --chdir=$copy "${variables[@]}" "$@" </dev/null 9>&-
 }
 
 test_within() { as_tester timeout --foreground --kill-after=30 "$@"; }
+
+# Bash handles a signal at once during wait, but not during a command in the foreground.
+interruptibly() {
+    "$@" &
+    wait $!
+}
+
+# A script that has timed out leaves its JVMs running. They get time to remove their containers.
+end_tests() {
+    as_root pkill -u $tester 2>/dev/null || return 0
+    timeout 30 pidwait -u $tester || as_root pkill -KILL -u $tester || true
+}
 
 descendants() { # of a process id
     local child
@@ -50,6 +66,7 @@ clean_up() {
     mapfile -t running < <(descendants $$)
     as_root kill "${running[@]}" 2>/dev/null || true
     wait
+    end_tests
     rm -rf "$temp"
     as_root umount -l $small_disk 2>/dev/null || true
     if [ "$started_docker" = yes ] && [ -f /var/run/docker.pid ]; then
@@ -67,7 +84,7 @@ install_programs() { # each is a command, with its Debian package if that has an
     [ ${#missing[@]} -gt 0 ] || return 0
     echo "installing ${missing[*]}"
     as_root apt-get update -qq
-    as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}" >/dev/null
+    as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}" >/dev/null 9>&-
 }
 
 copy_working_tree() { # into a new folder, with the history
@@ -99,7 +116,7 @@ prepare() {
     # A Python in our own home folder would be of no use to the tester.
     install_programs tmux jq unzip curl ip:iproute2 chromium docker-registry shellcheck npx:npm /usr/bin/python3:python3
     docker version >/dev/null 2>&1 || started_docker=yes
-    .ci/docker
+    .ci/docker 9>&- # The daemon must not keep the lock.
     # Images cannot be pulled everywhere, so the tests use stand-ins with the official images' layout.
     "$temp/source/.ci/stand-in-images" >"$temp/images"
     wait $!
@@ -113,12 +130,10 @@ prepare() {
 }
 
 # With the lowest priority, they use the processor time that tests leave while they wait for servers.
-static_checks() (
-    cd "$temp/source" &&
-        nice -n 19 .ci/lint &&
-        nice -n 19 mvn -B -q -ntp spotless:check &&
-        nice -n 19 mvn -B -q -ntp -Pstrict -DskipTests clean package
-)
+static_checks() {
+    timeout 70m nice -n 19 env --chdir="$temp/source" sh -c \
+        '.ci/lint && mvn -B -q -ntp spotless:check && mvn -B -q -ntp -Pstrict -DskipTests clean package' </dev/null
+}
 
 first_start() {
     as_tester git clone --quiet . "$tester_home/a new clone" && test_within 20m .ci/first-start "$tester_home/a new clone"

@@ -27,6 +27,8 @@ jobs:
             25
             17
           cache: maven
+      - name: Pull the images, so that GuardIT has Ryuk's
+        run: ./quorumbook doctor --pull
       - name: Run this job's parts
         env:
           SHARE: ${{ matrix.share }}

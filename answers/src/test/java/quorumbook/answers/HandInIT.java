@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -142,15 +144,18 @@ class HandInIT {
 
     /** Returns the outcome on which the two agree. An unknown verdict is repeated once. */
     private Outcome compare(String id, long seed, Typing typing) throws Exception {
-        Outcome first = compareOnce(id, seed, typing);
-        Outcome outcome = first == Outcome.UNKNOWN ? compareOnce(id, seed, typing) : first;
-        assertThat(outcome)
-                .as("the second run of %s, which is in answers/target/hand-ins", id)
-                .isNotEqualTo(Outcome.UNKNOWN);
-        return outcome;
+        Set<Outcome> outcomes = compareOnce(id, seed, typing);
+        if (outcomes.remove(Outcome.UNKNOWN)) {
+            outcomes.addAll(compareOnce(id, seed, typing));
+        }
+        assertThat(outcomes)
+                .as("the verdicts of %s; see answers/target/hand-ins", id)
+                .hasSize(1)
+                .doesNotContain(Outcome.UNKNOWN);
+        return outcomes.iterator().next();
     }
 
-    private Outcome compareOnce(String id, long seed, Typing typing) throws Exception {
+    private Set<Outcome> compareOnce(String id, long seed, Typing typing) throws Exception {
         LessonId exercise = LessonId.of(id);
         Path folder = Files.createTempDirectory(temp, exercise.name());
         Report atPrompt;
@@ -182,13 +187,14 @@ class HandInIT {
                 "%s: %s at the prompt, %s in the grader%n",
                 id, atPrompt.outcome(), graded.report().outcome());
 
-        if (atPrompt.outcome() == Outcome.UNKNOWN || graded.report().outcome() == Outcome.UNKNOWN) {
-            return Outcome.UNKNOWN;
+        Set<Outcome> both = EnumSet.of(atPrompt.outcome(), graded.report().outcome());
+        if (both.contains(Outcome.UNKNOWN)) {
+            return both;
         }
         assertThat(outcomes(graded.report())).as(story).isEqualTo(outcomes(atPrompt));
         assertThat(graded.limits()).as(story).isEmpty();
         assertThat(PromptVerdict.in(handIn)).as(story).isEqualTo(PromptVerdict.of(atPrompt, true));
-        return atPrompt.outcome();
+        return both;
     }
 
     private static Map<String, Outcome> outcomes(Report report) {
