@@ -27,7 +27,7 @@
             @for(var each : members)
                 !{var name = page.name(each.result().learner());}
                 <li aria-current="${each.equals(shown) ? "true" : null}">
-                    <input type="checkbox" aria-label="${name}" value="${each.result().learner()}" checked="${selected.contains(each.result().learner())}" data-version="${screen.work(each).version()}" data-points="${Score.plain(each.points().earned())}" data-late="${each.is(Adjustment.Flag.LATE)}" data-unread="${page.isToRead(each)}">
+                    <input type="checkbox" aria-label="${name}" value="${each.result().learner()}" checked="${selected.contains(each.result().learner())}" data-version="${screen.work(each).version()}" data-points="${Score.plain(each.points().earned())}" data-marked="${each.isMarked()}" data-late="${each.is(Adjustment.Flag.LATE)}" data-unread="${page.isToRead(each)}">
                     <a href="${page.link(each)}"><bdi>${name}</bdi></a>
                     @for(var label : each.adjustment().labels())<small>${label}</small>@endfor
                     <span>${Score.of(each).shortly()}</span>
@@ -36,6 +36,8 @@
         </ul>
         <p class="caution" id="late" hidden>${Texts.of("These points would lift any late penalty of:")} <span></span></p>
         <p class="caution" id="lower" hidden>${Texts.of("These points are lower than the present ones of:")} <span></span></p>
+        <p class="caution" id="replaced" hidden>${Texts.of("This replaces the points and comments that you gave to:")} <span></span></p>
+        <p class="caution" id="drafts" hidden>${Texts.of("To save what you typed, return to:")} <span></span></p>
         <button type="button" id="save-group" value="${screen.afterGroup()}">${Texts.of("Save for the selected")} (<span></span>)</button>
     </div>
     <p class="actions"><a href="${screen.afterGroup()}">${Texts.of("Skip this group")}</a></p>

@@ -84,7 +84,7 @@ final class ClassScorer {
             exercises = exercises(overrides.exercises());
         }
         applied = overrides;
-        overrides.saveMemory(store);
+        overrides.saveMemory(exercises.assigned(), group.request().rubric(), store);
 
         ClassGrades grades =
                 new ClassGrades(List.copyOf(rows.values()), group.request().roster());

@@ -65,11 +65,11 @@ public record Exports(GradeRequest request, ClassScores scores, StoredAttempts a
     }
 
     /** Returns the file, or the folder if there are several. */
-    Path write(String name, Consumer<String> notes) throws IOException {
+    Path write(String name, Path out, Consumer<String> notes) throws IOException {
         if (name.equals(JplagFolders.NAME)) {
-            return JplagFolders.write(request.out(), scores.grades(), attempts);
+            return JplagFolders.write(out, scores.grades(), attempts);
         }
-        Path folder = request.out().resolve(name);
+        Path folder = out.resolve(name);
         Optional<Format> format = Formats.named(name);
         if (format.isPresent()) {
             List<Path> files = format.get()

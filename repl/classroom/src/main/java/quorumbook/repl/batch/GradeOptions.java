@@ -3,12 +3,13 @@ package quorumbook.repl.batch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.term.Term;
 
 /** The options of {@code grade}, which {@code --web} reads again when a file that they name has changed. */
 public interface GradeOptions {
     /** @throws IllegalArgumentException for a mistake in a file */
-    GradeRequest request();
+    GradeRequest request(Book book);
 
     /** The term's file, the rubric and the roster, as far as there are any. */
     List<Path> files(Term term);

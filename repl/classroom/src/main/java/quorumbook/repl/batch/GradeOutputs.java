@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.course.Book;
@@ -127,7 +128,7 @@ public final class GradeOutputs {
 
     private Optional<Path> export(String format, Supplier<ClassScores> present) {
         return output(format)
-                .renew(present, (scores, notes) -> Optional.of(exports(scores).write(format, notes)));
+                .renew(present, (scores, notes) -> Optional.of(exports(scores).write(format, out, notes)));
     }
 
     private Optional<Path> writeMoodleFeedback(ClassScores scores) throws IOException {
@@ -160,27 +161,22 @@ public final class GradeOutputs {
     /** @throws IllegalArgumentException if that page cannot be given the present points */
     void renewPage(Path page, Supplier<ClassScores> present) {
         writePages(present, Progress.NONE);
-        requireWritten(page);
-    }
-
-    /** @throws IllegalArgumentException if the file cannot be given the present points */
-    Download download(String format, Supplier<ClassScores> present) throws IOException {
-        Output output = output(format);
-        synchronized (output) {
-            // The teacher may have edited or deleted a file of it since.
-            output.written = Optional.empty();
-            Optional<Path> written = export(format, present);
-            requireWritten(output.path);
-            Path file = written.map(each -> Files.isDirectory(each) ? each.resolve("gradebook.csv") : each)
-                    .orElseThrow();
-            return new Download(format + "-" + file.getFileName(), Files.readAllBytes(file));
-        }
-    }
-
-    private void requireWritten(Path output) {
-        failures.of(output).ifPresent(message -> {
+        failures.of(page).ifPresent(message -> {
             throw new IllegalArgumentException(message);
         });
+    }
+
+    /** It is written apart from the grades folder, whose copy the teacher may have edited, or have open in a spreadsheet. */
+    Download download(String format, Supplier<ClassScores> present) throws IOException {
+        export(format, present);
+        Path folder = Files.createTempDirectory("quorumbook-download");
+        try {
+            Path written = exports(present.get()).write(format, folder, note -> {});
+            Path file = Files.isDirectory(written) ? written.resolve("gradebook.csv") : written;
+            return new Download(format + "-" + file.getFileName(), Files.readAllBytes(file));
+        } finally {
+            Folders.delete(folder);
+        }
     }
 
     ReportPages pages() {

@@ -50,7 +50,7 @@ final class LiveScores {
     }
 
     private Rules readRules(FilesVersion version) throws IOException {
-        GradeRequest request = options.request();
+        GradeRequest request = options.request(run.request().book());
         GradeRun again = new GradeRun(request, run.input().updatedFor(request), run.listener());
         List<String> ofOptions = options.check(again);
         GradeClass group = again.recordHandIns(store.all(), store);

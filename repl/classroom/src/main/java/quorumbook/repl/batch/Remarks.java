@@ -14,6 +14,7 @@ import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.store.Store;
+import quorumbook.repl.grading.store.WriteFailures;
 
 /**
  * What was said before anything was judged: by the morning it has left the screen, and who is {@code ana@monday} with it. A
@@ -43,7 +44,8 @@ public record Remarks(Path file, List<String> lines) {
                     .forEach(lines::add);
         }
         lines.addAll(now);
-        store.keep(FILE, String.join("\n", lines) + "\n");
+        // The file is written again with the other outputs, which report a failure.
+        new WriteFailures().attempt(file, () -> store.keep(FILE, String.join("\n", lines) + "\n"));
         return new Remarks(file, lines);
     }
 

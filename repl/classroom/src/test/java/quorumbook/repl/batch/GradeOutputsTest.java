@@ -196,7 +196,7 @@ class GradeOutputsTest {
                     temp.resolve("overrides.csv"), "student,exercise,points,comment\nana,zookeeper/tree,0,\n");
             write(temp, store, run, Optional.empty(), none);
             assertThat(Files.readString(temp.resolve("index.html")))
-                    .contains("dia,zookeeper/naming,0,")
+                    .contains("dia,zookeeper/naming,,")
                     .doesNotContain("few points");
         }
     }

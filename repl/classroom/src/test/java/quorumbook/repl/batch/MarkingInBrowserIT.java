@@ -58,6 +58,8 @@ class MarkingInBrowserIT implements PageActions {
 
         open(MarkingScreen.link("ben", TREE));
         assertThat(browser.value(element("textarea") + ".value").asString()).isEmpty();
+        assertThat(text("#drafts")).contains("ana");
+        await(element("#save-group") + ".disabled");
         open(MarkingScreen.link("ana", TREE));
         browser.navigateBy(() -> press("Enter"));
 

@@ -176,7 +176,8 @@ class MarkingServerTest {
         assertThat(written.notes()).last().asString().contains(blocked.toString(), "Close the program");
         assertThat(out.resolve("canvas/gradebook.csv")).content().contains("ana,,9.00");
         assertThat(out.resolve("csv/attempts.csv")).content().contains("fail,9.00");
-        assertThat(get("download/csv")).contains("is outdated");
+        assertThat(get("download/csv")).contains("ana,9.00");
+        assertThat(get("")).contains("is outdated");
         Folders.delete(blocked);
         assertThat(get("download/csv")).contains("ana,9.00");
         assertThat(get("")).doesNotContain("is outdated");
@@ -227,12 +228,40 @@ class MarkingServerTest {
     }
 
     @Test
-    void aStudentWhoseIdWasCorrectedHasNotLeftAndGetsNoZero() throws Exception {
-        AtomicFiles.write(served.roster, "Name,Username\nAnna,a17\nBen,ben\nCy Lu,cy\n");
+    void aLineWrittenBeforeANewMaximumIsForTheOldOne() throws Exception {
+        served.close();
+        Files.writeString(file, HEADER + "ana,tree,10,Perfect\nben,tree,15,\n");
+        Files.writeString(served.rubric, "points: 20");
+
+        assertThat(served.serve().scores().findings())
+                .singleElement()
+                .asString()
+                .contains("ana", "from 10 to 20");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Dee Moss, dmoss, 'Dee-Moss,,'", "Eve Novak, eve, 'Eve-Novak,0.00'"})
+    void theWorkOfAFormerRowIsOpenOnlyForACorrectionOfThatRow(String name, String login, String row) throws Exception {
+        String others = Files.readString(served.roster);
+        AtomicFiles.write(served.roster, others + "Dee Moss,d17\n");
+        AtomicFiles.write(served.submissions.resolve("d17/tree.jsh"), "// 5");
+        served.serve();
+        AtomicFiles.write(served.roster, others);
+        assertThat(served.serve().scores().wantsAPerson()).isFalse();
+
+        AtomicFiles.write(served.roster, others + name + "," + login);
         served.serve();
 
-        assertThat(served.serve().scores().wantsAPerson()).isTrue();
-        assertThat(get("download/csv")).contains("Anna,,", "Cy-Lu,0.00");
+        assertThat(get("download/csv")).contains(row, "Cy-Lu,0.00");
+    }
+
+    @Test
+    void aMarkWithoutASubmissionSurvivesACorrectedLogin() throws Exception {
+        save("10", "Oral exam", "Cy-Lu");
+
+        AtomicFiles.write(served.roster, Files.readString(served.roster).replace(",cy", ",clu"));
+
+        assertThat(get("download/canvas")).contains("clu,,10.00");
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import quorumbook.repl.classroom.LocalClass;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.CourseChecks;
 import quorumbook.repl.grading.rubric.Rubric;
@@ -46,9 +47,9 @@ final class ServedClass implements GradeOptions, AutoCloseable {
     }
 
     @Override
-    public GradeRequest request() {
+    public GradeRequest request(Book book) {
         return new GradeRequest(
-                BOOK,
+                book,
                 List.of(submissions),
                 false,
                 out,
@@ -73,7 +74,7 @@ final class ServedClass implements GradeOptions, AutoCloseable {
     /** Stops the server if it runs, grades, and serves again. */
     GradeRun.Finished serve() throws Exception {
         close();
-        GradeRun run = GradeRun.read(request(), new TermGradingTest.SilentListener());
+        GradeRun run = GradeRun.read(request(BOOK), new TermGradingTest.SilentListener());
         run.checkFiles();
         store = Store.open(out);
         StoreLedger ledger = new StoreLedger(store, BOOK, "container", Duration.ofMinutes(5));

@@ -143,8 +143,10 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
         ProgressScreen screen = ProgressScreen.ofStandardStreams(System.getenv());
         GradeProgress progress = new GradeProgress(screen);
         try {
-            GradeRun run = progress.during(
-                    "reading the submissions", step -> GradeRun.read(Usage.checked(spec, this::request), progress));
+            GradeRun run = progress.during("reading the submissions", step -> {
+                Book book = Quorumbook.book(spec);
+                return GradeRun.read(Usage.checked(spec, () -> request(book)), progress);
+            });
             List<String> optionRemarks = check(run);
             List<String> fileRemarks = run.checkFiles();
             Optional<QueueOption.Target> target = queue.target(screen);
@@ -170,9 +172,8 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
     }
 
     @Override
-    public GradeRequest request() {
+    public GradeRequest request(Book book) {
         GradeRequest.Formats chosen = formats.chosen(spec);
-        Book book = Quorumbook.book(spec);
         Term term = termOption.read(book);
         List<String> names = termOption.exercises(term, exercises);
         List<LessonId> named = names.isEmpty() ? List.of() : Exercises.named(names, book, spec);

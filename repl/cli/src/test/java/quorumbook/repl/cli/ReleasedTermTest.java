@@ -3,11 +3,14 @@ package quorumbook.repl.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import quorumbook.repl.classroom.LocalClass;
 import quorumbook.repl.classroom.learner.ClassroomClient;
 import quorumbook.repl.input.JavaSources;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Commit a9e9ec1a wrote these files. Never regenerate them: users have such files. */
 class ReleasedTermTest extends ReleasedTerm {
@@ -15,12 +18,18 @@ class ReleasedTermTest extends ReleasedTerm {
     void gradingAgainJudgesNothingAndGivesTheSamePointsAndFeedback() {
         assertThat(grade()).as(said()).isZero();
 
-        for (String file : List.of(
-                "csv/gradebook.csv", "csv/attempts.csv", "index.jsonl", "hand-ins.json", "overrides-seen.json")) {
+        for (String file : List.of("csv/gradebook.csv", "csv/attempts.csv", "index.jsonl", "hand-ins.json")) {
             assertThat(folder.resolve("grades").resolve(file))
                     .hasSameBinaryContentAs(RELEASED.resolve("grades").resolve(file));
         }
+        assertThat(seenSubmissions(folder)).isEqualTo(seenSubmissions(RELEASED));
         assertThat(said()).doesNotContain("still see earlier grades");
+    }
+
+    private static JsonNode seenSubmissions(Path term) {
+        return JsonMapper.shared()
+                .readTree(term.resolve("grades/overrides-seen.json"))
+                .required("submissions");
     }
 
     @Test

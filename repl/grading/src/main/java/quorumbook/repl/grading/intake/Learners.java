@@ -19,8 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
  * known by their keys.
  *
  * @param rows for each workbook of a classroom, the key of the row that the teacher has put it in, or {@link #REMOVED}
- * @param students for a digest of each student that a roster has had, the keys that were matched to them. Those of students who have
- *     left are under {@link #REMOVED}.
+ * @param students for each student that a roster has had, by digests of their name and ids, the keys that were matched to them
  */
 public record Learners(Map<String, Identity> learners, Map<String, String> rows, Map<String, List<String>> students) {
     public static final String REMOVED = "";

@@ -1,11 +1,15 @@
 package quorumbook.repl.grading.roster;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.intake.Learners;
 
@@ -15,48 +19,61 @@ import quorumbook.repl.grading.intake.Learners;
  * @param students see {@link Learners#students}
  */
 public record RosterHistory(Map<String, List<String>> students) {
-    /** A student whose name or id was corrected looks like one who has left, plus a new one without any submission. */
+    private static final int DIGEST_LENGTH = 16;
+
     Matching apply(Matching now) {
-        List<Student> newcomers = now.absent().stream()
-                .filter(each -> !students.containsKey(digest(each)))
-                .toList();
         Set<String> onRoster =
-                now.roster().students().stream().map(RosterHistory::digest).collect(Collectors.toSet());
+                now.roster().students().stream().map(RosterHistory::digests).collect(Collectors.toSet());
+        List<Student> newcomers = now.roster().students().stream()
+                .filter(each -> !students.containsKey(digests(each)))
+                .toList();
         Map<String, List<Student>> unmatched = new HashMap<>(now.unmatched());
-        List<String> left = new ArrayList<>();
-        students.forEach((student, keys) -> {
-            for (String key : onRoster.contains(student) ? List.<String>of() : keys) {
-                boolean hasLeft = newcomers.isEmpty() || student.equals(Learners.REMOVED);
-                if (!hasLeft) {
-                    unmatched.replace(key, List.of(), newcomers);
-                } else if (unmatched.remove(key) != null) {
-                    left.add(key);
+        Set<String> left = new TreeSet<>();
+        students.forEach((former, keys) -> {
+            for (String key : keys) {
+                if (unmatched.containsKey(key) && !onRoster.contains(former)) {
+                    List<Student> successors = newcomers.stream()
+                            .filter(each -> mayBeSame(former, digests(each)))
+                            .toList();
+                    unmatched.put(key, successors);
+                    if (successors.isEmpty()) {
+                        left.add(key);
+                    }
                 }
             }
         });
-        return new Matching(
-                now.roster(), now.matched(), unmatched, left.stream().sorted().toList());
+        unmatched.keySet().removeAll(left);
+        return new Matching(now.roster(), now.matched(), unmatched, List.copyOf(left));
     }
 
-    /** What to store for the next run. */
+    /** What to store for the next run. A new student stays new for as long as unmatched work may be theirs. */
     public Map<String, List<String>> after(Matching now) {
         Map<String, List<String>> next = new HashMap<>();
-        students.forEach((student, keys) -> next.put(
-                student,
-                new ArrayList<>(
-                        keys.stream().filter(now.unmatched()::containsKey).toList())));
-        // New students without a submission stay new for as long as a former student's work may be theirs.
-        if (next.values().stream().allMatch(List::isEmpty)) {
-            now.absent().forEach(student -> next.put(digest(student), new ArrayList<>()));
-        }
+        students.forEach((student, keys) -> next.put(student, new ArrayList<>(keys)));
+        next.values().forEach(keys -> keys.removeAll(now.matched().keySet()));
+        now.roster().students().stream()
+                .filter(student -> now.unmatched().values().stream().noneMatch(owners -> owners.contains(student)))
+                .forEach(student -> next.putIfAbsent(digests(student), new ArrayList<>()));
         now.matched()
-                .forEach((key, student) -> next.computeIfAbsent(digest(student), any -> new ArrayList<>())
-                        .add(key));
-        next.put(Learners.REMOVED, now.left());
+                .forEach((key, student) ->
+                        Optional.ofNullable(next.get(digests(student))).ifPresent(keys -> keys.add(key)));
         return next;
     }
 
-    private static String digest(Student student) {
-        return Sha256.of(String.join("\n", student.label(), student.number(), student.login(), student.email()));
+    /** A corrected row keeps its name or an id. Where a row has only one of them, nobody can tell. */
+    private static boolean mayBeSame(String former, String newcomer) {
+        List<String> old = List.of(former.split(" "));
+        List<String> present = List.of(newcomer.split(" "));
+        return old.size() == 1 || present.size() == 1 || !Collections.disjoint(old, present);
+    }
+
+    /** Of the name and of each id, with spaces between them. */
+    private static String digests(Student student) {
+        String nameInAnyOrder =
+                Spelling.rotations(student.name()).stream().sorted().findFirst().orElse("");
+        return Stream.of(nameInAnyOrder, student.number(), student.login(), student.email(), student.canvasId())
+                .filter(each -> !each.isEmpty())
+                .map(each -> Sha256.of(Spelling.id(each)).substring(0, DIGEST_LENGTH))
+                .collect(Collectors.joining(" "));
     }
 }

@@ -51,8 +51,11 @@ public record Basis(List<String> submissions, BigDecimal max, Optional<BigDecima
 
     /** Accepts the new maximum, and no other change. */
     Basis rescaledTo(Basis now) {
-        return new Basis(
-                submissions, now.max, hasShareOf(now) ? now.byGrader : byGrader.map(each -> scaled(each, now.max)));
+        return hasShareOf(now) ? new Basis(submissions, now.max, now.byGrader) : scaledTo(now.max);
+    }
+
+    Basis scaledTo(BigDecimal otherMax) {
+        return new Basis(submissions, otherMax, byGrader.map(each -> scaled(each, otherMax)));
     }
 
     BigDecimal scaled(BigDecimal points, BigDecimal otherMax) {

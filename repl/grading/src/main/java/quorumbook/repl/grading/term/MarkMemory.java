@@ -21,13 +21,15 @@ final class MarkMemory {
     private final Map<String, List<String>> submissions = new TreeMap<>();
     private final Map<String, SeenPoints> points = new TreeMap<>();
     private final Map<String, String> learners = new TreeMap<>();
+    private final Map<String, BigDecimal> maxima = new TreeMap<>();
     private boolean isUnsaved;
 
     /** Up to 1.9.0, the file had only the submissions. */
     record Content(
             Map<String, List<String>> submissions,
             Optional<Map<String, SeenPoints>> points,
-            Optional<Map<String, String>> learners) {}
+            Optional<Map<String, String>> learners,
+            Optional<Map<String, BigDecimal>> maxima) {}
 
     record SeenPoints(BigDecimal max, Optional<BigDecimal> byGrader) {}
 
@@ -37,6 +39,7 @@ final class MarkMemory {
             memory.submissions.putAll(stored.submissions());
             stored.points().ifPresent(memory.points::putAll);
             stored.learners().ifPresent(memory.learners::putAll);
+            stored.maxima().ifPresent(memory.maxima::putAll);
         });
         return memory;
     }
@@ -65,6 +68,18 @@ final class MarkMemory {
         }
     }
 
+    /** A line that was written by hand is for the maximum in the last report, unless its points exceed that. */
+    void addHandwritten(Line line, Basis now) {
+        BigDecimal shown = maxima.getOrDefault(line.exercise(), now.max());
+        boolean fitsShown =
+                line.points().filter(set -> set.compareTo(shown) <= 0).isPresent();
+        add(line, fitsShown ? now.scaledTo(shown) : now);
+    }
+
+    void setShownMaximum(String exercise, BigDecimal max) {
+        isUnsaved |= !max.equals(maxima.put(exercise, max));
+    }
+
     void forget(Line line) {
         submissions.remove(line.digest());
         points.remove(line.digest());
@@ -73,7 +88,8 @@ final class MarkMemory {
 
     void save(Store store) throws IOException {
         if (isUnsaved) {
-            FILE.write(store, new Content(submissions, Optional.of(points), Optional.of(learners)));
+            FILE.write(
+                    store, new Content(submissions, Optional.of(points), Optional.of(learners), Optional.of(maxima)));
             isUnsaved = false;
         }
     }

@@ -63,11 +63,12 @@ public final class Overrides {
             store.keep(FILE, "\uFEFF" + String.join(",", OverridesFile.HEADER) + "\n");
         }
         lines.values().forEach(line -> memory.addSubmissions(line, () -> submissions(line, intakes, earlier)));
-        saveMemory(store);
+        memory.save(store);
     }
 
-    /** Stores what {@link #work} has noted about new lines. */
-    public void saveMemory(Store store) throws IOException {
+    /** Stores what {@link #work} has noted about new lines, and the maxima of the exercises that the report shows. */
+    public void saveMemory(List<String> shown, Rubric rubric, Store store) throws IOException {
+        shown.forEach(exercise -> memory.setShownMaximum(exercise, rubric.max(exercise)));
         memory.save(store);
     }
 
@@ -122,7 +123,7 @@ public final class Overrides {
     public MarkedWork work(Scored byGrader, List<AttemptResult> latest) {
         MarkedWork unmarked = new MarkedWork(byGrader, latest, Optional.empty());
         Optional<Line> line = line(unmarked);
-        line.filter(each -> !each.says(Optional.empty(), "")).ifPresent(each -> memory.add(each, unmarked.basis()));
+        line.filter(each -> !each.isEmpty()).ifPresent(each -> memory.addHandwritten(each, unmarked.basis()));
         return new MarkedWork(byGrader, latest, line.flatMap(this::mark));
     }
 

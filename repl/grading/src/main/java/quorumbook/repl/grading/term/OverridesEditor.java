@@ -64,6 +64,10 @@ public record OverridesEditor(Path out, Store store, People people, Collection<S
         // Reading it back ensures that the next run accepts the file.
         Map<List<String>, List<Line>> after = byKey(reader.lines(table(file, editor.text(), reader)), ofAssistants);
         for (Change change : changes) {
+            // An empty line that the teacher prepares later must not count as this confirmation.
+            before.getOrDefault(change.key(), List.of()).stream()
+                    .filter(Line::isEmpty)
+                    .forEach(memory::forget);
             for (Line line : after.getOrDefault(change.key(), List.of())) {
                 memory.forget(line);
                 change.mark().ifPresent(mark -> memory.add(line, mark.basis()));

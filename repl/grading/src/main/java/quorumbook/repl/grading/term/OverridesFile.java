@@ -62,6 +62,10 @@ final class OverridesFile implements Layout<String> {
             return file + ":" + number;
         }
 
+        boolean isEmpty() {
+            return points.isEmpty() && comment.isEmpty();
+        }
+
         boolean says(Optional<BigDecimal> otherPoints, String otherComment) {
             return points.equals(otherPoints) && comment.equals(otherComment);
         }
@@ -196,8 +200,12 @@ final class OverridesFile implements Layout<String> {
 
     /** A name that once fitted is no typo: its student has been renamed, or has left. */
     private Optional<Person> formerlyCalled(String student, String digest, String where) {
-        Optional<Person> person = people.owner(
-                memory.learner(digest).orElseThrow(() -> new IllegalArgumentException(People.unknown(student, where))));
+        String key =
+                memory.learner(digest).orElseThrow(() -> new IllegalArgumentException(People.unknown(student, where)));
+        Optional<Person> person = people.owner(key)
+                .or(() -> people.all().stream()
+                        .filter(each -> each.key().equals(key))
+                        .findFirst());
         if (person.isEmpty()) {
             remarks.accept("%s: '%s' is no longer in this class, so this line is not used.".formatted(where, student));
         }

@@ -47,6 +47,7 @@ function setUpForm() {
   const selected = () => boxes.filter(box => box.checked);
   const version = (/** @type {HTMLElement} */ box) => box.dataset.version ?? "";
   const draftKey = (/** @type {HTMLInputElement} */ box) => JSON.stringify([form.dataset.exercise, box.value]);
+  const hasDraft = (/** @type {HTMLInputElement} */ box) => Object.values(remembered(draftKey(box)) ?? {}).some(Boolean);
   // A choice holds while the teacher pages through the group, until that member's mark changes.
   const choiceKey = (/** @type {HTMLInputElement} */ box) => JSON.stringify([form.dataset.exercise, box.value, version(box)]);
 
@@ -57,18 +58,22 @@ function setUpForm() {
     send(path, JSON.stringify({ exercise: form.dataset.exercise, learners, mark }), next, [own, ...members].map(draftKey));
   }
 
-  /** @param {string} id @param {(box: HTMLElement) => boolean} isAffected */
-  function warn(id, isAffected) {
-    const names = selected().filter(isAffected).map(box => box.ariaLabel);
-    find(`#${id}`).hidden = names.length === 0 || points.value.trim() === "";
-    find(`#${id} span`).textContent = names.join(", ");
+  /** @param {string} id @param {HTMLInputElement[]} affected */
+  function warn(id, affected) {
+    find(`#${id}`).hidden = affected.length === 0;
+    find(`#${id} span`).textContent = affected.map(box => box.ariaLabel).join(", ");
   }
 
   function showSelection() {
-    warn("late", box => box.dataset.late === "true");
-    warn("lower", box => Number(box.dataset.points) > Number(points.value.replace(",", ".")));
+    const withPoints = points.value.trim() === "" ? [] : selected();
+    warn("late", withPoints.filter(box => box.dataset.late === "true"));
+    warn("lower", withPoints.filter(box => Number(box.dataset.points) > Number(points.value.replace(",", "."))));
+    warn("replaced", selected().filter(box => box !== own && box.dataset.marked === "true"));
+    // A teacher who has typed a mark and paged on must not save this empty form for the group.
+    const draftsElsewhere = hasDraft(own) ? [] : boxes.filter(hasDraft);
+    warn("drafts", draftsElsewhere);
     find("#save-group span").textContent = String(selected().length);
-    groupButton.disabled = selected().length === 0;
+    groupButton.disabled = selected().length === 0 || draftsElsewhere.length > 0;
     all.checked = selected().length === boxes.length;
   }
 

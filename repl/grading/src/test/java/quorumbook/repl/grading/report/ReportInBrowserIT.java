@@ -160,13 +160,15 @@ class ReportInBrowserIT {
         assertThat(named(nodes, "heading"))
                 .startsWith(
                         "Class report",
-                        "Submissions to read",
+                        "Submissions to read (14)",
                         "Learners and exercises",
                         "Which wrong answers were given");
         assertThat(named(nodes, "region")).contains("Learners and exercises");
         assertThat(named(nodes, "columnheader")).contains("zookeeper", "controller-election");
         assertThat(named(nodes, "rowheader")).contains("learner-07");
-        assertThat(named(nodes, "link")).contains("To the table of learners", "fail: learner-07, kafka/acks");
+        assertThat(named(nodes, "link"))
+                .contains("To the table of learners")
+                .anyMatch(name -> name.matches("[\\d.]+ fail: learner-07, kafka/acks"));
     }
 
     @Test

@@ -190,7 +190,9 @@ class ReportPagesTest {
                 .get(0);
 
         assertThat(text(index)).contains("Submissions to read (30)", "The other 27");
-        assertThat(elements(parsed(index), "details").count()).isEqualTo(1);
+        assertThat(elements(parsed(index), "details").count())
+                .as("the other cases, and the legend")
+                .isEqualTo(2);
     }
 
     @Test
