@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -145,6 +146,7 @@ class ClusterContractIT {
         }
 
         @Test
+        @Tag("ci")
         void replaceAKilledLeaderAndTakeItBack() throws Exception {
             NodeId old = rig().leader();
             cluster().kill(old);
@@ -158,6 +160,7 @@ class ClusterContractIT {
         }
 
         @Test
+        @Tag("ci")
         void hearNothingFromAPausedServerUntilItResumes() throws Exception {
             rig().needs(Capability.PAUSE);
             NodeId paused = follower();
@@ -185,6 +188,7 @@ class ClusterContractIT {
         }
 
         @Test
+        @Tag("ci")
         void electAnotherWhenTheLeaderIsIsolatedAndTakeItBack() throws Exception {
             rig().needs(Capability.ISOLATE_ZOOKEEPER);
             NodeId old = rig().leader();

@@ -7,10 +7,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of docs/teaching/grading.md, and compares their output with what that page shows. */
+@Tag("ci")
 class SampleClassIT {
     private static final Path HOME = Path.of(System.getProperty("quorumbook.home"));
 

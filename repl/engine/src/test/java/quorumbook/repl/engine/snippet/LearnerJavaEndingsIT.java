@@ -19,6 +19,7 @@ import quorumbook.repl.engine.result.Result;
 /** Snippets that misbehave: the next one runs, with everything that was defined. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 @Tag("newer-jdk")
+@Tag("ci")
 final class LearnerJavaEndingsIT {
     private static final Duration LONG = Duration.ofSeconds(20);
 
