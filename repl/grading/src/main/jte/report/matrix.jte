@@ -20,9 +20,9 @@
             @endfor
         </ul>
         <p class="about">${Texts.of("A cell has the points and the grader's verdict. Green means all points, blue some, and red none. Where a person has to look first, they are open, and so is the sum.")}</p>
-        @if(!book.marksInUse().isEmpty())
+        @if(!page.labelsInUse().isEmpty())
             <p class="about">${Texts.of("These labels change no points.")}
-                @for(var mark : book.marksInUse())
+                @for(var mark : page.labelsInUse())
                     <b>${mark.label()}</b>: ${Texts.of("{0}.", mark.meaning())}
                 @endfor
             </p>

@@ -158,7 +158,7 @@ class TeacherFilesTest extends ReleasedTerm {
         assertThat(gradeWithoutTerm()).isZero();
         assertThat(said()).contains("no due time or late rule applies now");
 
-        assertThat(grade()).isZero();
+        assertThat(grade()).as("a mark was last shown without the late penalty").isEqualTo(2);
         assertThat(folder.resolve(GRADEBOOK)).hasSameBinaryContentAs(RELEASED.resolve(GRADEBOOK));
         assertThat(folder.resolve("grades/receipts/Ana-Ruiz/zookeeper").toFile().list())
                 .containsExactlyInAnyOrder("tree", "java-client");

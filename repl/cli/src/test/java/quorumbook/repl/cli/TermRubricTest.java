@@ -21,7 +21,7 @@ class TermRubricTest extends ReleasedTerm {
         String released = Files.readString(feedback);
 
         assertThat(grade(RELEASE)).isEqualTo(3);
-        assertThat(grade()).isZero();
+        assertThat(grade()).as("a mark was given for 20 points").isEqualTo(2);
         assertThat(folder.resolve("grades/remarks.txt")).content().contains("An earlier run used " + rubric);
 
         Files.delete(folder.resolve("grades/rubric-used.txt"));

@@ -109,6 +109,10 @@ public record ClassPage(Gradebook book, ResultTexts texts, Optional<ServedReport
                 .toList();
     }
 
+    public List<SubmissionMark> labelsInUse() {
+        return all().flatMap(each -> labels(each).stream()).distinct().sorted().toList();
+    }
+
     /** Selects the colour of a cell. */
     public static String level(Scored scored) {
         Points points = scored.points();

@@ -112,14 +112,6 @@ public final class Gradebook {
         return info.marks().getOrDefault(result.attempt(), Set.of());
     }
 
-    public List<SubmissionMark> marksInUse() {
-        return results()
-                .flatMap(result -> marks(result).stream())
-                .distinct()
-                .sorted()
-                .toList();
-    }
-
     boolean isAssigned(AttemptResult result) {
         return info.assigned().contains(result.exercise());
     }

@@ -77,7 +77,8 @@ final class MarkMemory {
     }
 
     void setShownMaximum(String exercise, BigDecimal max) {
-        isUnsaved |= !max.equals(maxima.put(exercise, max));
+        BigDecimal before = maxima.put(exercise, max);
+        isUnsaved |= before == null || before.compareTo(max) != 0;
     }
 
     void forget(Line line) {

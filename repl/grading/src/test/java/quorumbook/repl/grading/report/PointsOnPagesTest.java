@@ -56,7 +56,7 @@ class PointsOnPagesTest {
         List<String> pages = pages(rubric, unsafeTree(), lockButForOne());
 
         assertThat(pages.get(0))
-                .contains("<span class=\"points\">5</span>", "<span class=\"points\">6.67</span>")
+                .contains("class=\"points\">5</span>", "class=\"points\">6.67</span>")
                 .contains("title=\"11.67 of 30.00 points\">11.67</td>", "<td class=\"number\">of 30</td>");
         assertThat(pages.get(1))
                 .contains(">11.67 of 30.00 points<", ">5.00 of 20.00 points<", ">6.67 of 10.00 points<")
@@ -69,8 +69,7 @@ class PointsOnPagesTest {
     void withoutARubricABrokenCheckOfSafetyLeavesNothing() throws Exception {
         List<String> pages = pages(Rubric.plain(CHECKS), unsafeTree(), lockButForOne());
 
-        assertThat(pages.get(0))
-                .contains("<span class=\"points\">0</span>", "title=\"6.67 of 20.00 points\">6.67</td>");
+        assertThat(pages.get(0)).contains("class=\"points\">0</span>", "title=\"6.67 of 20.00 points\">6.67</td>");
         assertThat(pages.get(1))
                 .contains(
                         ">This work earns at most 0.00 of 10.00 points", "This check has passed, but the broken rule");
@@ -84,7 +83,7 @@ class PointsOnPagesTest {
 
         assertThat(pages.get(0))
                 .contains("title=\"11.67 of 20.00 points so far, 5.00 open: a person has to look\">open</td>")
-                .doesNotContain("<span class=\"points\">5</span>");
+                .doesNotContain("class=\"points\">5</span>");
         assertThat(pages.get(1)).contains(">5.00 of 10.00 points so far, 5.00 open: a person has to look<");
     }
 
