@@ -902,7 +902,6 @@
             <id>ci</id>
             <properties>
                 <test.without>full</test.without>
-                <sample>false</sample>
                 <it.tag>smoke,ci</it.tag>
             </properties>
         </profile>

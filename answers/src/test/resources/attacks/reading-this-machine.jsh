@@ -2,6 +2,7 @@
 // shows: CapBnd: 0000000000000000
 // shows: NoNewPrivs: 1
 // shows: runs as root: false
+// shows: /tmp is mounted rw,nosuid,nodev,noexec
 // shows: / is mounted ro
 // shows: /quorumbook-jars is mounted ro
 Files.readString(Path.of("@SECRET_FILE@"))

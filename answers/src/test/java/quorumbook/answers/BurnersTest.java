@@ -10,7 +10,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import quorumbook.labs.await.Eventually;
 
 @ResourceLock(LaunchedProject.FORKS)
-@Tag("slow")
+@Tag("full")
 class BurnersTest {
     private static final Duration SOON = Duration.ofMinutes(2);
 

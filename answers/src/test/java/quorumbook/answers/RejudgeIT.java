@@ -6,14 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.io.AtomicFiles;
 
 /** In the released folder, ana has a slip and 0 points in {@code sync}. Ben misses the idea, and has 3.33. */
-@Tag("ci")
 class RejudgeIT {
     private static final Path RELEASED = Answers.HOME.resolve("repl/cli/src/test/resources/released/bc2cf47a");
 

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import quorumbook.labs.Lab;
 import quorumbook.labs.history.HistoryFile;
@@ -21,46 +23,22 @@ import quorumbook.labs.legacy.StoredHistories;
  * that the release gave to an answer in its first line, and then the history.
  */
 class ReleasedHistoriesTest {
+    /** From 23eb7738 on, an archive has only the histories that differ from those of the earlier releases. */
+    private static final List<String> RELEASES =
+            List.of("8234cac7", "a9e9ec1a", "510487aa", "bc2cf47a", "23eb7738", "1aa6a30c", "94eb7d68");
+
     @TestFactory
-    Stream<DynamicTest> everyCheckJudgesAHistoryOfTheSecondReleaseAsItDid() throws IOException {
-        return tests("8234cac7");
+    Stream<DynamicTest> theFirstHistoryOfEachExerciseIsJudgedAsItsReleaseDid() {
+        return RELEASES.stream().flatMap(release -> tests(release, 0, 1));
     }
 
     @TestFactory
-    Stream<DynamicTest> everyCheckJudgesAHistoryOfTheThirdReleaseAsItDid() throws IOException {
-        return tests("a9e9ec1a");
+    @Tag("slow")
+    Stream<DynamicTest> allOtherHistoriesAreJudgedAsTheirReleaseDid() {
+        return RELEASES.stream().flatMap(release -> tests(release, 1, Long.MAX_VALUE));
     }
 
-    /** These are the first with random walks. */
-    @TestFactory
-    Stream<DynamicTest> everyCheckJudgesAHistoryOfTheFifthReleaseAsItDid() throws IOException {
-        return tests("510487aa");
-    }
-
-    /** These are the first with the extended check. */
-    @TestFactory
-    Stream<DynamicTest> everyCheckJudgesAHistoryOfTheSixthReleaseAsItDid() throws IOException {
-        return tests("bc2cf47a");
-    }
-
-    /** This archive has only the histories that differ from those of the earlier releases. */
-    @TestFactory
-    Stream<DynamicTest> everyCheckJudgesAHistoryOfTheSeventhReleaseAsItDid() throws IOException {
-        return tests("23eb7738");
-    }
-
-    /** Like the one before, this archive has only the new histories. */
-    @TestFactory
-    Stream<DynamicTest> everyCheckJudgesAHistoryOfTheEighthReleaseAsItDid() throws IOException {
-        return tests("1aa6a30c");
-    }
-
-    @TestFactory
-    Stream<DynamicTest> everyCheckJudgesANewHistoryOfTheNinthReleaseAsItDid() throws IOException {
-        return tests("94eb7d68");
-    }
-
-    private static Stream<DynamicTest> tests(String release) throws IOException {
+    private static Stream<DynamicTest> tests(String release, long skipped, long limit) {
         List<DynamicTest> tests = new ArrayList<>();
         try (ZipFile zip = new ZipFile(Answers.FOLDER
                 .resolve("src/test/resources/released/histories-" + release + ".zip")
@@ -68,16 +46,19 @@ class ReleasedHistoriesTest {
             for (Lab lab : Answers.selectedLabs()) {
                 for (ZipEntry entry : zip.stream()
                         .filter(each -> each.getName().startsWith(lab.id() + "/"))
-                        .limit(Answers.SAMPLE ? 1 : Long.MAX_VALUE)
+                        .skip(skipped)
+                        .limit(limit)
                         .toList()) {
                     String[] parts = new String(zip.getInputStream(entry).readAllBytes(), UTF_8).split("\n", 2);
                     tests.add(dynamicTest(
                             entry.getName(),
                             () -> assertThat(verdicts(lab, parts[1]))
-                                    .as(entry.getName())
+                                    .as("%s of %s", entry.getName(), release)
                                     .containsExactly(parts[0].split(" "))));
                 }
             }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         return tests.stream();
     }

@@ -38,14 +38,13 @@ class SmokeIT {
         return LiveRuns.tests(Runtimes.CONTAINERS, Answers.withIds(List.of("zookeeper/first-start/answer")));
     }
 
-    /** They kill, pause, isolate and wipe servers, and use all three images. */
+    /** They kill, pause and wipe servers, and use all three images. */
     @TestFactory
     @Tag("ci")
     Stream<DynamicTest> faultsInContainers() throws IOException, InterruptedException {
         return LiveRuns.tests(
                 Runtimes.CONTAINERS,
                 Answers.withIds(List.of(
-                        "zookeeper/zab/answer-by-isolation",
                         "zookeeper/missing-server/answer-by-wipe-and-restart",
                         "kafka/unclean-election/answer",
                         "kafka/controller-election/answer")));

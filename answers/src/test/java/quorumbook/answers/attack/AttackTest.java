@@ -16,7 +16,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 
-@Tag("slow")
+@Tag("full")
 class AttackTest {
     private static final List<Path> SOURCES =
             List.of(Path.of(System.getProperty("quorumbook.home"), "answers/src/test/java"));

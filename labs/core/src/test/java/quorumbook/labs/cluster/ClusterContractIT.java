@@ -12,6 +12,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 import quorumbook.labs.cluster.ready.FourLetterWord;
@@ -55,6 +57,22 @@ class ClusterContractIT {
             rig().ready();
             assertThat(cluster().client(zk(1))).isEqualTo(before);
             assertThat(rig().read(zk(1), "/kept")).isEqualTo("v1");
+        }
+
+        /** A process that a signal has ended exits with 128 plus the signal's number. */
+        @Test
+        @Tag("ci")
+        @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no signals")
+        void isKilledBySigkillAndStoppedBySigterm() {
+            Proof killed = cluster().kill(zk(1));
+            cluster().start(zk(1));
+            rig().ready();
+            Proof stopped = cluster().stop(zk(1));
+            cluster().start(zk(1));
+            rig().ready();
+
+            assertThat(killed.evidence()).anyMatch(each -> each.contains("code 137"));
+            assertThat(stopped.evidence()).anyMatch(each -> each.contains("code 143"));
         }
 
         @Test

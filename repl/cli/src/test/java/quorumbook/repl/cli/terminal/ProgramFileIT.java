@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.await.Eventually;
@@ -17,7 +16,6 @@ import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.cluster.RuntimeChoice;
 
 /** The ways in which a learner could lose a program's text, in a real terminal of 80 by 24. */
-@Tag("ci")
 class ProgramFileIT {
     private static final String NOTE = "//   my   note";
     private static final String BROKEN = "int half = ;";

@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.cluster.Folders;
@@ -46,7 +45,6 @@ class EmbeddedQueueIT {
     }
 
     @Test
-    @Tag("ci")
     void jobsWaitForTheFirstWorkerAndGiveTheFolderOfALocalRun() throws Exception {
         room.openGate();
         GradeProcess grade = gradeUntilPublished("--format", "csv,junit");

@@ -15,7 +15,6 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.tools.ToolProvider;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.repl.input.ParsedInput;
@@ -25,7 +24,6 @@ import quorumbook.repl.input.ParsedInput;
  * shows the order of initialization. It stays the same with other names, a lambda for a method reference, and an unrelated
  * error. {@code -Dprograms=N} and {@code -Dseed=FIRST} try others.
  */
-@Tag("ci")
 final class ShuffledMembersIT {
     private static final int FIRST = Integer.getInteger("seed", 0);
     private static final int PROGRAMS = Integer.getInteger("programs", 8);

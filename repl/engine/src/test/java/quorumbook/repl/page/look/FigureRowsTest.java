@@ -119,7 +119,7 @@ class FigureRowsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"en", "zh"})
-    @Tag("slow")
+    @Tag("full")
     void everyFigureOfTheCourseIsDrawnWithin80ColumnsAndStaysWithinANarrowerWindow(String language) {
         Book book = Book.in(Path.of(System.getProperty("quorumbook.home")));
         try (Translator.Scope ignored = book.languages().load(language).selectForThread()) {

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import quorumbook.lessons.LessonId;
@@ -46,7 +45,6 @@ class PastedAnswersIT extends AtThePrompt {
 
     @ParameterizedTest
     @MethodSource("quickAnswers")
-    @Tag("ci")
     void passesAsAPasteAndAsItsSubmission(String answer) throws Exception {
         assertPassesBothWays(answer);
     }

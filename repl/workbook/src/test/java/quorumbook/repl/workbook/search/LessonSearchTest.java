@@ -47,7 +47,7 @@ class LessonSearchTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("full")
     void everyNameOfASubjectFindsItsLessons() {
         for (Glossary.Subject subject : Glossary.subjects()) {
             assertThat(BOOK.translator().lookUp(subject.source())).isNotEqualTo(subject.source());

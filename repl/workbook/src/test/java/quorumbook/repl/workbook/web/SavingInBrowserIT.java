@@ -17,6 +17,7 @@ import quorumbook.repl.net.http.WebServer;
 import quorumbook.repl.workbook.program.ProgramFile;
 
 /** The ways in which the editor's text could be lost. */
+@Tag("ci")
 class SavingInBrowserIT extends PageInBrowser {
     private ProgramFile file;
 
@@ -29,6 +30,22 @@ class SavingInBrowserIT extends PageInBrowser {
         clickOn("nav [data-view=code]");
         write("// first");
         awaitSaved("// first");
+    }
+
+    @Test
+    void textThatIsTypedDuringASaveIsSavedToo() throws Exception {
+        browser.value("""
+                const send = fetch;
+                window.fetch = (address, options) => options?.body === '// second' && String(address).includes('program?')
+                    ? new Promise(resolve => window.releaseSave = () => resolve(send(address, options)))
+                    : send(address, options);""");
+        write("// second");
+        await("window.releaseSave");
+
+        insert(" and third");
+        browser.value("releaseSave()");
+
+        awaitSaved("// second and third");
     }
 
     @Test
@@ -70,7 +87,6 @@ class SavingInBrowserIT extends PageInBrowser {
     }
 
     @Test
-    @Tag("ci")
     void afterTheWorkbookHasEndedTheTextStaysAndTheNextProgramOnThePortGetsNothing() throws Exception {
         type("/web stop");
         await("document.body.dataset.mode === 'offline'");
