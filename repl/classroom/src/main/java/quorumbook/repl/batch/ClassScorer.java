@@ -88,7 +88,10 @@ final class ClassScorer {
 
         ClassGrades grades =
                 new ClassGrades(List.copyOf(rows.values()), group.request().roster());
-        List<Scored> marked = grades.results(Scored::isMarked);
+        Set<String> assigned = Set.copyOf(exercises.assigned());
+        List<Scored> shown =
+                grades.results(each -> assigned.contains(each.result().exercise()) || each.isForAPerson());
+        List<Scored> marked = shown.stream().filter(Scored::isMarked).toList();
         List<String> changed = marked.stream()
                 .filter(each -> each.is(Adjustment.Flag.CHANGED))
                 .map(ClassScorer::describeChange)
@@ -102,7 +105,7 @@ final class ClassScorer {
         }
         GradeClass present = group.with(overrides);
         boolean wantsAPerson = present.hasUnmatched()
-                || grades.open() > 0
+                || shown.stream().anyMatch(Scored::isForAPerson)
                 || !changed.isEmpty()
                 || intakes.stream().anyMatch(present::hasUnreadable);
         List<String> remarks = Stream.of(overrides.remarks(), remarksOfRun, findings)
@@ -111,6 +114,7 @@ final class ClassScorer {
         return new ClassScores(
                 present,
                 grades,
+                shown,
                 exercises,
                 notes,
                 Stream.concat(changed.stream(), findings.stream()).toList(),

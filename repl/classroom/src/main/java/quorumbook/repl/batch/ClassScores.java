@@ -14,6 +14,7 @@ import quorumbook.repl.grading.rubric.Scored;
 /**
  * The points of a class, from the results of this run and of earlier ones.
  *
+ * @param shown the results of the assigned exercises, and any others that are open
  * @param notes what was left out of the totals
  * @param findings the remarks that follow from the grades
  * @param remarks all that the class report lists. Marks to check again are on its list to read instead.
@@ -23,6 +24,7 @@ import quorumbook.repl.grading.rubric.Scored;
 public record ClassScores(
         GradeClass group,
         ClassGrades grades,
+        List<Scored> shown,
         GradebookFormat.Exercises exercises,
         List<String> notes,
         List<String> findings,
@@ -41,11 +43,5 @@ public record ClassScores(
     /** By the learner's key. */
     Map<String, Entry> rows() {
         return grades.entries().stream().collect(Collectors.toMap(Entry::key, entry -> entry));
-    }
-
-    /** Leaves out the many exercises that nobody was given. */
-    List<Scored> shown() {
-        Set<String> assigned = Set.copyOf(exercises.assigned());
-        return grades.results(each -> assigned.contains(each.result().exercise()) || each.isForAPerson());
     }
 }

@@ -208,7 +208,7 @@ public final class GradeOutputs {
     List<String> notes(ClassScores scores) {
         List<String> notes = new ArrayList<>(scores.notes());
         Exports.names().forEach(format -> notes.addAll(output(format).notes));
-        List<Scored> open = scores.grades().results(Scored::isForAPerson);
+        List<Scored> open = scores.shown().stream().filter(Scored::isForAPerson).toList();
         long unknown = open.stream()
                 .filter(each -> !each.result().submitted().isEmpty())
                 .count();

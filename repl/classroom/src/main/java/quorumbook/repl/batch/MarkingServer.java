@@ -65,7 +65,8 @@ public final class MarkingServer implements AutoCloseable {
         live = new LiveScores(run, options, finished, store);
         marking = new Marking(live);
         outputs = finished.outputs();
-        renewFiles();
+        // This reads the files now, so that the first page does not wait for it.
+        report();
         server = WebServer.start(this::install);
         renewer.scheduleWithFixedDelay(this::renewFiles, 2, 2, TimeUnit.SECONDS);
     }

@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.grading.result.AttemptResult;
@@ -40,6 +42,7 @@ final class GradebookCsv implements Format {
             "flags",
             "notes");
     private static final int LONGEST_CELL = 3_000;
+    private static final Pattern FORMULA = Pattern.compile("[=+\\-@\uff1d\uff0b\uff0d\uff20|%]");
 
     @Override
     public String name() {
@@ -67,12 +70,12 @@ final class GradebookCsv implements Format {
     private static String gradebook(List<Scored> results, List<Total> totals) {
         SortedSet<String> exercises =
                 results.stream().map(each -> each.result().exercise()).collect(Collectors.toCollection(TreeSet::new));
-        StringBuilder table = new StringBuilder();
+        List<List<String>> table = new ArrayList<>();
         List<String> titles = new ArrayList<>(List.of("learner"));
         titles.addAll(exercises);
         titles.addAll(List.of("total", "max", "open", "for a person to see"));
         totals.forEach(each -> titles.addAll(List.of(each.name() + " total", each.name() + " max")));
-        line(table, titles);
+        table.add(titles);
         for (Map.Entry<String, List<Scored>> learner :
                 Ordered.byLearner(results).entrySet()) {
             Map<String, Scored> own = learner.getValue().stream()
@@ -90,9 +93,9 @@ final class GradebookCsv implements Format {
             cells.add(plain(total.open()));
             cells.add(String.join(" ", open));
             totals.forEach(each -> cells.addAll(cells(each.of(own.values()))));
-            line(table, cells);
+            table.add(cells);
         }
-        return table.toString();
+        return csv(table);
     }
 
     private static List<String> cells(Score total) {
@@ -104,10 +107,10 @@ final class GradebookCsv implements Format {
     }
 
     private static String attempts(List<Scored> results) {
-        StringBuilder table = new StringBuilder();
-        line(table, ATTEMPT);
-        Ordered.sorted(results).forEach(each -> line(table, attempt(each)));
-        return table.toString();
+        List<List<String>> table = new ArrayList<>();
+        table.add(ATTEMPT);
+        Ordered.sorted(results).forEach(each -> table.add(attempt(each)));
+        return csv(table);
     }
 
     /** The cells under {@link #ATTEMPT}. */
@@ -140,15 +143,20 @@ final class GradebookCsv implements Format {
         return number.toPlainString();
     }
 
-    private static void line(StringBuilder table, List<String> cells) {
-        table.append(cells.stream().map(GradebookCsv::cell).collect(Collectors.joining(",")))
-                .append("\r\n");
+    /** Most cells of a large class repeat, so each text is cleaned once. */
+    private static String csv(List<List<String>> rows) {
+        Map<String, String> cleaned = new HashMap<>();
+        return rows.stream()
+                .map(row -> row.stream()
+                        .map(text -> cleaned.computeIfAbsent(text, GradebookCsv::cell))
+                        .collect(Collectors.joining(",", "", "\r\n")))
+                .collect(Collectors.joining());
     }
 
     /** A cell that no spreadsheet takes for a formula. */
     private static String cell(String text) {
         String clean = CleanText.line(text, LONGEST_CELL);
-        String inert = clean.matches("(?s)[=+\\-@\uff1d\uff0b\uff0d\uff20|%].*") ? "'" + clean : clean;
+        String inert = FORMULA.matcher(clean).lookingAt() ? "'" + clean : clean;
         boolean plain = inert.chars().noneMatch(c -> c == ',' || c == '"' || c == '\n' || c == '\r' || c == ';');
         return plain ? inert : '"' + inert.replace("\"", "\"\"") + '"';
     }

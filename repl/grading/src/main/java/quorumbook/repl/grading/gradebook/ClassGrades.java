@@ -31,11 +31,6 @@ public record ClassGrades(List<Entry> entries, Optional<Roster> roster) {
                 .toList();
     }
 
-    /** The number of results whose points are not final. */
-    public long open() {
-        return results(Scored::isForAPerson).size();
-    }
-
     /** The name of each key. */
     public Map<String, String> names() {
         return entries.stream().collect(Collectors.toMap(Entry::key, Entry::name));

@@ -1,6 +1,7 @@
 package quorumbook.repl.grading.report;
 
 import java.math.BigDecimal;
+import java.text.CollationKey;
 import java.text.Collator;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -55,13 +56,14 @@ public final class Gradebook {
         Comparator<String> byOrder =
                 Comparator.comparingInt(id -> order.contains(id) ? order.indexOf(id) : order.size());
         Map<String, Exercise> found = new LinkedHashMap<>();
+        Collator collator = Collator.getInstance(Locale.ROOT);
         // Names are collated once each: there may be a hundred thousand results.
         results.stream()
                 .map(scored -> scored.result().learner())
                 .distinct()
-                .sorted(Comparator.comparing(info::name, Collator.getInstance(Locale.ROOT))
-                        .thenComparing(Comparator.naturalOrder()))
-                .forEach(learner -> byLearner.put(learner, new TreeMap<>()));
+                .map(learner -> Map.entry(collator.getCollationKey(info.name(learner)), learner))
+                .sorted(Map.Entry.<CollationKey, String>comparingByKey().thenComparing(Map.Entry::getValue))
+                .forEach(each -> byLearner.put(each.getValue(), new TreeMap<>()));
         results.stream()
                 .sorted(Comparator.comparing(scored -> scored.result().gradedAt()))
                 .forEach(scored -> {

@@ -25,6 +25,7 @@ import quorumbook.repl.grading.result.AttemptResult.Blame;
 import quorumbook.repl.grading.roster.People;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Rubric;
+import quorumbook.repl.grading.rubric.Scored;
 
 class GradebookFormatsTest {
     private static final String TREE = "zookeeper/tree";
@@ -104,7 +105,7 @@ class GradebookFormatsTest {
                         .done());
 
         assertThat(grades().entries().get(2).points(List.of(TREE))).isEmpty();
-        assertThat(grades().open()).isPositive();
+        assertThat(grades().results()).anyMatch(Scored::isForAPerson);
     }
 
     @Test
