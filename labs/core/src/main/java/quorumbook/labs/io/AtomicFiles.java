@@ -72,7 +72,8 @@ public final class AtomicFiles {
 
     /** Unlike {@code getBytes}, refuses text that is not valid Unicode. */
     private static byte[] utf8(String text) throws IOException {
-        ByteBuffer buffer = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text));
+        // The encoder is several times faster on an array than on a String.
+        ByteBuffer buffer = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text.toCharArray()));
         return Arrays.copyOf(buffer.array(), buffer.limit());
     }
 }
