@@ -288,6 +288,19 @@ class MarkingServerTest {
     }
 
     @Test
+    void theScreenAlsoHasALateVersionThatEarnsLess() throws Exception {
+        served.close();
+        Folders.delete(served.submissions);
+        Files.writeString(served.term, "assignments: [{name: week, exercises: [tree], due: '2097-03-02 23:59 UTC'}]");
+        AtomicFiles.write(served.submissions.resolve("Week_cy_attempt_2097-03-01-12-00-00_tree.jsh"), "// 4 punctual");
+        AtomicFiles.write(served.submissions.resolve("Week_cy_attempt_2097-03-05-12-00-00_tree.jsh"), "// 1 late");
+        served.serve();
+
+        assertThat(served.screen(TREE, "cy"))
+                .containsSubsequence("does not count", "// 1 late", "</details>", "// 4 punctual");
+    }
+
+    @Test
     void namesakesAreToldApart() throws Exception {
         AtomicFiles.write(served.roster, "Name,Username\nLi Wei,ana\nLi Wei,ben\n");
 

@@ -215,6 +215,17 @@ class TermGradingTest {
     }
 
     @Test
+    void aReleasedCommentKeepsItsLines() throws Exception {
+        ClassroomClient ana = handIn("Ana Ruiz", 2);
+        override("21001,tree,,\"Good start.\r\nAdd the leaves.\"");
+
+        grade();
+
+        assertThat(ana.feedback().assignments().get(0).exercises().get(0).comment())
+                .isEqualTo("Good start.\nAdd the leaves.");
+    }
+
+    @Test
     void anOverrideWithTheSamePointsConfirmsThem() throws Exception {
         handIn("Ana Ruiz", 2);
         grade();

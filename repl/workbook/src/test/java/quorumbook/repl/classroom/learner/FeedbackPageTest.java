@@ -57,7 +57,7 @@ class FeedbackPageTest {
                 Sentence.of("/a"),
                 Sentence.of(Texts.of("saw {0}", Texts.of("{0} znodes", 2))));
         Feedback.GradedExercise exercise =
-                new Feedback.GradedExercise("zookeeper/tree", grade, List.of(), "it exists", List.of(check));
+                new Feedback.GradedExercise("zookeeper/tree", grade, List.of(), "it exists\nGood", List.of(check));
         Feedback released =
                 new Feedback(List.of(new Feedback.GradedAssignment("week 1", Instant.EPOCH, grade, List.of(exercise))));
         Path file = folder.resolve("feedback.json");
@@ -70,7 +70,7 @@ class FeedbackPageTest {
                 "zh", Map.of("it exists", "它存在", "saw {0}", "看到 {0}", "{0} znodes", "{0} 个节点"), Map.of());
         try (Translator.Scope ignored = chinese.selectForThread()) {
             assertThat(FeedbackPage.of(received, Optional.empty()).translatedText())
-                    .contains("它存在", "看到 2 个节点", "Your teacher: it exists");
+                    .contains("它存在", "看到 2 个节点", "Your teacher: it exists\n    Good");
         }
     }
 }
