@@ -1,5 +1,7 @@
 package REPL;
 
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -7,19 +9,24 @@ import org.jspecify.annotations.Nullable;
  * no {@code Thread.stop}, {@code LocalExecutionControl} weaves these calls into what JShell compiled; the name is its own.
  */
 public final class $Cancel$ {
-    private static volatile @Nullable Thread stopped;
+    private static final Set<Thread> STOPPED = new CopyOnWriteArraySet<>();
 
     private $Cancel$() {}
 
     /** From now on {@code thread} gets no further in woven code. */
     public static void stop(Thread thread) {
-        stopped = thread;
+        STOPPED.removeIf(each -> !each.isAlive());
+        STOPPED.add(thread);
+    }
+
+    /** For a thread of a pool or a client, which has left the stopped code and may run other code later. */
+    public static void release(Thread thread) {
+        STOPPED.remove(thread);
     }
 
     /** Called by woven code. */
     public static void stopCheck() {
-        Thread thread = stopped;
-        if (thread != null && thread == Thread.currentThread()) {
+        if (STOPPED.contains(Thread.currentThread())) {
             throw new Stop();
         }
     }

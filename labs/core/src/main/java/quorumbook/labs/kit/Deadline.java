@@ -37,7 +37,7 @@ public record Deadline(String description, Predicate<Event.Predicted> inTime) {
                         .see("/predict {0} <answer>", question.id());
                 return late.isEmpty()
                         ? failure.actual("no answer yet")
-                        : failure.at(late.get(late.size() - 1)).actual("you answered after that; /reset starts again");
+                        : failure.at(late.get(late.size() - 1)).needsReset().actual("you answered after that");
             }
         }
         return pass("your answers were locked in before {0}", description);

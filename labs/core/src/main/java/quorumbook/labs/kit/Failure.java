@@ -6,14 +6,18 @@ import java.util.Optional;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
+import quorumbook.labs.text.Texts;
 
 /** Builds a failed verdict: {@code evidence.expected(…).at(event).actual(…)}. */
 public final class Failure {
+    static final String WITH_RESET = "{0}; /reset starts again";
+
     private final Evidence evidence;
     private final String expected;
     private final List<Event> events = new ArrayList<>();
     private Optional<String> callEnd = Optional.empty();
     private String see = "/timeline";
+    private boolean needsReset;
 
     Failure(Evidence evidence, String expected) {
         this.evidence = evidence;
@@ -53,14 +57,31 @@ public final class Failure {
         return this;
     }
 
+    /** Declares that the learner cannot undo this mistake. The verdict then suggests {@code /reset} instead of a hint. */
+    public Failure needsReset() {
+        return needsResetIf(true);
+    }
+
+    /** The same as {@link #needsReset()}, for a mistake that can be undone until some step of the task. */
+    public Failure needsResetIf(boolean isTooLate) {
+        needsReset = isTooLate;
+        return this;
+    }
+
+    /** Whether the verdict was built with {@link #needsReset()}. */
+    public static boolean suggestsReset(Verdict verdict) {
+        return verdict instanceof Verdict.Fail fail
+                && Texts.sourceOf(fail.actual())
+                        .filter(source -> source.template().equals(WITH_RESET))
+                        .isPresent();
+    }
+
     /** Says what was found, and returns the verdict. */
     public Verdict actual(String template, Object... arguments) {
-        String actual = Message.of(template, arguments);
-        return Verdict.fail(
-                        expected,
-                        callEnd.map(end -> Message.of("{0} (the call ended: {1})", actual, end))
-                                .orElse(actual),
-                        see)
+        String found = Message.of(template, arguments);
+        String actual = callEnd.map(end -> Message.of("{0} (the call ended: {1})", found, end))
+                .orElse(found);
+        return Verdict.fail(expected, needsReset ? Message.of(WITH_RESET, actual) : actual, see)
                 .at(evidence.whole().history(), events.toArray(Event[]::new));
     }
 }

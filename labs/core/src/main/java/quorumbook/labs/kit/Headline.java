@@ -167,6 +167,9 @@ public record Headline(String text, boolean showsExpected) {
     /** A template that is only a placeholder stands for that argument. */
     private static Texts.Source unwrapped(String text) {
         Texts.Source source = sourceOf(text);
+        if (source.template().equals(Failure.WITH_RESET)) {
+            return unwrapped(source.arguments().get(0));
+        }
         return PLACEHOLDER.matcher(source.template()).matches()
                 ? source.arguments().stream()
                         .filter(text::equals)

@@ -144,13 +144,12 @@ public final class TopicService {
         Failure failure = evidence.expected("{0} keeps all its records", evidence.given("topic"))
                 .see("kafka-get-offsets --topic {0} --time earliest", evidence.given("topic"));
         if (isReplaced(evidence)) {
-            return failure.actual("the topic was deleted, and all its records are lost; /reset starts again");
+            return failure.needsReset().actual("the topic was deleted, and all its records are lost");
         }
         return evidence.get(DELETED) == 0
                 ? Verdicts.pass("you deleted no record")
-                : failure.actual(
-                        "{0} of them were deleted, and no consumer can read them again; /reset starts again",
-                        evidence.get(DELETED));
+                : failure.needsReset()
+                        .actual("{0} of them were deleted, and no consumer can read them again", evidence.get(DELETED));
     }
 
     private static boolean isReplaced(Evidence evidence) {

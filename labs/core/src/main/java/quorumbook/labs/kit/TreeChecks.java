@@ -29,14 +29,13 @@ public final class TreeChecks {
             Failure failure = evidence.expected("{0} with cZxid {1}, created by the lab", path, Message.hex(created))
                     .at(Event.TreeSeen.class);
             if (now.isEmpty()) {
-                return failure.see("zk ls /").actual("{0} is not there; /reset brings it back", path);
+                return failure.see("zk ls /").needsReset().actual("{0} is not there", path);
             }
             return now.get() == created
                     ? pass("{0} still has cZxid {1}", path, Message.hex(created))
                     : failure.see("zk stat {0}", path)
-                            .actual(
-                                    "cZxid {0}: it was deleted and created again; /reset brings the first back",
-                                    Message.hex(now.get()));
+                            .needsReset()
+                            .actual("cZxid {0}: it was deleted and created again", Message.hex(now.get()));
         };
     }
 

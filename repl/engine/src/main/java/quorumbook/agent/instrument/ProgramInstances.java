@@ -6,6 +6,8 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import quorumbook.agent.protocol.GeneratedNames;
+import quorumbook.agent.protocol.Notice;
+import quorumbook.agent.worker.WorkerLogs;
 
 /**
  * Initializes each program's class, and keeps its one instance. Each worker has its own class loader, and so its own instance.
@@ -69,6 +71,19 @@ public final class ProgramInstances {
     /** A program's class calls this before its initializers. */
     public static void begin(Object program) {
         STATES.get(program.getClass()).instance = program;
+    }
+
+    /** A program's class calls this when the initializer of a field that the task does not use has thrown. */
+    public static void warnOfUnusedField(String name, Exception thrown) {
+        if (thrown instanceof InterruptedException) {
+            throw ProgramInstances.<RuntimeException>rethrow(thrown);
+        }
+        String cause = GeneratedNames.removedFrom(thrown.toString());
+        if (WorkerLogs.isCapturing()) {
+            System.err.println(Notice.UNUSED_FIELD_FAILED.inEnglish(name, cause));
+        } else {
+            Notice.UNUSED_FIELD_FAILED.send(name, cause);
+        }
     }
 
     /** Runs the static initializers, unless they have succeeded before. */

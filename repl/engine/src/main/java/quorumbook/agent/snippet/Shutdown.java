@@ -1,14 +1,17 @@
 package quorumbook.agent.snippet;
 
+import REPL.$Cancel$;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.Timer;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.agent.instrument.ProgramInstances;
 import quorumbook.agent.instrument.ProgramResources;
@@ -21,6 +24,7 @@ final class Shutdown {
     private static final Duration FOR_HOOKS = Duration.ofSeconds(2);
     private static final Duration AFTER_WAKEUP = Duration.ofSeconds(1);
     private static final Duration FOR_THREADS = Duration.ofMillis(200);
+    private static final Duration FOR_STOPPED_THREADS = Duration.ofSeconds(1);
     private static final Duration FOR_CLIENTS = Duration.ofMillis(1500);
     private static final int MAX_ROUNDS = 10;
 
@@ -90,12 +94,17 @@ final class Shutdown {
         boolean mayBreakProgram = !programs.isEmpty() && isAnythingRunning();
         all(ExecutorService.class).forEach(ExecutorService::shutdownNow);
         all(Timer.class).forEach(Timer::cancel);
-        stopThreads();
+        Set<Thread> asked = stopThreads();
         List<Thread> closing = all(AutoCloseable.class).stream()
                 .filter(each -> !(each instanceof ExecutorService))
                 .map(each -> Daemons.start("quorumbook-closing", () -> close(each)))
                 .toList();
         join(closing, FOR_CLIENTS);
+        List<Thread> left = threadsLeft();
+        asked.stream().filter(Predicate.not(left::contains)).forEach($Cancel$::release);
+        if (!left.isEmpty()) {
+            Notice.THREADS_LEFT.send(left.stream().map(Thread::getName).sorted().collect(Collectors.joining(", ")));
+        }
         if (!closing.isEmpty()) {
             notices.add(Notice.CLIENTS_CLOSED);
         }
@@ -103,8 +112,16 @@ final class Shutdown {
             programs.forEach(ProgramInstances.Reference::clear);
             notices.add(Notice.FIELDS_RESET);
         }
-        ProgramResources.forget(ownsResource.and(each -> !(each.value() instanceof ProgramInstances.Reference)));
+        if (left.isEmpty()) {
+            ProgramResources.forget(ownsResource.and(each -> !(each.value() instanceof ProgramInstances.Reference)));
+        }
         return notices;
+    }
+
+    /** No JDK can stop a thread that waits for a monitor, and from JDK 20 on, none that ignores interrupts inside a library. */
+    private List<Thread> threadsLeft() throws InterruptedException {
+        join(threads(), FOR_STOPPED_THREADS);
+        return threads();
     }
 
     /** For code that will never run again. */
@@ -114,14 +131,14 @@ final class Shutdown {
     }
 
     /** Interrupts each, and then stops it by force. A virtual thread may begin only when another has freed its carrier. */
-    private void stopThreads() throws InterruptedException {
+    private Set<Thread> stopThreads() throws InterruptedException {
         Map<Thread, Integer> requests = new HashMap<>();
         for (int round = 0; round < MAX_ROUNDS; round++) {
             List<Thread> threads = threads().stream()
                     .filter(each -> requests.getOrDefault(each, 0) < 2)
                     .toList();
             if (threads.isEmpty()) {
-                return;
+                break;
             }
             for (Thread thread : threads) {
                 thread.setUncaughtExceptionHandler((ended, causedByTheStop) -> {});
@@ -134,9 +151,10 @@ final class Shutdown {
                 join(List.of(thread), FOR_THREADS.dividedBy(threads.size()));
             }
         }
+        return requests.keySet();
     }
 
-    private List<Thread> threads() {
+    List<Thread> threads() {
         Stream<Thread> virtual = ProgramResources.select(each -> each.value() instanceof Thread).stream()
                 .map(each -> (Thread) each.value());
         Stream<Thread> others = Stream.concat(Thread.getAllStackTraces().keySet().stream(), virtual)

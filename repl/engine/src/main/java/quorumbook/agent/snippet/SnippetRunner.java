@@ -102,11 +102,12 @@ public final class SnippetRunner {
         shutdown.askToEnd();
         owners.forEach(CodeVersions::end);
         var unused = shutdown.finish();
+        boolean hasStopped = shutdown.threads().isEmpty();
         shutdown.releaseInstances();
         for (Object value : variables.values()) {
             wasRunning |= Watchers.remove(value, watcher -> isOwnedBy(owners, watcher));
         }
-        if (wasRunning) {
+        if (wasRunning && hasStopped) {
             Notice.PROGRAM_ENDED.send();
         }
     }

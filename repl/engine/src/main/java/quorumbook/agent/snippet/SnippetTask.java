@@ -69,12 +69,13 @@ class SnippetTask extends StoppableTask {
 
     /** Interrupts the thread first, and stops it by force if that was not enough. */
     static void stop(Thread running, int times) {
-        running.interrupt();
         // More than once, since the learner's code may catch everything.
         if (times % ATTEMPTS_BETWEEN_STOPS == 1) {
             $Cancel$.stop(running);
             forceToStop(running);
         }
+        // This comes last, or the thread could pass its stop check too early and go back to sleep.
+        running.interrupt();
     }
 
     private static void forceToStop(Thread running) {

@@ -215,8 +215,9 @@ public final class SessionHost implements AutoCloseable {
     /** Cancels a preparation, then ends the interpreters. A cluster that is ready stays for its next user. */
     @Override
     public void close() {
-        preparing.shutdownNow();
+        // In this order, the interrupted start of a cluster is not reported as a failure.
         deactivate();
+        preparing.shutdownNow();
         try {
             if (!preparing.awaitTermination(CANCEL_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                 screen.show(Page.of(Span.warning("The start of a cluster could not be cancelled in time.")));

@@ -99,6 +99,11 @@ public record ParsedInput(String text, List<Declaration> declarations, Set<Strin
                 || program.stream().allMatch(each -> Collections.disjoint(each.uses, calls()));
     }
 
+    /** How its methods, types or variables appear in {@link #uses}. */
+    public Set<String> namesInUses() {
+        return isMethod() ? Set.copyOf(calls()) : names();
+    }
+
     /** How calls of its methods appear in {@link #uses}. */
     private List<String> calls() {
         return declarations.stream()

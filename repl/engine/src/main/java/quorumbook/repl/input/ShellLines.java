@@ -115,6 +115,13 @@ public final class ShellLines {
             rule(
                     WAITING_LOOP,
                     line -> explain("There are no shell loops here. /await waits until the servers have settled.")),
+            rule(
+                    "kill\\s+-(?:9|(?:SIG)?KILL)\\s+%(\\d+)",
+                    line -> new Translation(
+                            Message.of(
+                                    "Running this as /jobs stop {0}. That is a clean stop, which closes the job's clients. After a real kill -9, its session would live until it expires.",
+                                    line.group(1)),
+                            Optional.of("/jobs stop " + line.group(1)))),
             rule("kill\\s+(?:-\\w+\\s+)?%(\\d+)", line -> run("/jobs stop " + line.group(1))),
             rule(
                     "(?:kcat|kafkacat)" + NOT_JAVA + ".+",

@@ -23,6 +23,7 @@ class ShellLinesTest {
             addauth digest keeper:sesame             ~ zk addauth digest keeper:sesame
             printwatches off                         ~ zk printwatches off
             kill %2                                  ~ /jobs stop 2
+            kill -9 %2                               ~ /jobs stop 2
             docker exec -it kafka-a kafka-x.sh --b   ~ kafka-x.sh --b
             docker compose exec -u me b /bin/kafka-x ~ /bin/kafka-x
             kubectl -n a exec b -c c -- kafka-x      ~ kafka-x

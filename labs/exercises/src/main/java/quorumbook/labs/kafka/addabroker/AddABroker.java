@@ -236,9 +236,8 @@ public final class AddABroker extends Exercise {
         if (!onOthers.all().isEmpty()) {
             return evidence.expected("kafka1, kafka2 and kafka3 run without interruption")
                     .at(onOthers.first().orElseThrow())
-                    .actual(
-                            "{0}. A new broker needs no restart of the others; /reset starts again",
-                            onOthers.descriptions());
+                    .needsReset()
+                    .actual("{0}. A new broker needs no restart of the others", onOthers.descriptions());
         }
         List<String> down = evidence.get(DOWN);
         if (!evidence.actions().last().map(Actions::verb).map(Verb::bringsUp).orElse(false)) {
@@ -257,7 +256,7 @@ public final class AddABroker extends Exercise {
                 .see("kafka-topics --describe --topic {0}", topic.topic())
                 .at(topic);
         if (!topic.id().equals(evidence.get(TOPIC_ID))) {
-            return failure.actual("it was deleted, and its records with it; /reset starts again");
+            return failure.needsReset().actual("it was deleted, and its records with it");
         }
         if (evidence.get(Placement.MOVING) > 0) {
             return unknownThen(

@@ -97,12 +97,14 @@ final class ControllerChecks {
         String expected = "/controller disappears when the session of kafka{0} ends, and another broker creates it";
         if (ended.wasRemovedEarlier()) {
             return expected(evidence, ended.end().orElseThrow().index(), expected, succession.broker())
+                    .needsReset()
                     .actual("it was deleted while the session of kafka{0} had not ended yet", succession.broker());
         }
         Reign next = require(
                 succession.successor().filter(term -> ended.end().isPresent()), "no other controller has come yet");
         if (next.broker().isEmpty()) {
             return expected(evidence, next.firstSeen(), expected, succession.broker())
+                    .needsReset()
                     .actual("it was created by a session that is no broker's");
         }
         long millis = Duration.between(

@@ -154,8 +154,9 @@ public final class FailingWrites extends Drill {
                 : failure.see(
                                 "kafka-console-consumer --topic {0} --from-beginning --timeout-ms 3000 --formatter-property print.timestamp=true --formatter-property print.value=false",
                                 evidence.given("topic"))
+                        .needsReset()
                         .actual(
-                                "the broker overwrote the timestamps of {0} stored readings while LogAppendTime was set; /reset starts again",
+                                "the broker overwrote the timestamps of {0} stored readings while LogAppendTime was set",
                                 restamped);
     }
 

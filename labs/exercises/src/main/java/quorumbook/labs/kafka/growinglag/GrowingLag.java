@@ -169,15 +169,15 @@ public final class GrowingLag extends Drill {
     private static Verdict billedOnce(Evidence evidence) {
         Failure failure = evidence.expected("each order is billed exactly once").see("/logs app 100");
         if (evidence.get(SKIPPED) > 0) {
-            return failure.actual(
-                    "the group was moved past valid orders, and {0} will never be billed; /reset starts again",
-                    evidence.get(SKIPPED));
+            return failure.needsReset()
+                    .actual(
+                            "the group was moved past valid orders, and {0} will never be billed",
+                            evidence.get(SKIPPED));
         }
         return evidence.get(TWICE) == 0
                 ? pass("each order before the group's offsets was billed once")
-                : failure.actual(
-                        "the application read orders again, and billed {0} of them twice; /reset starts again",
-                        evidence.get(TWICE));
+                : failure.needsReset()
+                        .actual("the application read orders again, and billed {0} of them twice", evidence.get(TWICE));
     }
 
     @Override

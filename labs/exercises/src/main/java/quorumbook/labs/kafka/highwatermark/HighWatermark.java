@@ -104,8 +104,9 @@ public final class HighWatermark extends Exercise {
                 ? pass("the log continues from what kafka2 had")
                 : evidence.expected("kafka1 dies before a follower catches up, and kafka2 becomes the leader")
                         .at(Event.LogSeen.class)
+                        .needsReset()
                         .actual(
-                                "the topic has {0} of the lab's {1} records, which is not what kafka2 had; /reset starts again",
+                                "the topic has {0} of the lab's {1} records, which is not what kafka2 had",
                                 kept, UnevenLogs.ON_KAFKA1);
     }
 

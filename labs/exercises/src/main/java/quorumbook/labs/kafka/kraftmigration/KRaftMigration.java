@@ -148,8 +148,9 @@ public final class KRaftMigration extends Exercise {
         return switch (evidence.get(MigrationProbe.STATE)) {
             case EMPTY -> failure.actual("its metadata log is empty: it has not run yet, or it could not start");
             case NONE ->
-                failure.actual(
-                        "it first started without the migration enabled, and so began a new cluster without topics; /reset starts again");
+                failure.needsReset()
+                        .actual(
+                                "it first started without the migration enabled, and so began a new cluster without topics");
             case PRE_MIGRATION ->
                 failure.actual(
                         "it waits until every broker has registered with it in ZooKeeper mode, and {0} of 2 did so",
@@ -164,8 +165,9 @@ public final class KRaftMigration extends Exercise {
         if (finalized && !late.isEmpty()) {
             return evidence.expected("every broker is in KRaft mode before the migration is finalized")
                     .see("/timeline")
+                    .needsReset()
                     .actual(
-                            "you finalized it with {0} in ZooKeeper mode, and the controller sends such a broker no more updates; /reset starts again",
+                            "you finalized it with {0} in ZooKeeper mode, and the controller sends such a broker no more updates",
                             late);
         }
         List<String> unmoved = evidence.get(MigrationProbe.IN_ZOOKEEPER_MODE);
@@ -209,8 +211,8 @@ public final class KRaftMigration extends Exercise {
         if (!evidence.get(Orders.TOPIC_EXISTS)) {
             return evidence.expected("the original topic {0}", topic)
                     .see("kafka-topics --describe")
-                    .actual(
-                            "the brokers know no topic with its id, so its setting and its records are gone; /reset starts again");
+                    .needsReset()
+                    .actual("the brokers know no topic with its id, so its setting and its records are gone");
         }
         List<Long> expected = List.of(Orders.RETENTION_MILLIS, Orders.OFFSET, 0L);
         List<Long> actual =
@@ -229,7 +231,8 @@ public final class KRaftMigration extends Exercise {
                 .map(actions -> evidence.expected("a broker goes down only while the other is in sync")
                         .see("/timeline")
                         .at(actions.last().orElseThrow())
-                        .actual("the topic was offline after this: {0}; /reset starts again", actions.descriptions()))
+                        .needsReset()
+                        .actual("the topic was offline after this: {0}", actions.descriptions()))
                 .orElseGet(() -> pass("no restart took the topic offline"));
     }
 

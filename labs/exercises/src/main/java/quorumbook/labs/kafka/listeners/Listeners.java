@@ -202,6 +202,7 @@ public final class Listeners extends Exercise {
                 ? pass("it has the same id and the same brokers")
                 : evidence.expected("the original topic has partition 0 on kafka1, and partition 1 on kafka2")
                         .see("kafka-topics --describe --topic {0}", evidence.given("topic"))
-                        .actual("the topic was deleted, or a partition was moved; /reset starts again");
+                        .needsReset()
+                        .actual("the topic was deleted, or a partition was moved");
     }
 }

@@ -195,6 +195,7 @@ public final class Maintenance extends Exercise {
                 ? pass(claim, acknowledged)
                 : evidence.expected(claim, acknowledged)
                         .see("/logs app")
-                        .actual("they lack {0} of them; /reset starts again", evidence.get(Shop.MISSING));
+                        .needsReset()
+                        .actual("they lack {0} of them", evidence.get(Shop.MISSING));
     }
 }

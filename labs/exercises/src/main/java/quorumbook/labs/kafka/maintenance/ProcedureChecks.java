@@ -50,9 +50,10 @@ final class ProcedureChecks {
             if (Collections.min(minimums) < 2) {
                 return evidence.expected(SAFE_MINIMUM)
                         .see("kafka-topics --describe --topic {0}", topic)
+                        .needsResetIf(hasBegun)
                         .actual(
                                 hasBegun
-                                        ? "{0} had a minimum of 1, so an acknowledged record could be on a single disk; /reset starts again"
+                                        ? "{0} had a minimum of 1, so an acknowledged record could be on a single disk"
                                         : "{0} has a minimum of 1, so an acknowledged record can be on a single disk",
                                 topic);
             }
@@ -62,9 +63,10 @@ final class ProcedureChecks {
                 requireAnswer(beforeFirstShutdown(evidence));
                 return evidence.expected("each partition can spare a replica, from the first shutdown on")
                         .see("kafka-topics --describe --at-min-isr-partitions")
+                        .needsResetIf(hasBegun)
                         .actual(
                                 hasBegun
-                                        ? "a partition of {0} needed {1} in-sync replicas, and had only {2} with all brokers running; /reset starts again"
+                                        ? "a partition of {0} needed {1} in-sync replicas, and had only {2} with all brokers running"
                                         : "a partition of {0} needs {1} in-sync replicas, and has only {2} with all brokers running",
                                 topic,
                                 needed,
@@ -94,9 +96,7 @@ final class ProcedureChecks {
 
     static Verdict nothingWasDisrupted(Evidence evidence) {
         if (evidence.has(Shop.STOPPED)) {
-            return evidence.expected(LEFT_RUNNING)
-                    .at(Shop.STOPPED)
-                    .actual("you stopped the application; /reset starts again");
+            return evidence.expected(LEFT_RUNNING).at(Shop.STOPPED).needsReset().actual("you stopped the application");
         }
         Actions onController = evidence.actions().on(NodeId.controller(1));
         Actions faults = evidence.actions().where(done -> FAULTS.contains(Actions.verb(done)));
@@ -115,7 +115,7 @@ final class ProcedureChecks {
     private static Verdict noneOf(Actions forbidden, Failure failure) {
         return forbidden
                 .first()
-                .map(first -> failure.at(first).actual("{0}; /reset starts again", forbidden.descriptions()))
+                .map(first -> failure.at(first).needsReset().actual("{0}", forbidden.descriptions()))
                 .orElseGet(() -> pass(""));
     }
 
@@ -171,14 +171,13 @@ final class ProcedureChecks {
         Failure failure = evidence.expected("2 replicas stay in sync, so that writes are accepted")
                 .at(shutdown);
         if (!Actions.verb(last).bringsUp()) {
-            return failure.actual(
-                    "{0} was still down when you stopped {1}; /reset starts again", absent, Actions.node(shutdown));
+            return failure.needsReset()
+                    .actual("{0} was still down when you stopped {1}", absent, Actions.node(shutdown));
         }
         requireAnswer(before);
         return shutdown.at().isAfter(last.at().plus(LONGEST_WAIT))
                 ? unknownThen("/reset", "{0} did not catch up within {1} s", absent, LONGEST_WAIT.toSeconds())
-                : failure.actual(
-                        "{0} was not back in sync when you stopped {1}; /reset starts again",
-                        absent, Actions.node(shutdown));
+                : failure.needsReset()
+                        .actual("{0} was not back in sync when you stopped {1}", absent, Actions.node(shutdown));
     }
 }

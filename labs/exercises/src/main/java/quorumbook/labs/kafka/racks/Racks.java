@@ -129,11 +129,12 @@ public final class Racks extends Exercise {
         for (Event.TopicSeen topic : topics) {
             if (!topic.id().equals(evidence.get(Shop.ID.of(topic.topic())))) {
                 return failure.see(DESCRIBE)
-                        .actual("{0} was deleted, and its records with it; /reset starts again", topic.topic());
+                        .needsReset()
+                        .actual("{0} was deleted, and its records with it", topic.topic());
             }
         }
         if (trial.get(Shop.LOST) > 0) {
-            return failure.actual("records that are gone: {0}; /reset starts again", trial.get(Shop.LOST));
+            return failure.needsReset().actual("records that are gone: {0}", trial.get(Shop.LOST));
         }
         for (String topic : Shop.WRITTEN) {
             if (trial.get(Shop.MINIMUM.of(topic)) < 2) {

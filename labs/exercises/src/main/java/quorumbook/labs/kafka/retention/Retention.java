@@ -125,7 +125,8 @@ public final class Retention extends Exercise {
                 ? pass("the segments that are older than three days are gone")
                 : evidence.expected("{0} still has the records that this retention keeps", topic)
                         .see(RECORDS, topic)
-                        .actual("some of them were deleted in another way; /reset restores them");
+                        .needsReset()
+                        .actual("some of them were deleted in another way");
     }
 
     private static Verdict predicted(Evidence evidence) {
@@ -210,6 +211,7 @@ public final class Retention extends Exercise {
                 ? pass("each has their current address")
                 : evidence.expected("the last record of each other customer has their current address")
                         .see(RECORDS, evidence.given("addresses"))
-                        .actual("it is deleted or replaced for {0}; /reset restores it", lost);
+                        .needsReset()
+                        .actual("it is deleted or replaced for {0}", lost);
     }
 }

@@ -10,6 +10,9 @@ import quorumbook.labs.kit.Worker;
 
 /** One copy gets no records from any broker, while its writes still arrive. */
 final class Lag {
+    /** With the wait in {@link #finish}, this makes the three seconds of the lessons. */
+    static final Duration LONG = Duration.ofMillis(2500);
+
     private final Case run;
     private final Worker copy;
     private final List<ConsumerLag> links;
@@ -63,6 +66,11 @@ final class Lag {
             end();
         }
         return call.awaitReturn();
+    }
+
+    /** The same, but the lag lasts as long as the task allows, so that a call that gives up earlier is found. */
+    String finishLate(ConcurrentCalls<StoreCall>.Started call) throws Exception {
+        return callEndsWithin(LONG) ? call.awaitReturn() : finish(call);
     }
 
     void advance() throws Exception {

@@ -42,7 +42,7 @@ final class OrderScenarios {
         Lag lag = Lag.begin(run, behind);
         store.call(store.copy(1), store.put("x", "1"));
         store.call(store.copy(1), store.put("y", "1"));
-        lag.finish(store.start(behind, store.put("x", "2")));
+        lag.finishLate(store.start(behind, store.put("x", "2")));
         if (lag.finish(store.start(behind, get("x"))).equals("2")) {
             run.expect(
                     lag.finish(store.start(behind, get("y"))).equals("1"),
@@ -63,7 +63,10 @@ final class OrderScenarios {
             StoreCall compare = store.compareAndSet("x", expected, "2");
             boolean matches = expected.equals("1");
             store.expectResult(
-                    store.copy(2), compare, Boolean.toString(matches), lag.finish(store.start(store.copy(2), compare)));
+                    store.copy(2),
+                    compare,
+                    Boolean.toString(matches),
+                    lag.finishLate(store.start(store.copy(2), compare)));
             lag.end();
             expectFinalValue(store, 2, matches ? "2" : "1");
         };

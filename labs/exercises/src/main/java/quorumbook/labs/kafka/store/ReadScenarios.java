@@ -2,7 +2,6 @@ package quorumbook.labs.kafka.store;
 
 import static quorumbook.labs.kafka.store.StoreCall.get;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -12,9 +11,6 @@ import quorumbook.labs.kit.Worker;
 
 /** The scenarios of the second stage, in which all calls must be linearizable. */
 final class ReadScenarios {
-    /** With the wait for the second fetch, this makes the lesson's three seconds. */
-    private static final Duration LAG = Duration.ofMillis(2500);
-
     private static final int ROUNDS = 6;
 
     private ReadScenarios() {}
@@ -28,7 +24,7 @@ final class ReadScenarios {
         lag.awaitFetch();
         store.call(store.copy(1), store.put("x", "2"));
         var read = store.start(store.copy(2), get("x"));
-        if (!lag.callEndsWithin(LAG)) {
+        if (!lag.callEndsWithin(Lag.LONG)) {
             lag.advance();
         }
         lag.finish(read);
@@ -53,7 +49,7 @@ final class ReadScenarios {
         Worker late = store.newCopy();
         Lag lag = Lag.begin(run, late);
         store.launch(late);
-        if (!lag.callEndsWithin(LAG)) {
+        if (!lag.callEndsWithin(Lag.LONG)) {
             lag.end();
         }
         late.awaitReturn();

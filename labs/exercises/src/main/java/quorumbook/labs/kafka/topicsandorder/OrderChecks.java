@@ -62,6 +62,7 @@ final class OrderChecks {
                                 "{0} records or more with key {1} before question moving-keys was answered",
                                 MIN_EVENTS,
                                 half.key())
+                        .needsReset()
                         .actual("{0} of them", half.before().size());
             }
             if (partitionsOf(half.before()) > 1) {
@@ -69,6 +70,7 @@ final class OrderChecks {
                                 evidence,
                                 "the records with key {0} in one partition before partitions were added",
                                 half.key())
+                        .needsReset()
                         .actual("they are in {0}: was one chosen by hand?", partitionsOf(half.before()));
             }
             Failure failure =
@@ -106,15 +108,15 @@ final class OrderChecks {
         if (!IntStream.rangeClosed(1, values.size())
                 .mapToObj(Integer::toString)
                 .allMatch(Set.copyOf(values)::contains)) {
-            throw stopWith(failure.actual("the values {0}", values));
+            throw stopWith(failure.needsReset().actual("the values {0}", values));
         }
         Map<Integer, Integer> last = new HashMap<>();
         for (Event.LogEntry entry : entries) {
             int value = Integer.parseInt(entry.value());
             Integer previous = last.put(entry.partition(), value);
             if (previous != null && previous > value) {
-                throw stopWith(
-                        failure.actual("in partition {0}, {1} comes after {2}", entry.partition(), value, previous));
+                throw stopWith(failure.needsReset()
+                        .actual("in partition {0}, {1} comes after {2}", entry.partition(), value, previous));
             }
         }
     }
@@ -146,7 +148,8 @@ final class OrderChecks {
             }
             for (Event.LogEntry entry : half.after()) {
                 if (entry.partition() != chosen && entry.partition() != old) {
-                    return failure.actual("one is in partition {0}: was that chosen by hand?", entry.partition());
+                    return failure.needsReset()
+                            .actual("one is in partition {0}: was that chosen by hand?", entry.partition());
                 }
             }
             if (old != chosen) {

@@ -35,7 +35,8 @@ final class TopicChecks {
         for (Event.Partition partition : topic.partitions()) {
             if (partition.replicas() != TopicsAndOrder.REPLICAS) {
                 Failure failure = described(evidence, "{0} replicas for each partition", TopicsAndOrder.REPLICAS)
-                        .at(topic);
+                        .at(topic)
+                        .needsReset();
                 return found == 1 && partition.replicas() == 1
                         ? failure.actual(
                                 "one partition with one replica, which is what a broker creates by itself when a client uses an unknown topic")
@@ -48,6 +49,7 @@ final class TopicChecks {
                 ? pass("{0} partitions, {1} replicas each", found, TopicsAndOrder.REPLICAS)
                 : described(evidence, "{0} partitions in the end", wanted)
                         .at(topic)
+                        .needsResetIf(found > wanted)
                         .actual("the topic has {0}", found);
     }
 
@@ -58,6 +60,7 @@ final class TopicChecks {
                 log.entries().stream().filter(entry -> entry.key().isEmpty()).count();
         if (keyless > 0) {
             return OrderChecks.inLog(evidence, "a key in every record")
+                    .needsReset()
                     .actual(
                             "{0} of {1} without a key; such records go where the producer likes",
                             keyless, log.entries().size());
@@ -96,7 +99,8 @@ final class TopicChecks {
             if (entries.stream().anyMatch(entry -> moment.had(topic, entry))) {
                 return evidence.expected("your answer is locked in before the first record with key {0}", key)
                         .at(moment.answer())
-                        .actual("such records were there already; /reset starts again");
+                        .needsReset()
+                        .actual("such records were there already");
             }
             if (first != chosen) {
                 return OrderChecks.inLog(
@@ -105,6 +109,7 @@ final class TopicChecks {
                                 key,
                                 partitions,
                                 chosen)
+                        .needsReset()
                         .actual(
                                 "it is in partition {0}: were there other partitions then, or was one chosen by hand?",
                                 first);
@@ -128,6 +133,7 @@ final class TopicChecks {
         if (!moment.isOf(topic)) {
             return described(evidence, "partitions are added to the topic that was there when you answered moving-keys")
                     .at(topic)
+                    .needsReset()
                     .actual(
                             moment.partitions() > 0
                                     ? "another topic of the same name, created later"
@@ -139,6 +145,7 @@ final class TopicChecks {
                         before, topic.partitions().size())
                 : described(evidence, "{0} partitions when you answer moving-keys", before)
                         .at(moment.answer())
+                        .needsReset()
                         .actual("{0} partitions", moment.partitions());
     }
 }

@@ -132,10 +132,10 @@ public final class UncleanElection extends Exercise {
         Failure failure = evidence.expected(
                 "kafka2 or kafka3 becomes the leader of {0} while kafka1 is down", evidence.given("clicks"));
         if (lost == ACKNOWLEDGED) {
-            return failure.actual("the topic or all its records were deleted; /reset starts again");
+            return failure.needsReset().actual("the topic or all its records were deleted");
         }
         return lost == 0
-                ? failure.actual("the topic stayed offline until kafka1 was back; /reset starts again")
+                ? failure.needsReset().actual("the topic stayed offline until kafka1 was back")
                 : pass("a replica that was not in sync took over");
     }
 
@@ -146,7 +146,8 @@ public final class UncleanElection extends Exercise {
                 ? pass("all {0} records are there", kept)
                 : evidence.expected("{0} waits for kafka1, and keeps its {1} records", topic, ACKNOWLEDGED)
                         .at(Event.LogSeen.class)
-                        .actual("only {0} of them are left; /reset starts again", kept);
+                        .needsReset()
+                        .actual("only {0} of them are left", kept);
     }
 
     private static Verdict predictions(Evidence evidence) {

@@ -7,6 +7,7 @@ import static quorumbook.labs.zookeeper.epochbeatszxid.Staging.SECOND;
 import static quorumbook.labs.zookeeper.epochbeatszxid.Staging.THIRD;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -176,10 +177,11 @@ public final class EpochBeatsZxid extends Exercise {
         Failure failure = evidence.expected("you start zk1 and zk3, and wait for their election")
                 .see("/cluster");
         if (!Set.copyOf(firstTwo.of(Verb.STARTED).nodes()).equals(Set.of(FIRST, THIRD))) {
+            boolean isHalfDone = actions.all().size() == 1
+                    && !Collections.disjoint(actions.of(Verb.STARTED).nodes(), Set.of(FIRST, THIRD));
             return actions.all().isEmpty()
                     ? failure.actual("no server was started")
-                    : failure.actual(
-                            "{0}; if zk2 ran or a server was wiped, /reset starts again", actions.descriptions());
+                    : failure.needsResetIf(!isHalfDone).actual("{0}", actions.descriptions());
         }
         Observation now = new Elections(evidence).requireSettled();
         if (Stream.of(Role.FOLLOWER, Role.LEADER).noneMatch(role -> EnsembleProbe.hasRole(now, THIRD, role))) {
@@ -190,7 +192,7 @@ public final class EpochBeatsZxid extends Exercise {
         }
         Event.Led winner = winner(evidence);
         return winner.server().equals(SECOND)
-                ? failure.at(winner).actual("zk2 was started too, and won; /reset starts again")
+                ? failure.at(winner).needsReset().actual("zk2 was started too, and won")
                 : pass("{0} leads in epoch {1}", winner.server(), winner.epoch());
     }
 

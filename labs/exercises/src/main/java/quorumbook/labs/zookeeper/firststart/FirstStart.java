@@ -102,8 +102,8 @@ public final class FirstStart extends Exercise {
                                 e -> StartChecks.of(e).inOrder())
                         .onFailure("The servers were not started as the task describes.")
                         .onFailure("no server is started", "No server has been started.")
-                        .onFailure("{0} was {1}; /reset starts again", "You did more to {0} than start it.")
-                        .onFailure("started: {0}; /reset starts again", "You started the servers in the order {0}.")
+                        .onFailure("{0} was {1}", "You did more to {0} than start it.")
+                        .onFailure("started: {0}", "You started the servers in the order {0}.")
                         .onFailure(
                                 "zk1, zk2 and zk3 have a leader when zk4 is started",
                                 "You started zk4 before there was a leader."),

@@ -83,13 +83,14 @@ record StartChecks(Evidence evidence, Elections elections, Actions actions) {
         if (others.first().isPresent()) {
             return failure.see("/cluster")
                     .at(others.first().get())
+                    .needsReset()
                     .actual(
-                            "{0} was {1}; /reset starts again",
+                            "{0} was {1}",
                             others.nodes().get(0),
                             Message.of(others.first().get().proof().verb()));
         }
         if (!started.equals(servers(started.size()))) {
-            return failure.see("/cluster").at(Event.Done.class).actual("started: {0}; /reset starts again", started);
+            return failure.see("/cluster").at(Event.Done.class).needsReset().actual("started: {0}", started);
         }
         if (started.size() <= MAJORITY || leaderAfter(MAJORITY).isPresent()) {
             return pass("started: {0}", started);
@@ -100,7 +101,8 @@ record StartChecks(Evidence evidence, Elections elections, Actions actions) {
                 : evidence.expected("zk1, zk2 and zk3 have a leader when zk4 is started")
                         .see("/await")
                         .at(starts().all().get(MAJORITY))
-                        .actual("zk4 was started before 3 servers had a leader; /reset starts again");
+                        .needsReset()
+                        .actual("zk4 was started before 3 servers had a leader");
     }
 
     Verdict beganEmpty() {
@@ -120,8 +122,9 @@ record StartChecks(Evidence evidence, Elections elections, Actions actions) {
             if (vote.epoch() != 0) {
                 return failure.see("/logs {0} 100", server)
                         .at(vote)
+                        .needsReset()
                         .actual(
-                                "{0} came with epoch {1} and zxid {2}: it kept them from an earlier run; /reset starts again",
+                                "{0} came with epoch {1} and zxid {2}: it kept them from an earlier run",
                                 server, vote.epoch(), vote.zxid());
             }
         }

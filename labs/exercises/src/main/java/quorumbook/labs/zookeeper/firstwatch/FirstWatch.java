@@ -29,11 +29,18 @@ public final class FirstWatch extends Exercise {
             "NodeCreated, NodeDeleted, NodeDataChanged, NodeChildrenChanged or none",
             "NodeDataChanged",
             Map.of(
-                    "none", List.of(),
-                    "nodecreated", List.of("NodeCreated"),
-                    "nodedeleted", List.of("NodeDeleted"),
-                    "nodedatachanged", List.of("NodeDataChanged"),
-                    "nodechildrenchanged", List.of("NodeChildrenChanged")));
+                    "none",
+                    List.of(),
+                    "no event",
+                    List.of(),
+                    "nodecreated",
+                    List.of("NodeCreated"),
+                    "nodedeleted",
+                    List.of("NodeDeleted"),
+                    "nodedatachanged",
+                    List.of("NodeDataChanged"),
+                    "nodechildrenchanged",
+                    List.of("NodeChildrenChanged")));
     private static final Question<Long> TWO_SETS = new Question<>(
             "two-sets", "After get -w, the value is set twice. How many events arrive?", AnswerType.number());
     private static final Question<List<String>> CHILD_CREATED =

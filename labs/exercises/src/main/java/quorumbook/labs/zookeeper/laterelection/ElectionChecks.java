@@ -46,6 +46,7 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
                 .orElseGet(() -> evidence.expected("zk3 leads when it fails")
                         .see("/cluster")
                         .at(Event.Led.class)
+                        .needsResetIf(!elections.leaders().isEmpty())
                         .actual("{0}", elections.describeLeaders()));
     }
 
@@ -80,7 +81,10 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
         Failure failure = evidence.expected(
                         "zk1, zk2 and zk3 with the same last zxid, zk4 and zk5 with the one before it, all in one epoch")
                 .see("/cluster")
-                .at(Event.Observed.class);
+                .at(Event.Observed.class)
+                // While zk3 leads, the others can catch up and be stopped again.
+                .needsResetIf(!EnsembleProbe.hasRole(
+                        evidence.last(Event.Observed.class).observation(), THIRD, Role.LEADER));
         List<NodeId> neverJoined = IntStream.rangeClosed(1, 5)
                 .mapToObj(NodeId::zk)
                 .filter(server -> !standings.containsKey(server)
@@ -181,7 +185,8 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
                         "{0} on zk4 holds {1}, written by transaction {2}, the last one before zk3 failed",
                         ledger, news, last)
                 .see("zk get -s {0}", ledger)
-                .at(Event.TreeSeen.class);
+                .at(Event.TreeSeen.class)
+                .needsReset();
         if (znode.filter(each -> each.data().equals(news)).isPresent()) {
             return failure.actual(
                     "that value was written by transaction {0}",

@@ -157,7 +157,7 @@ public final class MissingServer extends Drill {
         Failure failure = evidence.expected("{0} and its children are unchanged", evidence.given("jobs"))
                 .see("zk ls -R {0}", evidence.given("jobs"));
         if (!lost.isEmpty()) {
-            return failure.actual("the application has lost the original {0}; /reset starts again", lost);
+            return failure.needsReset().actual("the application has lost the original {0}", lost);
         }
         // Histories of earlier releases lack this note.
         List<String> added = evidence.find(EnsembleState.ADDED).orElse(List.of());
@@ -181,9 +181,8 @@ public final class MissingServer extends Drill {
             if (downSince.size() > 1) {
                 return evidence.expected("at most one server is out of service")
                         .at(action)
-                        .actual(
-                                "{0} were out at the same time, so no client could read or write; /reset starts again",
-                                downSince.keySet());
+                        .needsReset()
+                        .actual("{0} were out at the same time, so no client could read or write", downSince.keySet());
             }
         }
         return pass("you took no second server out of service");

@@ -141,14 +141,14 @@ public final class OnDisk extends Exercise {
         Failure failure = evidence.expected("{0} is back, with cZxid {1}", oldest.path(), Message.hex(oldest.czxid()))
                 .at(Event.TreeSeen.class);
         if (now.isEmpty()) {
-            return failure.actual(
-                    "it is missing, also from the snapshot that zk1 wrote at its start; /reset starts again");
+            return failure.needsReset().actual("it is missing, also from the snapshot that zk1 wrote at its start");
         }
         return now.get().czxid() == oldest.czxid()
                 ? pass("{0} is back", oldest.path())
-                : failure.actual(
-                        "it was created again, with cZxid {0}; /reset starts again",
-                        Message.hex(now.get().czxid()));
+                : failure.needsReset()
+                        .actual(
+                                "it was created again, with cZxid {0}",
+                                Message.hex(now.get().czxid()));
     }
 
     private static Verdict earlierWritesWereKept(Evidence evidence) {
@@ -163,7 +163,8 @@ public final class OnDisk extends Exercise {
             return evidence.expected("{0} itself has its versions and zxids", now.root())
                     .see("zk stat {0}", now.root())
                     .at(now.event())
-                    .actual("a write after the recovery has changed them; /reset brings the whole log back");
+                    .needsReset()
+                    .actual("a write after the recovery has changed them");
         }
         return different.isEmpty()
                 ? pass(
@@ -172,6 +173,7 @@ public final class OnDisk extends Exercise {
                 : evidence.expected("every create, update and delete of the application is kept")
                         .see("zk ls {0}", now.root())
                         .at(now.event())
-                        .actual("these orders differ: {0}; /reset brings the whole log back", different);
+                        .needsReset()
+                        .actual("these orders differ: {0}", different);
     }
 }

@@ -179,8 +179,9 @@ public final class Reconfig extends Exercise {
             if (members.votersAmong(running) <= members.majority()) {
                 return Optional.of(evidence.expected("the running voters are still a majority if one of them fails")
                         .at(event)
+                        .needsReset()
                         .actual(
-                                "at one point the voters were {0}: {1} of them ran, and a majority is {2}; /reset starts again",
+                                "at one point the voters were {0}: {1} of them ran, and a majority is {2}",
                                 members.voters(), members.votersAmong(running), members.majority()));
             }
             running.addAll(action.where(done -> Actions.verb(done).bringsUp()).nodes());

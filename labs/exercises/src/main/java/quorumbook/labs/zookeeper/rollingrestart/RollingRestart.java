@@ -204,9 +204,13 @@ public final class RollingRestart extends Exercise {
             Actions actions = evidence.actions().on(server);
             if (!wasRestartedOnce(evidence, server)) {
                 Failure failure = evidence.expected("{0} is restarted, or stopped and started, once", server);
+                boolean isOnlyStopped =
+                        actions.all().equals(actions.of(Verb.STOPPED).all());
                 return actions.all().isEmpty()
                         ? failure.see("zkServer.sh status").actual("{0} was not restarted", server)
-                        : failure.at(actions.last().orElseThrow()).actual("{0}", actions.descriptions());
+                        : failure.at(actions.last().orElseThrow())
+                                .needsResetIf(!isOnlyStopped)
+                                .actual("{0}", actions.descriptions());
             }
         }
         return pass("{0}", evidence.actions().descriptions());
@@ -219,8 +223,9 @@ public final class RollingRestart extends Exercise {
             if (Actions.verb(previous) == Verb.STOPPED && Actions.verb(actions.get(each)) != Verb.STARTED) {
                 return evidence.expected("2 of 3 servers run at all times")
                         .at(previous, actions.get(each))
+                        .needsReset()
                         .actual(
-                                "{0} went down while {1} was stopped, so there was no majority; /reset starts again",
+                                "{0} went down while {1} was stopped, so there was no majority",
                                 Actions.node(actions.get(each)), Actions.node(previous));
             }
         }
@@ -242,7 +247,8 @@ public final class RollingRestart extends Exercise {
                 ? pass("in the order {0}", order)
                 : evidence.expected("the leader, {0}, is restarted after both followers", LEADER)
                         .at(first)
-                        .actual("the order was {0}, which can force a second election; /reset starts again", order);
+                        .needsReset()
+                        .actual("the order was {0}, which can force a second election", order);
     }
 
     /** A follower that joined the first epoch again was back while the first leader still had its majority. */
@@ -267,9 +273,8 @@ public final class RollingRestart extends Exercise {
                 return next.at().isBefore(back)
                         ? evidence.expected("{0} is a follower again before {1} stops", follower, order.get(each))
                                 .at(next)
-                                .actual(
-                                        "{0} was still starting, so only one server of three was in service; /reset starts again",
-                                        follower)
+                                .needsReset()
+                                .actual("{0} was still starting, so only one server of three was in service", follower)
                         : unknownThen(
                                 "/reset", "the servers elected again by themselves: {0}", elections.describeLeaders());
             }

@@ -49,8 +49,9 @@ final class GrowthChecks {
                         .map(quorums -> evidence.expected(
                                         "any two quorums have a server in common, wherever the network is cut")
                                 .at(action)
+                                .needsReset()
                                 .actual(
-                                        "once {0} had started, two separate ones were possible: {1}, and {2}; /reset starts again",
+                                        "once {0} had started, two separate ones were possible: {1}, and {2}",
                                         Actions.node(action), describe(quorums.get(0)), describe(quorums.get(1))))
                         .stream())
                 .findFirst();
@@ -92,9 +93,8 @@ final class GrowthChecks {
                 ? pass("each server has all {0} confirmed writes", evidence.get(Load.WRITES))
                 : evidence.expected("each server has every confirmed write to {0}", evidence.given("counter"))
                         .at(LOST)
-                        .actual(
-                                "writes lost: {0}. That happens when servers that all lack them elect a leader; /reset starts again",
-                                lost);
+                        .needsReset()
+                        .actual("writes lost: {0}. That happens when servers that all lack them elect a leader", lost);
     }
 
     static Optional<Verdict> firstOutage(Evidence evidence) {
@@ -114,7 +114,8 @@ final class GrowthChecks {
             if (down.size() > 1) {
                 return Optional.of(evidence.expected("two of zk1, zk2 and zk3 run at all times")
                         .at(action)
-                        .actual("{0} were out of service at once; /reset starts again", down));
+                        .needsReset()
+                        .actual("{0} were out of service at once", down));
             }
             if (Actions.verb(action).bringsUp()) {
                 affected.remove(Actions.node(action));

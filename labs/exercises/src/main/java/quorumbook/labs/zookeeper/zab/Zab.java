@@ -112,9 +112,10 @@ public final class Zab extends Exercise {
                 .see("zkTxnLogToolkit.sh zk3/version-2/log.100000001")
                 .at(Recovery.LOGGED_BY.of(name));
         return servers.isEmpty()
-                ? failure.actual(
-                        "no log has it as an existing persistent znode; zk3 logs a write only if the session is open and a follower is still connected")
-                : failure.actual("it is in the log of {0}; /reset starts again", servers);
+                ? failure.needsResetIf(evidence.lastTrial().get(Recovery.ALIVE).isEmpty())
+                        .actual(
+                                "no log has it as an existing persistent znode; zk3 logs a write only if the session is open and a follower is still connected")
+                : failure.needsReset().actual("it is in the log of {0}", servers);
     }
 
     private static Verdict areDown(Evidence evidence) {
@@ -122,7 +123,8 @@ public final class Zab extends Exercise {
                 evidence.actions().where(done -> Set.of(Verb.WIPED, Verb.OTHER).contains(Actions.verb(done)));
         if (!edits.all().isEmpty()) {
             return evidence.expected("each log has all that its server has logged")
-                    .actual("you changed the files of {0}; /reset starts again", edits.nodes());
+                    .needsReset()
+                    .actual("you changed the files of {0}", edits.nodes());
         }
         List<String> alive = evidence.lastTrial().get(Recovery.ALIVE);
         return alive.isEmpty()

@@ -56,12 +56,18 @@ final class AwaitCommand implements CommandHandler<AttemptSession> {
         Eventually.Sight<Observation> sight = settled(session, members, begun);
         if (sight.satisfied()) {
             Bench bench = session.attempt().bench();
-            boolean unused = Eventually.holds(REST, () -> session.lab().isAtRest(bench));
+            boolean isAtRest = Eventually.holds(REST, () -> session.lab().isAtRest(bench));
             // The roles may have changed during that wait.
             Observation latest = session.observation()
                     .filter(seen -> session.lab().hasSettled(bench, members, seen))
                     .orElse(sight.value());
-            return Reply.done(Page.of(Span.plain(sentence(members, latest))));
+            Page.Writing page = Page.writing().line(Span.plain(sentence(members, latest)));
+            if (!isAtRest) {
+                page.line(Span.warning(Message.of(
+                        "/await has stopped waiting after {0} s, although the cluster has not fully settled.",
+                        REST.toSeconds())));
+            }
+            return Reply.done(page.done());
         }
         return Reply.refused(Message.of(
                 "The servers have not settled after {0} s: {1}. /cluster shows all servers, and /logs NODE shows a server's log.",

@@ -1,6 +1,8 @@
 package quorumbook.repl.attempt.command;
 
 import java.util.Optional;
+import quorumbook.labs.Report;
+import quorumbook.labs.kit.Failure;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.page.Span;
 
@@ -20,7 +22,9 @@ public record NextSteps(boolean needsReset, boolean hasNextButton) {
         return new NextSteps(needsReset, session.screen().isInPage());
     }
 
-    Span afterFailure() {
-        return Span.code(needsReset ? "/reset" : "/hint");
+    Span afterFailure(Report report) {
+        boolean cannotBeUndone =
+                report.judged().stream().map(Report.Judged::verdict).anyMatch(Failure::suggestsReset);
+        return Span.code(needsReset || cannotBeUndone ? "/reset" : "/hint");
     }
 }

@@ -160,7 +160,7 @@ public final class ScreenVerdict {
         return page.line(
                         Verdicts.outcome(report),
                         Span.plain(" "),
-                        next.afterFailure(),
+                        next.afterFailure(report),
                         Span.plain(" helps."),
                         Span.plain(" "),
                         Span.code("/check details"),

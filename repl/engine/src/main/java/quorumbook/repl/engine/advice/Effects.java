@@ -1,25 +1,25 @@
 package quorumbook.repl.engine.advice;
 
 import com.sun.source.tree.ArrayAccessTree;
-import com.sun.source.tree.AssignmentTree;
-import com.sun.source.tree.CompoundAssignmentTree;
 import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.Tree;
-import com.sun.source.tree.UnaryTree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreeScanner;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import quorumbook.repl.input.Assignments;
+import quorumbook.repl.input.ParsedMembers;
 
 /** What a piece of Java declares, mentions and changes. It goes by names, because it has no types. */
-final class Effects extends TreeScanner<@Nullable Void, @Nullable Void> {
+public final class Effects extends TreeScanner<@Nullable Void, @Nullable Void> {
     /** The methods of the JDK's collections, builders and atomic variables that change their object. */
     private static final Pattern MUTATOR = Pattern.compile(
             "(?:put|set|add|remove|compute|getAnd)\\w*|\\w+AndGet|clear|load|merge|offer|push|append|subscribe");
@@ -33,6 +33,14 @@ final class Effects extends TreeScanner<@Nullable Void, @Nullable Void> {
 
     Effects(Tree code) {
         scan(code, null);
+    }
+
+    /** The variables from outside that these statements change. */
+    public static Set<String> changedBy(String statements) {
+        return ParsedMembers.of("{" + statements + "\n;}")
+                .first(Tree.class)
+                .map(block -> new Effects(block).changed().keySet())
+                .orElse(Set.of());
     }
 
     boolean mentions(String name) {
@@ -59,14 +67,10 @@ final class Effects extends TreeScanner<@Nullable Void, @Nullable Void> {
 
     @Override
     public @Nullable Void scan(@Nullable Tree tree, @Nullable Void unused) {
+        Optional.ofNullable(tree)
+                .ifPresent(each -> Assignments.target(each).ifPresent(target -> noteChange(target, each)));
         if (tree instanceof VariableTree variable) {
             locals.add(variable.getName().toString());
-        } else if (tree instanceof AssignmentTree assignment) {
-            noteChange(assignment.getVariable(), tree);
-        } else if (tree instanceof CompoundAssignmentTree assignment) {
-            noteChange(assignment.getVariable(), tree);
-        } else if (tree instanceof UnaryTree unary && unary.getKind().name().endsWith("CREMENT")) {
-            noteChange(unary.getExpression(), tree);
         } else if (tree instanceof MethodInvocationTree call) {
             noteCall(call);
         } else if (tree != null && !isLocal(tree)) {

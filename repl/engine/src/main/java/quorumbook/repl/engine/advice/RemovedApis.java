@@ -33,7 +33,10 @@ final class RemovedApis {
                     "sendOffsetsToTransaction(offsets, consumer.groupMetadata())"),
             new Removed("\\.alterConfigs\\(", "symbol: +method alterConfigs", "incrementalAlterConfigs(changes)"),
             new Removed("\\.all\\(", "method all in class \\S*DescribeTopicsResult", "allTopicNames()"),
-            new Removed("(?i)(?:describe|delete)Topics", "symbol: +method values\\(", "topicNameValues()"));
+            new Removed(
+                    "\\.values\\(",
+                    "(?s)symbol: +method values\\(.*(?:Describe|Delete)TopicsResult",
+                    "topicNameValues()"));
 
     private static final Pattern POLL_ARGUMENT = Pattern.compile("\\.poll\\(\\s*([\\w.]+)\\s*\\)");
 

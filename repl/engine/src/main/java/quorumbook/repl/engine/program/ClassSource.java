@@ -9,6 +9,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import javax.lang.model.SourceVersion;
 import javax.lang.model.element.Modifier;
 import javax.tools.SimpleJavaFileObject;
 import quorumbook.agent.instrument.ProgramInstances;
@@ -72,8 +73,11 @@ final class ClassSource extends SimpleJavaFileObject {
         bodyStart = text.length();
     }
 
-    /** @param types those of the fields that are declared with {@code var}, by their names */
-    static ClassSource of(Layout layout, Map<String, String> types) {
+    /**
+     * @param types those of the fields that are declared with {@code var}, by their names
+     * @param guarded the fields that get their default values, with a warning, if their initializers throw
+     */
+    static ClassSource of(Layout layout, Map<String, String> types, Set<Part> guarded) {
         ClassSource source = new ClassSource(layout, types);
         for (Part part : layout.members()) {
             NavigableMap<Integer, Edit> edits = staticModifiers(layout, part);
@@ -89,10 +93,25 @@ final class ClassSource extends SimpleJavaFileObject {
                             part.parsed().start(field.getType()),
                             new Edit("var".length(), source.typeOf(part, field)),
                             Edit::then));
+            part.variables()
+                    .filter(field -> guarded.contains(part) && field.getInitializer() != null)
+                    .forEach(field -> source.guard(part, field, edits));
             source.addPart(part, edits);
         }
         source.generate("}");
         return source;
+    }
+
+    /** A switch is the only expression that can hold a try statement, and the field may be final. */
+    private void guard(Part part, VariableTree field, NavigableMap<Integer, Edit> edits) {
+        String type = typeOf(part, field);
+        String defaultValue = SourceVersion.isKeyword(type) ? "(new " + type + "[1])[0]" : "null";
+        String before = "switch (0) { default -> { try { %s $value = ".formatted(type);
+        String after =
+                "; yield $value; } catch (java.lang.Exception $e) { %s.warnOfUnusedField(\"%s\", $e); yield %s; } } }"
+                        .formatted(ProgramInstances.class.getName(), field.getName(), defaultValue);
+        edits.put(part.parsed().start(field.getInitializer()), new Edit(0, before));
+        edits.put(part.parsed().end(field.getInitializer()), new Edit(0, after));
     }
 
     /** Java allows {@code var} only for local variables, so this source declares such fields in a method. */

@@ -37,7 +37,7 @@ public final class ProgramJavac {
     private final List<PartError> errors = new ArrayList<>();
     private final List<Part> excluded = new ArrayList<>();
     private final Map<ClassSource.Origin, Part> earlyReferences = new HashMap<>();
-    private Set<Part> trialLines = Set.of();
+    private TrialLines.Decision decision = TrialLines.Decision.NONE;
     private boolean isAllStatic;
     private boolean initializersMayThrow;
 
@@ -73,12 +73,12 @@ public final class ProgramJavac {
 
     /** Complete after {@link #compile}. */
     public Set<Part> trialLines() {
-        return trialLines;
+        return decision.trialLines();
     }
 
     /** The names of the variables that are no trial lines. Complete after {@link #compile}. */
     public List<String> fields() {
-        return parts.members(trialLines).stream()
+        return parts.members(trialLines()).stream()
                 .flatMap(Part::variables)
                 .map(each -> each.getName().toString())
                 .toList();
@@ -86,8 +86,8 @@ public final class ProgramJavac {
 
     public Outcome compile() {
         try {
-            trialLines = TrialLines.among(parts, this::resolve);
-            members.retainAll(parts.members(trialLines));
+            decision = TrialLines.among(parts, this::resolve);
+            members.retainAll(parts.members(trialLines()));
             exclude(parts.unparsable());
             for (int round = 0; round < MAX_ROUNDS && !members.isEmpty(); round++) {
                 Optional<Outcome> outcome = tryOnce();
@@ -119,13 +119,14 @@ public final class ProgramJavac {
     private Optional<Outcome> tryOnce() {
         ClassSource.Layout layout = layout(members);
         InferredTypes types = InferredTypes.of(layout, compiler);
-        ClassSource source = ClassSource.of(layout, types.byField());
+        ClassSource source = ClassSource.of(layout, types.byField(), Set.of());
         List<ClassFile> classes = new ArrayList<>();
         List<PartError> found = compiler.javac(List.of(source), classes).stream()
                 .map(each -> PartError.of(each, source, members.get(0)))
                 .toList();
         if (found.isEmpty()) {
-            return Optional.of(withClass(Optional.of(source), classes));
+            return withGuardedInitializers(layout, types)
+                    .or(() -> Optional.of(withClass(Optional.of(source), classes)));
         }
         if (adapt(found)) {
             return Optional.empty();
@@ -138,6 +139,18 @@ public final class ProgramJavac {
         ownImports.removeAll(causes.stream().map(PartError::part).toList());
         exclude(causes.stream().map(PartError::part).filter(members::contains).toList());
         return Optional.empty();
+    }
+
+    /** Only a valid class is compiled in this way, so that each error is about the learner's own text. */
+    private Optional<Outcome> withGuardedInitializers(ClassSource.Layout layout, InferredTypes types) {
+        if (Collections.disjoint(members, decision.unusedFields())) {
+            return Optional.empty();
+        }
+        ClassSource source = ClassSource.of(layout, types.byField(), decision.unusedFields());
+        List<ClassFile> classes = new ArrayList<>();
+        return compiler.javac(List.of(source), classes).isEmpty()
+                ? Optional.of(withClass(Optional.of(source), classes))
+                : Optional.empty();
     }
 
     /** Makes the first change that these errors call for, and tells whether there was one. Each allows what JShell allows. */
@@ -280,6 +293,6 @@ public final class ProgramJavac {
 
     private ClassSource allDeclarations() {
         ClassSource.Layout layout = layout(parts.declarations());
-        return ClassSource.of(layout, InferredTypes.of(layout, compiler).byField());
+        return ClassSource.of(layout, InferredTypes.of(layout, compiler).byField(), Set.of());
     }
 }

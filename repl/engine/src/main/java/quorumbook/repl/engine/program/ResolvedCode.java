@@ -1,9 +1,9 @@
 package quorumbook.repl.engine.program;
 
-import com.sun.source.tree.AssignmentTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.LambdaExpressionTree;
+import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.NewClassTree;
@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 import quorumbook.agent.protocol.GeneratedNames;
 import quorumbook.repl.engine.Predefined;
 import quorumbook.repl.engine.source.SourceCompiler;
+import quorumbook.repl.input.Assignments;
 import quorumbook.repl.input.Declaration;
 import quorumbook.repl.input.JavaFile;
 import quorumbook.repl.input.JavaParsing;
@@ -86,14 +87,21 @@ final class ResolvedCode {
     }
 
     /** The names are those of the program's members. A method's name ends with an opening parenthesis, and stands for all its overloads. */
-    record Facts(Set<String> used, Set<String> assigned, Set<Effect> effects) {
+    record Facts(Set<String> used, Set<String> assigned, Set<String> strings, Set<Effect> effects) {
         private Facts() {
-            this(new HashSet<>(), new HashSet<>(), EnumSet.noneOf(Effect.class));
+            this(new HashSet<>(), new HashSet<>(), new HashSet<>(), EnumSet.noneOf(Effect.class));
         }
 
         boolean uses(Part other) {
             return other.input().declarations().stream()
-                    .anyMatch(each -> used.contains(each.name() + (each.kind() == Declaration.Kind.METHOD ? "(" : "")));
+                    .anyMatch(each -> used.contains(each.name() + (each.kind() == Declaration.Kind.METHOD ? "(" : ""))
+                            || namesClass(each));
+        }
+
+        /** A setting of a client may name a class, such as a partitioner. */
+        private boolean namesClass(Declaration type) {
+            return type.kind() == Declaration.Kind.TYPE
+                    && strings.stream().anyMatch(each -> each.endsWith(type.name()));
         }
     }
 
@@ -179,6 +187,7 @@ final class ResolvedCode {
                 }
                 case IDENTIFIER, MEMBER_SELECT -> noteUse(path, element);
                 case VARIABLE -> noteVariable(element);
+                case STRING_LITERAL -> whole(part).strings().add(String.valueOf(((LiteralTree) tree).getValue()));
                 default -> {}
             }
             super.scan(tree, path);
@@ -202,8 +211,8 @@ final class ResolvedCode {
                 return;
             }
             Optional<String> member = memberAround(element);
-            boolean isAssigned = path.getParentPath().getLeaf() instanceof AssignmentTree assignment
-                    && assignment.getVariable().equals(path.getLeaf());
+            boolean isAssigned =
+                    Assignments.target(path.getParentPath().getLeaf()).equals(Optional.of(path.getLeaf()));
             for (Facts each : targets) {
                 member.ifPresent(each.used()::add);
                 member.filter(any -> isAssigned).ifPresent(each.assigned()::add);

@@ -19,7 +19,7 @@ import quorumbook.repl.input.ParsedInput;
  * The one place that tells a field, which is initialized in every worker, from a trial line, which stays outside the class and runs once.
  *
  * <ol>
- *   <li>A variable is a field if the task's methods use it, if it starts background work for them, or if it is private.
+ *   <li>A variable is a field if the task's methods use it, if it starts background work or sets up a field for them, or if it is private.
  *   <li>Otherwise it is a trial line if it calls those methods, only sends a request, or stands below a statement.
  *   <li>The rest are fields, except for one that only keeps the result of a call and has nothing to do with the program.
  * </ol>
@@ -52,11 +52,16 @@ public final class TrialLines {
         this.usedByMethods = reachedFrom(select(each -> !each.input().isVariable()));
     }
 
+    /** @param unusedFields those that the task does not rely on, and whose initializers may therefore fail */
+    record Decision(Set<Part> trialLines, Set<Part> unusedFields) {
+        static final Decision NONE = new Decision(Set.of(), Set.of());
+    }
+
     /** @param code runs javac, so it is asked only if there is something to decide */
-    static Set<Part> among(ProgramParts parts, Supplier<ResolvedCode> code) {
-        boolean hasCandidates =
-                parts.declarations().stream().anyMatch(each -> each.isInitializer() && !isAlwaysAMember(each));
-        return hasCandidates ? new TrialLines(parts, code.get()).find() : Set.of();
+    static Decision among(ProgramParts parts, Supplier<ResolvedCode> code) {
+        return parts.declarations().stream().anyMatch(Part::isInitializer)
+                ? new TrialLines(parts, code.get()).find()
+                : Decision.NONE;
     }
 
     /** Whether only a class can have this variable or block, whatever the rest of the program is. */
@@ -70,11 +75,21 @@ public final class TrialLines {
                 || (!part.isHelper() && modifiers(part).anyMatch(OF_FIELDS::contains));
     }
 
-    private Set<Part> find() {
-        Set<Part> needed =
-                reachedFrom(select(each -> usedByTask.contains(each) || isAlwaysAMember(each) || servesTask(each)));
-        return Dependencies.withUsers(
-                select(each -> each.isInitializer() && !needed.contains(each) && onlyTries(each)), all, this::uses);
+    private Decision find() {
+        Set<Part> needed = reachedFrom(select(each -> usedByTask.contains(each) || servesTask(each)));
+        Set<Part> members = reachedFrom(select(each -> needed.contains(each) || isAlwaysAMember(each)));
+        return new Decision(
+                Dependencies.withUsers(
+                        select(each -> each.isInitializer() && !members.contains(each) && onlyTries(each)),
+                        all,
+                        this::uses),
+                Set.copyOf(
+                        select(each -> each.input().isVariable() && !needed.contains(each) && !mayBeAConstant(each))));
+    }
+
+    private boolean mayBeAConstant(Part field) {
+        return modifiers(field).anyMatch(Modifier.FINAL::equals)
+                && !code.whole(field).effects().contains(Effect.CALLS);
     }
 
     private boolean servesTask(Part part) {
@@ -114,7 +129,7 @@ public final class TrialLines {
     /** A request counts only if it gives a field its first value. */
     private boolean setsUpAField(Part line) {
         List<Facts> run = codeRunBy(line);
-        if (callsTask(run) || followsStatements(line)) {
+        if (callsTask(run) || parts.isBelowAStatement(line)) {
             return false;
         }
         return sendsRequest(line, run)
@@ -132,12 +147,8 @@ public final class TrialLines {
         boolean looksLikeAMember =
                 usedByMethods.contains(line) || modifiers(line).findAny().isPresent();
         boolean calls = code.whole(line).effects().contains(Effect.CALLS);
-        return followsStatements(line) || (calls && (callsTask(run) || sendsRequest(line, run) || !looksLikeAMember));
-    }
-
-    /** Its initializer may depend on what a statement has done, and no worker runs that. */
-    private boolean followsStatements(Part line) {
-        return parts.isBelowAStatement(line) && !usedByMethods.contains(line);
+        return parts.isBelowAStatement(line)
+                || (calls && (callsTask(run) || sendsRequest(line, run) || !looksLikeAMember));
     }
 
     /** A block that javac accepts in a class is an initializer, so only a checked exception counts there. */

@@ -4,8 +4,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -18,6 +19,7 @@ import jdk.jshell.PersistentSnippet;
 import jdk.jshell.Snippet;
 import jdk.jshell.SnippetEvent;
 import jdk.jshell.VarSnippet;
+import quorumbook.agent.protocol.Notice;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.declaration.Definition;
 import quorumbook.repl.engine.result.Result;
@@ -28,6 +30,9 @@ public final class SessionState {
     /** Of the results of calls, such as {@code $12}. JShell imports each into every later snippet. */
     private static final int KEPT_RESULTS = 10;
 
+    private static final String LOST_BY_IMPORT =
+            "These variables have lost their values, because the imports have changed: {0}. Declare them again.";
+
     private final JShell shell;
     private final LearnerCode code;
     private final AgentExecutionControl control;
@@ -37,7 +42,9 @@ public final class SessionState {
     /** Their definitions stay, because a program may use them as helpers. */
     private final Set<VarSnippet> ofEarlierAttempts = new HashSet<>();
 
-    private final Set<VarSnippet> resetByImport = new LinkedHashSet<>();
+    /** The variables that JShell has reset, each with the template of the sentence that names it. */
+    private final Map<VarSnippet, String> reset = new LinkedHashMap<>();
+
     private ShellProgram.Version earlier = ShellProgram.Version.NONE;
 
     /** @param evaluate evaluates a snippet of the learner's */
@@ -49,32 +56,33 @@ public final class SessionState {
         var unused = shell.onSnippetEvent(this::noteRecompilation);
     }
 
-    /** An import with a star makes JShell compile the variables again. One that gets a new class has no value. */
+    /** JShell compiles a variable again when something that it depends on changes. One that gets a new class, or none, has no value. */
     private void noteRecompilation(SnippetEvent event) {
-        boolean isResetByImport = event.isSignatureChange()
+        boolean isReset = event.isSignatureChange()
                 && event.previousStatus() == Snippet.Status.VALID
-                && event.causeSnippet() instanceof ImportSnippet cause
-                && cause.fullname().endsWith("*");
-        if (isResetByImport
+                && event.causeSnippet() != null;
+        if (isReset
                 && event.snippet() instanceof VarSnippet variable
                 && !LocalShell.isPreloaded(variable)
                 && !ofEarlierAttempts.contains(variable)) {
-            resetByImport.add(variable);
+            boolean isByImport = event.causeSnippet() instanceof ImportSnippet cause
+                    && cause.fullname().endsWith("*");
+            reset.put(variable, isByImport ? LOST_BY_IMPORT : Notice.VARIABLES_LOST.template());
         }
     }
 
-    /** Names the variables that an import has reset since the last call, except those that were declared again. */
-    public Optional<String> noteOnImports() {
-        String names = resetByImport.stream()
-                .filter(each -> shell.status(each).isActive())
-                .map(VarSnippet::name)
-                .collect(Collectors.joining(", "));
-        resetByImport.clear();
-        return names.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Texts.of(
-                        "These variables have lost their values, because the imports have changed: {0}. Declare them again.",
-                        names));
+    /** Names the variables that JShell has reset since the last call, except those that were dropped or declared again. */
+    public List<String> notesOnResetVariables() {
+        Map<String, String> namesByTemplate = new LinkedHashMap<>();
+        reset.forEach((variable, template) -> {
+            if (shell.status(variable).isActive()) {
+                namesByTemplate.merge(template, variable.name(), (one, other) -> one + ", " + other);
+            }
+        });
+        reset.clear();
+        return namesByTemplate.entrySet().stream()
+                .map(each -> Texts.of(each.getKey(), each.getValue()))
+                .toList();
     }
 
     /** Drops what depends on the version before the latest one, and returns the names of the variables among that. */
@@ -84,7 +92,8 @@ public final class SessionState {
         for (Snippet each : code.snippets()
                 .filter(Predicate.not(ofEarlierAttempts::contains))
                 .toList()) {
-            if (each instanceof VarSnippet variable && holdsReplacedCode(variable, latest)) {
+            if (each instanceof VarSnippet variable
+                    && (reset.containsKey(variable) || holdsReplacedCode(variable, latest))) {
                 lost.add(variable.name());
             } else if (!isDefinition(each) && !resultsOfCalls.contains(each)) {
                 dropIfItRanProgram(each);
@@ -171,6 +180,7 @@ public final class SessionState {
     public void endAttempt() {
         code.snippets().filter(each -> !isDefinition(each)).toList().forEach(each -> LearnerCode.drop(shell, each));
         resultsOfCalls.clear();
+        reset.clear();
         ofEarlierAttempts.clear();
         shell.variables().filter(each -> !LocalShell.isPreloaded(each)).forEach(ofEarlierAttempts::add);
         code.program().unload();

@@ -69,8 +69,12 @@ final class SnippetEdits {
         return "/*$" + token + "$*/";
     }
 
+    static String inserted(String code) {
+        return "/*$+*/" + code + "/*$-*/";
+    }
+
     void insert(int offset, String code) {
-        add(offset, new Edit(0, "/*$+*/" + code + "/*$-*/"));
+        add(offset, new Edit(0, inserted(code)));
     }
 
     private void add(int offset, Edit edit) {

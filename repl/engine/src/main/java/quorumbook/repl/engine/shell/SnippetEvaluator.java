@@ -73,7 +73,7 @@ final class SnippetEvaluator {
     private Optional<Result> evaluateAsJavacWould(String snippet, String whole, int offset) {
         sealedTypes.parentsToOpen(snippet).forEach(parent -> evaluateEdited(parent, parent, 0));
         overloads.link(snippet, waiting.snippets()).forEach(this::declareLinked);
-        Optional<Result> result = evaluateEdited(edited(snippet), whole, offset);
+        Optional<Result> result = editAndEvaluate(snippet, whole, offset);
         if (!(result.orElse(null) instanceof Result.Rejected rejected)) {
             return result;
         }
@@ -85,7 +85,15 @@ final class SnippetEvaluator {
         Optional<String> again = imports.isEmpty()
                 ? sealedTypes.withDefaultCases(snippet, rejected.problems(), offset)
                 : Optional.of(snippet);
-        return again.isEmpty() ? result : evaluateEdited(edited(again.get()), whole, offset);
+        return again.isEmpty() ? result : editAndEvaluate(again.get(), whole, offset);
+    }
+
+    private Optional<Result> editAndEvaluate(String snippet, String whole, int offset) {
+        return VarDeclarations.withTypeWrittenOut(snippet, shell)
+                .flatMap(typed -> evaluateEdited(typed, whole, offset))
+                // Two imports may have a class with the type's simple name.
+                .filter(result -> !(result instanceof Result.Rejected))
+                .or(() -> evaluateEdited(edited(snippet), whole, offset));
     }
 
     private void declareLinked(Snippet overload) {

@@ -60,6 +60,6 @@ record RunningCode(SnippetJvm jvm, SessionState state) {
 
     /** As an event, because loading a program shows no results. */
     void announceResetVariables() {
-        state.noteOnImports().ifPresent(jvm.output()::event);
+        state.notesOnResetVariables().forEach(jvm.output()::event);
     }
 }

@@ -36,6 +36,23 @@ final class ProgramClassIT {
     }
 
     @Test
+    void aFieldThatTheTaskDoesNotUseCannotFailIt() throws Exception {
+        String unused = """
+                static int fail() { throw new IllegalStateException("left over"); }
+                static final int ONE = 1;
+                private final int a = fail(), b[] = {fail()};
+                static boolean c = fail() > 0;
+                var d = Stream.of(1).map(each -> fail()).toList();
+                private Object e = new Object() { int size = d.size(); };
+                int leftOver() { switch (a) { case ONE: return d.size(); default: return 0; } }
+                """;
+        assertClassReturns("2", unused + "int two = 2;~int run() { return two; }");
+
+        load(unused + "int run() { return a; }");
+        assertThat(session.resultOf("run()")).contains("IllegalStateException");
+    }
+
+    @Test
     void whatJavacAcceptsInAClassWorks() throws Exception {
         assertClassReturns(
                 "0",

@@ -52,6 +52,9 @@ final class TrialLinesTest {
                 "Thread spawn(Runnable work) { Thread t = new Thread(work); t.start(); return t; }~Thread t = spawn(() -> loop());",
                 "final boolean ready = handlers.add(consumer -> {});",
                 "boolean ready = handlers.add(n -> refresh());",
+                "int seen;~int run() { return seen; }~var f = pool.submit(() -> { while (true) { zk.exists(path, false); seen++; } });",
+                "int seen;~int run() { return seen; }~var f = pool.submit(() -> { while (true) { zk.exists(path, false); seen += 1; } });",
+                "class Mine { int n = limit; }~int run() { return \"Mine\".length(); }~run();~int limit = 3;",
                 "{ path = new String(read(\"/name\")); }",
                 "run();~private byte[] first = read(\"/a\");"
             })
@@ -71,6 +74,7 @@ final class TrialLinesTest {
                 "var p = producer();~final var sent = p.send(new ProducerRecord<>(path, \"a\"));",
                 "int n = run();~int twice = 2 * n;",
                 "run();~var first = handlers.get(0);",
+                "void show() { first.accept(1); }~run();~var first = handlers.get(0);",
                 "{ read(path); }",
                 "run();"
             })

@@ -45,7 +45,9 @@ final class JobsCommand implements CommandHandler<AttemptSession> {
             jobs.stopAll();
             java.ifPresent(each -> {
                 each.stopThreads();
-                page.line(Span.plain("The threads of your Java were stopped."));
+                if (!each.hasThreads()) {
+                    page.line(Span.plain("The threads of your Java were stopped."));
+                }
             });
         }
         return Reply.done(page.done());

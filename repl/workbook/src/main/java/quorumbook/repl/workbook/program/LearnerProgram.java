@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -50,6 +51,9 @@ public final class LearnerProgram {
     private @Nullable ProgramSource latest;
     private @Nullable ProgramLayout latestLayout;
     private @Nullable Set<String> requiredNames;
+
+    /** What any loaded version has declared, as in {@link ParsedInput#uses}. */
+    private final Set<String> loadedNames = new HashSet<>();
 
     private final OtherFiles otherFiles = new OtherFiles(this);
 
@@ -336,7 +340,18 @@ public final class LearnerProgram {
     }
 
     private ProgramLoader.Version version(AttemptSession session, ProgramSource program) {
+        program.declarations().stream()
+                .filter(each -> !each.isImport() && Collections.disjoint(each.names(), Predefined.NAMES))
+                .forEach(each -> loadedNames.addAll(each.namesInUses()));
         return new ProgramLoader.Version(session, file.name(), layout(program), helpersOf(program.inputs()));
+    }
+
+    /** What an earlier version had, and nothing declares now. A typed line that uses one of them would no longer compile. */
+    Set<String> removedNames(ProgramSource program) {
+        Set<String> removed = new HashSet<>(loadedNames);
+        Stream.concat(program.declarations().stream(), availableHelpers().stream())
+                .forEach(each -> removed.removeAll(each.namesInUses()));
+        return removed;
     }
 
     private void announceReset(ProgramLoader.Version next) {

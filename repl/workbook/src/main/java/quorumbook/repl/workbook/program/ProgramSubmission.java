@@ -1,14 +1,19 @@
 package quorumbook.repl.workbook.program;
 
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.engine.Predefined;
+import quorumbook.repl.engine.advice.Effects;
 import quorumbook.repl.engine.program.TrialLines;
+import quorumbook.repl.input.Dependencies;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.input.ParsedInput;
@@ -94,27 +99,67 @@ public record ProgramSubmission(
                 .flatMap(course -> course.lab(program.starter().lesson()))
                 .isPresent();
         List<ParsedInput> helpers = program.helpersOf(code.inputs());
-        List<ParsedInput> implementations = code.declarations().stream()
+        Set<String> unavailable = new HashSet<>(program.removedNames(code));
+        code.declarations().stream()
                 .filter(each -> !keepsExamples && program.hasRequiredName(each))
-                .toList();
-        List<ParsedInput> own = inputs.stream()
-                .filter(each -> keepsExamples
-                        || Language.of(each) == Language.COMMAND
-                        || !(examples.contain(each) || ONLY_READS.matcher(each).lookingAt()))
+                .forEach(each -> each.names().forEach(name -> unavailable.add(name + "(")));
+        List<ParsedInput> candidates = inputs.stream()
                 .map(ParsedInput::of)
                 .filter(each -> each.isDeclaration() ? each.isVariable() : !isInitializer(each, code))
-                .filter(each -> implementations.stream().noneMatch(each::needs))
                 .filter(each -> Stream.concat(program.layout(code).declarations().stream(), helpers.stream())
                         .noneMatch(each::redefines))
                 .toList();
+        List<ParsedInput> own = withTheirVariables(
+                withoutUsersOf(unavailable, candidates),
+                each -> keepsExamples
+                        || Language.of(each.text()) == Language.COMMAND
+                        || !(examples.contain(each.text())
+                                || ONLY_READS.matcher(each.text()).lookingAt()));
         boolean commandsUseVariables = own.stream()
                 .flatMap(each -> each.names().stream())
-                .anyMatch(name -> own.stream()
-                        .anyMatch(each -> each.text().replace("${", "$").contains("$" + name)));
+                .anyMatch(name ->
+                        own.stream().anyMatch(each -> Language.of(each.text()) != Language.JAVA && uses(each, name)));
         boolean keepsJava = commandsUseVariables || usesCluster(own, code);
         return own.stream()
                 .filter(each -> keepsJava || Language.of(each.text()) != Language.JAVA)
                 .toList();
+    }
+
+    /** A variable that gets its value from such a line is not available to the later ones either. */
+    private static List<ParsedInput> withoutUsersOf(Set<String> names, List<ParsedInput> lines) {
+        Set<String> unavailable = new HashSet<>(names);
+        Set<String> variables = new HashSet<>();
+        List<ParsedInput> kept = new ArrayList<>();
+        for (ParsedInput line : lines) {
+            variables.addAll(line.names());
+            if (unavailable.stream().noneMatch(name -> uses(line, name))) {
+                kept.add(line);
+                unavailable.removeAll(line.names());
+            } else {
+                unavailable.addAll(line.names());
+                Effects.changedBy(line.text()).stream()
+                        .filter(variables::contains)
+                        .forEach(unavailable::add);
+            }
+        }
+        return kept;
+    }
+
+    /** The selected lines, and the declarations of the variables that they use, each in its own place. */
+    private static List<ParsedInput> withTheirVariables(List<ParsedInput> lines, Predicate<ParsedInput> selected) {
+        Set<ParsedInput> needed = Dependencies.reachedFrom(
+                lines.stream().filter(selected).toList(),
+                lines,
+                (user, each) -> each.names().stream().anyMatch(name -> uses(user, name)));
+        return lines.stream().filter(needed::contains).toList();
+    }
+
+    /** A line of a tool uses a variable as {@code $name}. */
+    private static boolean uses(ParsedInput line, String name) {
+        return line.uses().contains(name)
+                || Pattern.compile("\\$\\{?" + Pattern.quote(name) + "\\b")
+                        .matcher(line.text())
+                        .find();
     }
 
     private boolean usesCluster(List<ParsedInput> java, ProgramSource code) {

@@ -100,6 +100,39 @@ class ProgramVersionsIT extends AtThePrompt {
     }
 
     @Test
+    void aVarKeepsItsClientAndAnUnusedFieldOnlyWarns() {
+        type("""
+                /goto one-shot-watches
+                ZooKeeper connect() throws Exception { return new ZooKeeper(connectString(), 30000, event -> {}); }""");
+        type(
+                "var second = connect()\nsecond.create(\"/mine\", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL)");
+
+        assertThat(type("private int unused = List.<Integer>of().get(0);\nint one() { return 1; }\none()"))
+                .contains("the task does not use unused", "==> 1");
+        assertThat(type("second.exists(\"/mine\", false) != null")).contains("==> true");
+        assertThat(type("import java.sql.*;\nvar day = new java.sql.Date(7)\nday.getTime()"))
+                .contains("==> 7");
+    }
+
+    @Test
+    @Tag("newer-jdk")
+    void allThreadsStopOrAreNamed() {
+        type(
+                "/goto tree\nfor (int i = 0; i < 20; i++) new Thread(() -> { while (true) try { Thread.sleep(600_000); } catch (InterruptedException e) { } }, \"mine\").start();");
+        assertThat(type("/jobs stop")).contains("were stopped");
+        assertThat(ownThreads()).contains("==> 0");
+
+        type("""
+                var ready = new CountDownLatch(2)
+                void lock(Object first, Object second) { synchronized (first) { ready.countDown(); while (ready.getCount() > 0) {} synchronized (second) {} } }
+                { new Thread(() -> lock("a", "b"), "left").start(); new Thread(() -> lock("b", "a"), "right").start(); }
+                while (java.lang.management.ManagementFactory.getThreadMXBean().findDeadlockedThreads() == null) Thread.sleep(10);""");
+        assertThat(type("/jobs stop"))
+                .contains("could not be stopped: left, right")
+                .doesNotContain("were stopped");
+    }
+
+    @Test
     void aClientThatTheProgramHasAssignedToZkStaysOpen() throws Exception {
         type(
                 "/goto one-shot-watches\nvoid renew() throws Exception { zk = new ZooKeeper(connectString(), 10000, event -> {}); }\nrenew()");

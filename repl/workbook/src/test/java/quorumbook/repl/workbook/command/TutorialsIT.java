@@ -133,7 +133,8 @@ class TutorialsIT extends AtThePrompt {
         producer().sendOffsetsToTransaction(Map.of(), "c");
         admin.alterConfigs(Map.of());
         admin.describeTopics(List.of()).all();
-        admin.deleteTopics(List.of()).values();
+        var deleted = admin.deleteTopics(List.of());
+        deleted.values();
         """, Turn.FAILED))
                 .contains(
                         "Use poll(Duration.ofMillis(250))",

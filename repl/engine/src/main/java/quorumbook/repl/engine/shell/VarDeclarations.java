@@ -1,0 +1,39 @@
+package quorumbook.repl.engine.shell;
+
+import com.sun.source.tree.VariableTree;
+import java.util.Optional;
+import jdk.jshell.JShell;
+import jdk.jshell.VarSnippet;
+import quorumbook.repl.input.JavaWords;
+import quorumbook.repl.input.ParsedMembers;
+
+/** JShell resets a {@code var} whenever a name in its initializer is declared again. With its type written out, it keeps its value. */
+final class VarDeclarations {
+    private VarDeclarations() {}
+
+    /** Empty for any other snippet, and for an anonymous class or an intersection, which Java cannot write. */
+    static Optional<String> withTypeWrittenOut(String snippet, JShell shell) {
+        if (!new JavaWords(snippet).contain("var")) {
+            return Optional.empty();
+        }
+        ParsedMembers parsed = ParsedMembers.ofSnippets(snippet);
+        return parsed.first(VariableTree.class)
+                .filter(any -> !parsed.hasErrors())
+                .map(VariableTree::getType)
+                .filter(type ->
+                        snippet.substring(parsed.start(type), parsed.end(type)).equals("var"))
+                .flatMap(type -> inferredType(snippet, shell)
+                        .map(name -> snippet.substring(0, parsed.start(type))
+                                + SnippetEdits.hidden("var")
+                                + SnippetEdits.inserted(name)
+                                + snippet.substring(parsed.end(type))));
+    }
+
+    private static Optional<String> inferredType(String snippet, JShell shell) {
+        return shell.sourceCodeAnalysis().sourceToSnippets(snippet).stream()
+                .filter(VarSnippet.class::isInstance)
+                .map(each -> ((VarSnippet) each).typeName())
+                .filter(name -> !name.contains("&") && !name.contains("<anonymous"))
+                .findFirst();
+    }
+}
