@@ -58,7 +58,9 @@ class AcksFeedbackTest {
     @Test
     void theFailingCaseEndsWithWhatTheLogLacks() throws IOException {
         assertThat(FailurePage.of(report("acks-one"), List.of()).orElseThrow().fragment())
-                .containsSubsequence("The next steps test this", "paused", "crashed", "lacks 600 of these 600");
+                .containsSubsequence("The next steps test this", "paused", "killed", "lacks 600 of these 600")
+                .contains("600 of the records that send reported as acknowledged were lost.")
+                .containsOnlyOnce("the check fails because of this step");
     }
 
     @Test

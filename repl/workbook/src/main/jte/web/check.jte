@@ -19,7 +19,7 @@
             <li class="${claim.outcome()}">
                 <b role="img" aria-label="${claim.outcome()}">${claim.symbol()}</b>
                 @if(claim.details().isEmpty())
-                    <div title="${claim.text()}">${claim.text()}</div>
+                    <div>${claim.text()}</div>
                 @else
                     <details name="evidence" data-has-case="${claim.hasCase()}">
                         <summary>${claim.text()}</summary>
@@ -37,5 +37,8 @@
                 @endif
             </li>
         @endfor
+        @if(result.skipped() > 0)
+            <li class="skipped"><b aria-hidden="true">–</b><div>${Texts.of("Checks not run yet: {0}", result.skipped())}</div></li>
+        @endif
     </ul>
 </div>

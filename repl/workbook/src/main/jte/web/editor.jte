@@ -14,6 +14,8 @@
     <div id="editor"></div>
     <div id="phrases" hidden>
         <data value="Completions">${Texts.of("Completions")}</data>
+        <data value="folded code">${Texts.of("Show the task")}</data>
+        <data value="unfold">${Texts.of("Show the task")}</data>
         <data value="Find">${Texts.of("Find")}</data>
         <data value="next">${Texts.of("Next match")}</data>
         <data value="previous">${Texts.of("Previous match")}</data>

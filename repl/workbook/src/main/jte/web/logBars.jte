@@ -11,4 +11,4 @@
         <small>${bar.numbers()}</small>
     </div>
 @endfor
-@if(!block.bars().isEmpty())<p class="note">${Texts.of("Solid: up to the high watermark (HW), or a group's committed offset. Striped: up to the log end, or a group's lag. Groups:")} @template.web.age(groupAge)</p>@endif
+@if(!block.bars().isEmpty())<p class="note">${Texts.of("Solid: up to the high watermark (HW), or a group's committed offset. Striped: up to the log end, or a group's lag.")} @if(groupAge.stale())${Texts.of("Groups:")} @template.web.age(groupAge)@endif</p>@endif

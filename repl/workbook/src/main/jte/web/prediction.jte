@@ -3,8 +3,8 @@
 @import quorumbook.repl.workbook.web.LessonView
 @param LessonView.Item item
 @param LessonView.Field field
-<form id="${item.slot()}" class="prediction" data-line="/predict ${field.question()}">
-    <small><code>${field.question()}</code></small>
+<form id="${item.slot()}" class="prediction" data-wrong="${field.isWrong()}" data-line="/predict ${field.question()}">
+    <small data-named="${field.isNamed()}"><code>${field.question()}</code></small>
     <div id="ask-${item.slot()}">$unsafe{item.html()}</div>
     <div class="answer">
         <fieldset aria-labelledby="ask-${item.slot()}">
@@ -19,6 +19,7 @@
     @if(item.entry().isEmpty() && field.answer().isEmpty() && field.choices().isEmpty() && !field.example().isEmpty())
         <p class="form">${Texts.of("An answer looks like this: ")} <code>${field.example()}</code></p>
     @endif
-    @if(item.entry().isPresent())<div class="form">@template.web.output(item.entry().get().lines())</div>@endif
+    @if(field.isWrong())<p class="ink-bad"><strong>${Texts.of("✗ This prediction was wrong.")}</strong></p>
+    @elseif(item.entry().isPresent())<div class="form">@template.web.output(item.entry().get().lines())</div>@endif
     @if(field.result().isPresent())<p>${Texts.of("Result of the last check: {0}", field.result().get())}</p>@endif
 </form>

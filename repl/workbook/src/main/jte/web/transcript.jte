@@ -35,7 +35,7 @@
 </div>
 <div id="activity" class="toolbar" hidden="${prompt.activity().isEmpty()}">
     @if(prompt.question().isPresent())
-        <p id="question" role="alert">${prompt.hasQuestionText() ? prompt.question().get() : Texts.of("The program reads the lines that you type below.")}</p>
+        <p id="question" role="alert">${prompt.hasQuestionText() ? (prompt.asksYesOrNo() ? Texts.of("Continue?") : prompt.question().get()) : Texts.of("The program reads the lines that you type below.")}</p>
     @else
         <p id="phase" class="phase">${prompt.activity().map(Transcript.Activity::phase).filter(phase -> !phase.isEmpty()).orElse(Texts.of("Running …"))}</p>
     @endif

@@ -20,7 +20,7 @@
         @for(String note : tree.notes())
             <p class="note">${note}</p>
         @endfor
-        @if(tree.watchAge().isPresent())
+        @if(tree.watchAge().filter(age -> !age.text().isEmpty()).isPresent())
             <p class="note">${Texts.of("Watches:")} @template.web.age(tree.watchAge().get())</p>
         @endif
     </div>

@@ -95,7 +95,8 @@ public record BrokerMetadata(List<Partition> partitions) {
             for (int broker : each.replicas()) {
                 ReplicaOffsets own =
                         offsets.getOrDefault(broker, Map.of()).getOrDefault(each.id(), ReplicaOffsets.UNKNOWN);
-                replicas.add(new ReplicaSight(broker, each.isr().contains(broker), own.logEnd(), own.highWatermark()));
+                replicas.add(new ReplicaSight(
+                        broker, each.isr().contains(broker), own.logEnd(), own.highWatermark(), own.logStart()));
             }
             sights.add(new PartitionSight(each.id().topic(), each.id().partition(), each.leader(), replicas));
         }

@@ -29,8 +29,9 @@ import quorumbook.labs.observe.wire.BrokerConnection;
  * this asks as Kafka's own tools for debugging do: any replica tells them where its log ends, and any replica that is read
  * by a consumer tells its high watermark (KIP-392).
  */
-record ReplicaOffsets(OptionalLong logEnd, OptionalLong highWatermark) {
-    static final ReplicaOffsets UNKNOWN = new ReplicaOffsets(OptionalLong.empty(), OptionalLong.empty());
+record ReplicaOffsets(OptionalLong logEnd, OptionalLong highWatermark, OptionalLong logStart) {
+    static final ReplicaOffsets UNKNOWN =
+            new ReplicaOffsets(OptionalLong.empty(), OptionalLong.empty(), OptionalLong.empty());
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaOffsets.class);
     // Versions that brokers from 3.0 to 4.x understand, in which topics have names.
@@ -55,7 +56,8 @@ record ReplicaOffsets(OptionalLong logEnd, OptionalLong highWatermark) {
                             partition -> partition,
                             partition -> new ReplicaOffsets(
                                     known(ends.getOrDefault(partition, -1L)),
-                                    known(marks.getOrDefault(partition, -1L)))));
+                                    known(marks.getOrDefault(partition, -1L)),
+                                    known(starts.getOrDefault(partition, -1L)))));
         } catch (IOException e) {
             LOG.debug("{} does not tell its offsets", broker, e);
             return Map.of();

@@ -49,7 +49,11 @@ final class CallSteps {
                     steps.add(step(event, Collections.min(List.of(event.endedAt(), end)), text(call, sent)));
                 }
             } else if (!isFirstClient && !isIdleFlush && hasOwnStep(call)) {
-                steps.add(step(event, event.at(), text(call, sent)));
+                // Several polls in one entry have their records only at the end of the last.
+                Instant at = call.is("poll") && call.times() > 1
+                        ? Collections.min(List.of(event.endedAt(), end))
+                        : event.at();
+                steps.add(step(event, at, text(call, sent)));
             }
             if (call.state() == ClientCall.State.FAILED && !event.endedAt().isAfter(end)) {
                 steps.add(step(event, event.endedAt(), failure(call)));

@@ -122,7 +122,7 @@ public record Counterexample(List<Step> steps) {
             if (events.get(index) instanceof Event.Searched search && search.endedEarly()) {
                 Event end = events.get(last);
                 ClientCalls calls = new ClientCalls(history, search.at(), end.at());
-                List<Step> steps = Steps.of(events.subList(index + 1, last + 1), calls);
+                List<Step> steps = Steps.of(events.subList(index + 1, last + 1), calls, CausalOrder.of(history));
                 return Optional.of(new Counterexample(
                                 Findings.addTo(ThreadRaces.addTo(DefaultWatcher.addTo(steps), end, calls), end, calls)))
                         .filter(example -> !example.steps.isEmpty());

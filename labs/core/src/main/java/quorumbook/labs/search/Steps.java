@@ -14,6 +14,8 @@ import quorumbook.labs.text.Texts;
 
 /** Turns the events of a case into the steps of a {@link Counterexample}. */
 public final class Steps {
+    private static final String ANY_VERSION = " v-1";
+
     private Steps() {}
 
     /** The steps of these events alone, without what the workers' diagnostics add. */
@@ -22,7 +24,7 @@ public final class Steps {
         int requests = 0;
         for (Event event : events) {
             if (event instanceof Event.Requested request) {
-                steps.add(Step.of(Kind.REQUEST, event, request.worker(), request.describe())
+                steps.add(Step.of(Kind.REQUEST, event, request.worker(), textOf(request))
                         .answered(++requests, request.reply())
                         .from(request.source()));
             } else {
@@ -32,12 +34,21 @@ public final class Steps {
         return steps;
     }
 
-    /** With the calls of Kafka clients between them, in the order of time. */
-    static List<Step> of(List<Event> events, ClientCalls calls) {
+    /** Histories store the version -1 as it was sent. */
+    public static String textOf(Event.Requested request) {
+        String text = request.describe();
+        return text.endsWith(ANY_VERSION)
+                ? Texts.of("{0} any version", text.substring(0, text.length() - ANY_VERSION.length()))
+                : text;
+    }
+
+    /** With the calls of Kafka clients between them, in causal order. */
+    static List<Step> of(List<Event> events, ClientCalls calls, CausalOrder order) {
         Deque<Step> waiting = new ArrayDeque<>(
                 CallSteps.of(calls.all(), events.get(events.size() - 1).at()));
         List<Step> steps = new ArrayList<>();
-        for (Step step : of(events)) {
+        for (Step recorded : of(order.sorted(events))) {
+            Step step = recorded.at(order.timeOf(recorded.event()));
             while (!waiting.isEmpty() && !waiting.element().at().isAfter(step.at())) {
                 steps.add(waiting.remove());
             }

@@ -16,7 +16,7 @@ import quorumbook.labs.observe.Write;
  * requests in one. So a write gets the time of the event that shows it, or else the end of its millisecond.
  */
 public final class WriteTimes {
-    private static final Set<String> ZOOKEEPER_WRITES = Set.of("create", "setData", "delete", "multi");
+    static final Set<String> ZOOKEEPER_WRITES = Set.of("create", "setData", "delete", "multi");
 
     private final List<Event> events;
     private final Map<String, Integer> nextOfWorker = new HashMap<>();

@@ -42,6 +42,7 @@ final class Checking {
                         ExtendedCheck.isIn(attempt.history()) ? "extended check: {0}" : "checking: {0}", phase)));
         CheckListener around = host.checkListener();
         try {
+            host.setChecking(true);
             around.beforeCheck();
             Report report = judge(attempt, typed);
             latestReport = Optional.of(report);
@@ -53,6 +54,7 @@ final class Checking {
             host.afterCheck();
             return report;
         } finally {
+            host.setChecking(false);
             around.afterCheck();
             screen.idle();
         }
@@ -101,6 +103,10 @@ final class Checking {
     }
 
     void setSource(List<SourceFile> files) {
+        if (!files.equals(source)) {
+            // The check of the new code may be stopped before it has a report.
+            forgetReport();
+        }
         source = List.copyOf(files);
     }
 }

@@ -37,6 +37,7 @@ public final class SessionHost implements AutoCloseable {
     private final Map<LabId, CheckProgress> progress = new ConcurrentHashMap<>();
     private final ExecutorService preparing =
             Executors.newSingleThreadExecutor(DaemonThreads.factory("quorumbook-preparing"));
+    private volatile boolean isChecking;
     private volatile Optional<Active> active = Optional.empty();
     private volatile Optional<Clusters> clusters = Optional.empty();
     private volatile CheckListener checkListener = CheckListener.NONE;
@@ -200,6 +201,10 @@ public final class SessionHost implements AutoCloseable {
         };
     }
 
+    void setChecking(boolean now) {
+        isChecking = now;
+    }
+
     private void reportChanges(ClusterWatch watch) {
         News news = new News(watch.latest());
         unsubscribe.run();
@@ -208,7 +213,10 @@ public final class SessionHost implements AutoCloseable {
             if (!changes.isEmpty()) {
                 active.ifPresent(each -> each.session().observed(now));
             }
-            changes.forEach(change -> screen.happened(Page.of(Span.warning(change))));
+            // A check says itself what it does to the servers.
+            if (!isChecking) {
+                changes.forEach(change -> screen.happened(Page.of(Span.warning(change))));
+            }
         });
     }
 

@@ -39,6 +39,11 @@ public final class SessionReplicas {
                 .flatMap(seen -> watch().map(each -> each.look(seen, wanted.and(any -> showsRecords()), budget)));
     }
 
+    /** See {@link ReplicaWatch#forgetReadings}. */
+    public void forgetReadings() {
+        watch().ifPresent(ReplicaWatch::forgetReadings);
+    }
+
     public List<Discard> discards() {
         return watch().map(ReplicaWatch::discards).orElse(List.of());
     }

@@ -31,9 +31,9 @@ public record Fingerprint(List<Failed> failed) {
     /** Earlier releases wrote "get(…) in copy 2 is" for "get(…) on copy 2 returns". */
     private static final Pattern RETURNS = Pattern.compile("\\(…\\) (?:in [\\w -]+? is|on [\\w -]+? returns) ");
 
-    /** Earlier releases did not tell the steps of a round of kafka/acks, which also depend on timing. */
-    private static final Pattern ROUND =
-            Pattern.compile("^In (round \\d+), the check paused .*? of the reported records");
+    /** The steps of a round of kafka/acks depend on timing. Earlier releases named records instead. */
+    private static final Pattern ROUND = Pattern.compile(
+            "^(?:In )?(round \\d+)(?:, the check paused | lost records that your program had reported).*");
 
     private static final Pattern WRONG_ANSWER =
             Pattern.compile("✗ Your answer to (\\S+) is wrong: you answered \"(.*)\"\\. .*");

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.ToIntBiFunction;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.text.Texts;
 
@@ -16,7 +17,7 @@ import quorumbook.labs.text.Texts;
  * @param highWatermark the leader's, if it answers
  */
 public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWatermark) {
-    /** @param value empty unless it is short */
+    /** @param value its start, or the name of a tombstone or a transaction marker */
     public record Cell(String value, int epoch, boolean isMissingOnLeader) {}
 
     public enum Status {
@@ -68,6 +69,15 @@ public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWater
             narrow.add(new Row(row.broker(), row.status(), Map.copyOf(cells)));
         }
         return new LogGrid(kept, narrow, highWatermark);
+    }
+
+    /** Keeps as many columns as fit into that width. */
+    public LogGrid narrowedTo(int width, ToIntBiFunction<LogGrid, Long> widthAtOffset) {
+        boolean fits = offsets.stream()
+                        .mapToInt(offset -> widthAtOffset.applyAsInt(this, offset))
+                        .sum()
+                <= width;
+        return fits ? this : narrowedTo(offsets.size() - 1).narrowedTo(width, widthAtOffset);
     }
 
     /** An ellipsis says that earlier offsets are left out. */

@@ -11,7 +11,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.observe.PartitionSight;
@@ -21,12 +20,14 @@ import quorumbook.labs.observe.replica.ReplicaLog.LogRecord;
 /** Compares the readings of one partition's replicas, because a truncation leaves no trace in the files. Not thread-safe. */
 final class PartitionLogs {
     private static final int COLUMNS = 13;
-    private static final Pattern SHORT_AND_PRINTABLE = Pattern.compile("\\P{C}{0,7}");
 
     private final Map<Integer, Replica> replicas = new HashMap<>();
 
     private static final class Replica {
         ReplicaLog log = ReplicaLog.NONE;
+
+        /** Deleted records stay in the files until their whole segment is deleted. */
+        long logStart;
         /** Gone from the files, and not yet compared with a leader's log. */
         final Set<LogRecord> removed = new HashSet<>();
 
@@ -39,6 +40,9 @@ final class PartitionLogs {
         replicas.keySet().retainAll(logs.keySet());
         logs.forEach(this::take);
         Optional<ReplicaSight> leading = answeringLeader(sight);
+        for (ReplicaSight each : sight.replicas()) {
+            leading.orElse(each).logStart().ifPresent(start -> replica(each.broker()).logStart = start);
+        }
         if (leading.isEmpty()) {
             return List.of();
         }
@@ -113,8 +117,13 @@ final class PartitionLogs {
                 case RUNNING, ISOLATED -> sight.isLedBy(each) ? LogGrid.Status.LEADER : following;
             };
             Replica own = replica(each.broker());
-            rows.add(new LogGrid.Row(broker, status, cells(own.log.records(), leaderLacks)));
-            if (!own.discarded.isEmpty()) {
+            boolean isOfEarlierTopic = leader.filter(
+                            it -> !replica(it.broker()).log.topicId().equals(own.log.topicId()))
+                    .isPresent();
+            Map<Long, LogRecord> live =
+                    isOfEarlierTopic ? Map.of() : own.log.records().tailMap(own.logStart);
+            rows.add(new LogGrid.Row(broker, status, cells(live, leaderLacks)));
+            if (!isOfEarlierTopic && !own.discarded.isEmpty()) {
                 rows.add(new LogGrid.Row(broker, LogGrid.Status.DISCARDED, cells(own.discarded, any -> true)));
             }
         }
@@ -124,10 +133,8 @@ final class PartitionLogs {
 
     private static Map<Long, LogGrid.Cell> cells(Map<Long, LogRecord> records, Predicate<LogRecord> leaderLacks) {
         Map<Long, LogGrid.Cell> cells = new HashMap<>();
-        records.forEach((offset, record) -> {
-            String value = SHORT_AND_PRINTABLE.matcher(record.value()).matches() ? record.value() : "";
-            cells.put(offset, new LogGrid.Cell(value, record.epoch(), leaderLacks.test(record)));
-        });
+        records.forEach((offset, record) ->
+                cells.put(offset, new LogGrid.Cell(record.label(), record.epoch(), leaderLacks.test(record))));
         return cells;
     }
 }

@@ -3,16 +3,23 @@ package quorumbook.labs.observe.replica;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import quorumbook.labs.text.Bytes;
+import quorumbook.labs.text.Texts;
 
 /**
  * One reading of a replica's segment files.
@@ -23,62 +30,87 @@ record ReplicaLog(String topicId, NavigableMap<Long, LogRecord> records, long en
     static final int MAX_BYTES = 256 << 10;
     static final int MAX_RECORDS = 2_000;
     static final ReplicaLog NONE = new ReplicaLog("", new TreeMap<>(), 0);
-    private static final int MAX_SEGMENTS = 8;
+    private static final int MAX_SEGMENTS = 32;
     private static final int MAX_VALUE = 40;
+    private static final int LABEL_LENGTH = 7;
 
-    record LogRecord(long offset, int epoch, long timestamp, String value) {}
+    /** @param label the start of the value, or else the name of a tombstone or a transaction marker */
+    record LogRecord(long offset, int epoch, long timestamp, String value, String label) {}
 
     /**
-     * Finds each segment by the end of the one before, because listing a container's folder would copy its large index files.
-     *
      * @param folder the first {@link #MAX_BYTES} of a file in the partition's folder
+     * @param listing is needed only for a log with several segments, because listing a container's folder copies its large index files
      * @param reportedEnd what the broker has said, if it answers
      * @param earlier the reading before, which saves reading the topic's id while both have the same first record
      * @return empty if the log is too large
      */
     static Optional<ReplicaLog> read(
-            Function<String, Optional<byte[]>> folder, OptionalLong reportedEnd, ReplicaLog earlier) {
+            Function<String, Optional<byte[]>> folder,
+            Supplier<Set<String>> listing,
+            OptionalLong reportedEnd,
+            ReplicaLog earlier) {
         NavigableMap<Long, LogRecord> records = new TreeMap<>();
+        Deque<Long> segments = new ArrayDeque<>(List.of(0L));
         long end = 0;
-        Optional<byte[]> segment = folder.apply(segmentName(end));
-        if (segment.isEmpty()) {
-            end = logStart(text(folder.apply("leader-epoch-checkpoint")));
-            segment = folder.apply(segmentName(end));
-        }
-        for (int count = 0; segment.isPresent(); count++) {
-            if (count == MAX_SEGMENTS || segment.get().length >= MAX_BYTES) {
+        while (!segments.isEmpty()) {
+            long base = segments.remove();
+            Optional<byte[]> segment = folder.apply(segmentName(base));
+            byte[] bytes = segment.orElse(new byte[0]);
+            if (bytes.length >= MAX_BYTES || segments.size() >= MAX_SEGMENTS) {
                 return Optional.empty();
             }
-            long start = end;
-            for (RecordBatch batch : MemoryRecords.readableRecords(ByteBuffer.wrap(segment.get()))
-                    .batches()) {
+            end = Math.max(end, base);
+            for (RecordBatch batch :
+                    MemoryRecords.readableRecords(ByteBuffer.wrap(bytes)).batches()) {
                 end = batch.nextOffset();
-                if (end > MAX_RECORDS) {
-                    return Optional.empty();
-                }
                 for (Record record : batch) {
-                    boolean hasValue = record.hasValue() && !batch.isControlBatch();
-                    String value = hasValue ? Bytes.preview(record.value(), MAX_VALUE) : "";
-                    records.put(
-                            record.offset(),
-                            new LogRecord(record.offset(), batch.partitionLeaderEpoch(), record.timestamp(), value));
+                    records.put(record.offset(), logRecord(batch, record));
+                    if (records.size() > MAX_RECORDS) {
+                        return Optional.empty();
+                    }
                 }
             }
-            boolean isLast = end == start || end >= reportedEnd.orElse(Long.MAX_VALUE);
-            segment = isLast ? Optional.empty() : folder.apply(segmentName(end));
+            boolean mayHaveMore = base == 0
+                    && (segment.isEmpty()
+                            || end < reportedEnd.orElse(earlier.end)
+                            || (reportedEnd.isEmpty()
+                                    && end > 0
+                                    && folder.apply(segmentName(end)).isPresent()));
+            if (mayHaveMore) {
+                segments.addAll(laterSegments(listing.get()));
+            }
         }
         boolean isSameTopic = !records.isEmpty() && records.firstEntry().equals(earlier.records.firstEntry());
         String topicId = isSameTopic ? earlier.topicId : text(folder.apply("partition.metadata"));
         return Optional.of(new ReplicaLog(topicId, records, end));
     }
 
-    /** After two header lines, the file has "epoch start-offset" for each epoch that retention has left. */
-    private static long logStart(String epochs) {
-        return epochs.lines()
-                .skip(2)
-                .mapToLong(line -> Long.parseLong(line.substring(line.indexOf(' ') + 1)))
-                .findFirst()
-                .orElse(0);
+    private static List<Long> laterSegments(Set<String> files) {
+        return files.stream()
+                .filter(name -> name.matches("\\d{20}\\.log"))
+                .map(name -> Long.parseLong(name.replace(".log", "")))
+                .filter(base -> base > 0)
+                .sorted()
+                .toList();
+    }
+
+    private static LogRecord logRecord(RecordBatch batch, Record record) {
+        String value = record.hasValue() && !batch.isControlBatch() ? Bytes.preview(record.value(), MAX_VALUE) : "";
+        return new LogRecord(
+                record.offset(), batch.partitionLeaderEpoch(), record.timestamp(), value, label(batch, record));
+    }
+
+    /** The brackets tell these names from values. */
+    private static String label(RecordBatch batch, Record record) {
+        if (batch.isControlBatch()) {
+            return "[" + ControlRecordType.parse(record.key()) + "]";
+        }
+        if (!record.hasValue()) {
+            return Texts.of("[tombstone]");
+        }
+        return record.valueSize() == 0
+                ? "\"\""
+                : Bytes.preview(record.value(), LABEL_LENGTH).replaceAll("\\p{C}", "?");
     }
 
     private static String segmentName(long offset) {

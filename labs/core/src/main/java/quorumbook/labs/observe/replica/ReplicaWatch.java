@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
@@ -27,8 +26,11 @@ public final class ReplicaWatch {
     public static final int MAX_PARTITIONS = 48;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
-    /** Retention and compaction change the files, but no offset that we poll. */
+    /** Compaction changes the files, but no offset that we poll. */
     private static final Duration MAX_AGE = Duration.ofSeconds(15);
+
+    /** Compaction may leave few records of so many. With more, listing a container's files could copy gigabytes. */
+    private static final int MAX_OFFSETS = 20_000;
 
     private static final int MAX_DISCARDS = 100;
 
@@ -51,7 +53,10 @@ public final class ReplicaWatch {
         Optional<LogGrid> grid = Optional.empty();
         List<Object> stateWhenRead = List.of();
         Instant readAt = Instant.EPOCH;
-        long tooLargeFrom = ReplicaLog.MAX_RECORDS + 1L;
+        Instant tooLargeAt = Instant.EPOCH;
+
+        /** From the log's start to its end, when a broker last reported them. */
+        long offsets;
     }
 
     private final Cluster cluster;
@@ -104,6 +109,15 @@ public final class ReplicaWatch {
         return new Look(partitions, grids, hasAnswer);
     }
 
+    /** The next look reads all files again, and so sees at once what compaction has done. */
+    public synchronized void forgetReadings() {
+        for (Tracked each : tracked.values()) {
+            each.readings.replaceAll((broker, last) -> new Reading(last.log(), List.of(), Instant.EPOCH));
+            each.readAt = Instant.EPOCH;
+            each.tooLargeAt = Instant.EPOCH;
+        }
+    }
+
     private static boolean isOld(Instant reading) {
         return reading.isBefore(Instant.now().minus(MAX_AGE));
     }
@@ -126,10 +140,12 @@ public final class ReplicaWatch {
     }
 
     private Optional<LogGrid> read(PartitionSight sight, Tracked partition) {
-        OptionalLong longest = sight.replicas().stream()
-                .flatMapToLong(each -> each.logEnd().stream())
-                .max();
-        if (longest.orElse(ReplicaLog.MAX_RECORDS) >= partition.tooLargeFrom) {
+        partition.offsets = sight.replicas().stream()
+                .flatMapToLong(each ->
+                        each.logEnd().stream().map(end -> end - each.logStart().orElse(0)))
+                .max()
+                .orElse(partition.offsets);
+        if (partition.offsets > MAX_OFFSETS || !isOld(partition.tooLargeAt)) {
             return Optional.empty();
         }
         // The leader is read last, so that a follower never seems to be ahead of it.
@@ -151,10 +167,11 @@ public final class ReplicaWatch {
             hasRead = true;
             Optional<ReplicaLog> log = ReplicaLog.read(
                     file -> cluster.dataFileStart(broker, sight.name() + "/" + file, ReplicaLog.MAX_BYTES),
+                    () -> cluster.dataFiles(broker, sight.name()).keySet(),
                     replica.logEnd(),
                     last.log());
             if (log.isEmpty()) {
-                partition.tooLargeFrom = longest.orElse(0);
+                partition.tooLargeAt = Instant.now();
             }
             if (log.isEmpty() || log.get().end() < replica.logEnd().orElse(0)) {
                 return Optional.empty();

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -45,11 +46,10 @@ class PartitionLogsTest {
         Map<String, byte[]> files = Map.of(
                 "partition.metadata",
                 topicId.getBytes(UTF_8),
-                "leader-epoch-checkpoint",
-                ("0\n1\n0 " + start).getBytes(UTF_8),
                 "0".repeat(19) + start + ".log",
                 Arrays.copyOf(segment.array(), segment.position()));
-        return ReplicaLog.read(name -> Optional.ofNullable(files.get(name)), OptionalLong.empty(), earlier)
+        return ReplicaLog.read(
+                        name -> Optional.ofNullable(files.get(name)), files::keySet, OptionalLong.empty(), earlier)
                 .orElseThrow();
     }
 
@@ -95,6 +95,25 @@ class PartitionLogsTest {
     }
 
     @Test
+    void aStoppedBrokerDoesNotShowTheRecordsOfAnEarlierTopic() {
+        ReplicaLog old = log("00");
+        topicId = "second";
+        PartitionSight sight = new PartitionSight(
+                "t",
+                0,
+                OptionalInt.of(1),
+                List.of(
+                        new ReplicaSight(1, true, OptionalLong.of(1), OptionalLong.of(1)),
+                        new ReplicaSight(2, false, OptionalLong.empty(), OptionalLong.empty())));
+
+        assertThat(logs.update(sight, Map.of(1, log("0"), 2, old), any -> false))
+                .isEmpty();
+        assertThat(logs.grid(sight, any -> Condition.RUNNING).rows())
+                .extracting(row -> row.cells().size())
+                .containsExactly(1, 0);
+    }
+
+    @Test
     void aReplicaThatIsFarBehindDoesNotLookEmpty() {
         see(1, 2, "0".repeat(50), "00");
         assertThat(grid.offsets()).hasSize(13).startsWith(1L, 38L);
@@ -113,7 +132,10 @@ class PartitionLogsTest {
     @Test
     void aLargeSegmentIsNotParsed() {
         assertThat(ReplicaLog.read(
-                        any -> Optional.of(new byte[ReplicaLog.MAX_BYTES]), OptionalLong.empty(), ReplicaLog.NONE))
+                        any -> Optional.of(new byte[ReplicaLog.MAX_BYTES]),
+                        Set::of,
+                        OptionalLong.empty(),
+                        ReplicaLog.NONE))
                 .isEmpty();
     }
 }

@@ -67,6 +67,7 @@ public final class Acks extends Exercise {
                 .onFailure(
                         "send reports every record that was acknowledged, also when the leader dies",
                         "send did not report some records that were acknowledged.")
+                .onFailure(Round.LOSS, "{3} of the records that send reported as acknowledged were lost.")
                 .script(trial -> new AcksScript(trial).run()));
     }
 

@@ -4,11 +4,7 @@ import static quorumbook.labs.kit.Verdicts.unknown;
 
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.BinaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import quorumbook.labs.Verdict;
@@ -33,6 +29,9 @@ record Round(int number, Evidence until, Evidence within) {
 
     /** How many rounds may be without effect before the trial gives up. */
     static final int MAX_IDLE = 2;
+
+    static final String LOSS =
+            "In round {0}, the check paused both followers. Your program reported {1} of its records as acknowledged. {2} The new leader lacks {3} of the reported records";
 
     static final Note<Long> NUMBER = Note.number("round");
     static final Note<String> SILENT = Note.text("silent after the leader's death");
@@ -121,26 +120,11 @@ record Round(int number, Evidence until, Evidence within) {
                 ? Message.of("Then the check killed the leader.")
                 : Message.of("Then the check killed the leader, and your program reported {0} more.", late);
         return Message.of(
-                "In round {0}, the check paused both followers. Your program reported {1} of its records as acknowledged. {2} The new leader lacks {3} of the reported records, such as {4}",
+                LOSS,
                 number,
                 reports.size() - late,
                 kill,
-                SentRecords.of(until.history(), topic).orElseThrow().lost().size(),
-                firstLost(topic));
-    }
-
-    private List<String> firstLost(String topic) {
-        Map<String, String> first = new TreeMap<>();
-        Comparator<String> byNumber =
-                Comparator.comparing(value -> Integer.parseInt(value.substring(value.lastIndexOf('-') + 1)));
-        SentRecords.of(until.history(), topic)
-                .orElseThrow()
-                .lost()
-                .forEach(send -> first.merge(
-                        send.client(), send.request().value().orElseThrow(), BinaryOperator.minBy(byNumber)));
-        return first.entrySet().stream()
-                .map(entry -> Message.of("{0} of {1}", entry.getValue(), entry.getKey()))
-                .toList();
+                SentRecords.of(until.history(), topic).orElseThrow().lost().size());
     }
 
     /** The topic of the lab's own producer with that setting. */

@@ -20,6 +20,10 @@ final class StatusWords {
             spans.add(Span.warning(Texts.of("  {0}", phase)));
         }
         servers(status).forEach(server -> spans.add(new Span(server.tone(), Texts.of("  {0}", server.text()))));
+        if (Row.of(spans, look).columns() > columns && phase.isEmpty()) {
+            // The prompt has the lesson's name too.
+            spans.remove(0);
+        }
         return Row.of(spans, look).cut(columns, look.words("…")).painted(look.colours());
     }
 

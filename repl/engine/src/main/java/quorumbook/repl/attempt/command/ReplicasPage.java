@@ -12,6 +12,7 @@ import quorumbook.labs.observe.replica.LogGrid;
 import quorumbook.labs.observe.replica.ReplicaWatch;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
@@ -37,6 +38,11 @@ final class ReplicasPage {
         if (!session.replicas().showsRecords()) {
             return Page.of(Span.warning("A drill does not show records. /cluster alone shows each replica's offsets."));
         }
+        if (name.matches("__(consumer_offsets|transaction_state|share_group_state)(-\\d+)?")) {
+            return Page.of(Span.warning(
+                    "/cluster does not show Kafka's internal topics. kafka-topics --describe shows their partitions."));
+        }
+        session.replicas().forgetReadings();
         Predicate<PartitionSight> named =
                 each -> each.topic().equals(name) || each.name().equals(name);
         Optional<ReplicaWatch.Look> look = session.replicas().look(named, BUDGET);
@@ -75,10 +81,8 @@ final class ReplicasPage {
         return page.done();
     }
 
-    static Page of(LogGrid grid) {
-        if (grid.offsets().stream().mapToInt(offset -> width(grid, offset)).sum() > RECORDS_WIDTH) {
-            return of(grid.narrowedTo(grid.offsets().size() - 1));
-        }
+    static Page of(LogGrid whole) {
+        LogGrid grid = whole.narrowedTo(RECORDS_WIDTH, ReplicasPage::width);
         List<String> header = new ArrayList<>(List.of("server", Texts.of("offset")));
         grid.offsets().forEach(offset -> header.add(grid.heading(offset)));
         List<List<Span>> rows = new ArrayList<>();
@@ -113,7 +117,7 @@ final class ReplicasPage {
         if (cell == null) {
             return Span.plain("");
         }
-        String text = (cell.value().isEmpty() ? "e" : cell.value() + ":e") + cell.epoch();
+        String text = Translator.current().value(cell.value()) + ":e" + cell.epoch();
         if (row.status() == LogGrid.Status.DISCARDED) {
             return Span.bad("~" + text);
         }

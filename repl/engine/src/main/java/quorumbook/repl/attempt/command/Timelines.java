@@ -37,7 +37,7 @@ public final class Timelines {
 
     private static List<Break> breaks(Report report) {
         return report.judged().stream()
-                .map(each -> new Break(each.check().claim(), report.evidence(each)))
+                .map(each -> new Break(Verdicts.heading(report, each), report.evidence(each)))
                 .filter(each -> !each.events().isEmpty())
                 .toList();
     }

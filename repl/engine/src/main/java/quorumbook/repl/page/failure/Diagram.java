@@ -17,10 +17,12 @@ public record Diagram(List<Lane> lanes, List<Row> rows) {
     private static final Duration LONG_PAUSE = Duration.ofSeconds(2);
 
     static Diagram of(Lane server, List<Row> rows) {
-        Stream<Lane> used =
-                rows.stream().flatMap(row -> row.marks().stream()).flatMap(mark -> Stream.of(mark.from(), mark.to()));
+        Stream<Lane> used = rows.stream()
+                .flatMap(row -> row.marks().stream())
+                .filter(mark -> mark.shape() != Mark.Shape.VIOLATION)
+                .flatMap(mark -> Stream.of(mark.from(), mark.to()));
         return new Diagram(
-                Stream.concat(used, Stream.of(server, Lane.LAB))
+                Stream.concat(used, Stream.of(server))
                         .distinct()
                         .sorted(Comparator.comparing(Lane::role))
                         .toList(),
@@ -31,7 +33,7 @@ public record Diagram(List<Lane> lanes, List<Row> rows) {
     public int position(Lane lane) {
         return switch (lane.role()) {
             case PROGRAM -> Math.min(FIRST_PROGRAM, width(lane) / 2 + 1) + lanes.indexOf(lane) * width(lane);
-            case SERVER -> SERVER;
+            case SERVER -> lanes.contains(Lane.LAB) ? SERVER : LAB;
             case LAB -> LAB;
         };
     }
@@ -39,7 +41,12 @@ public record Diagram(List<Lane> lanes, List<Row> rows) {
     /** Of the lane's name. */
     public int width(Lane lane) {
         return lane.role() == Lane.Role.PROGRAM
-                ? Math.min(MAX_PROGRAM_GAP, PROGRAMS_WIDTH / (lanes.size() - 2))
+                ? Math.min(
+                        MAX_PROGRAM_GAP,
+                        PROGRAMS_WIDTH
+                                / (int) lanes.stream()
+                                        .filter(each -> each.role() == Lane.Role.PROGRAM)
+                                        .count())
                 : LAB - SERVER;
     }
 

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import quorumbook.labs.cluster.Proof;
+import quorumbook.labs.cluster.Verb;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.invariant.SentRecords;
@@ -68,15 +70,11 @@ final class DiagramRows {
     }
 
     private void add(Event event) {
-        // The calls of Kafka clients are steps whose events stand elsewhere in the history.
-        while (!steps.isEmpty()
-                && steps.element().kind() == Counterexample.Kind.CALL
-                && !steps.element().at().isAfter(event.at())) {
+        // The steps have their own order, and those for the calls of Kafka clients have no event here.
+        while (!steps.isEmpty() && !steps.element().at().isAfter(event.at())) {
             addStep(steps.remove());
         }
-        if (!steps.isEmpty() && steps.element().event().equals(event)) {
-            addStep(steps.remove());
-        } else if (!operations.accept(event)) {
+        if (!operations.accept(event)) {
             addWritesUntil(event.at());
             ofOther(event).ifPresent(mark -> addRow(Row.of(event, mark)));
         }
@@ -159,7 +157,10 @@ final class DiagramRows {
 
     private Optional<Mark> ofOther(Event event) {
         if (event instanceof Event.Gone gone) {
-            return Optional.of(Mark.note(Shape.END, Lane.program(gone.client()), Texts.of(gone.why())));
+            Lane worker = Lane.program(gone.client());
+            String why = Texts.of(gone.why());
+            return Optional.of(
+                    Mark.note(Shape.END, worker, why.equals("killed") ? Texts.of("{0} {1}", worker.name(), why) : why));
         }
         // A search describes its own faults, and its state is known at every step.
         return episode.isSearched() ? Optional.empty() : ofScript(event);
@@ -170,15 +171,24 @@ final class DiagramRows {
             return lossIn(log);
         }
         if (event instanceof Event.Inflicted fault) {
-            return ofLab(Shape.DISTURBANCE, fault.fault());
+            return ofLab(Shape.DISTURBANCE, onServer(fault.proofs()).orElse(fault.fault()));
         }
         if (event instanceof Event.Healed healed) {
-            return ofLab(Shape.SCENARIO, Texts.of("Fault ended: {0}", healed.fault()));
+            return ofLab(
+                    Shape.SCENARIO, onServer(healed.proofs()).orElse(Texts.of("Fault ended: {0}", healed.fault())));
         }
         if (event instanceof Event.Phase phase) {
             return ofLab(Shape.SCENARIO, Texts.of("The next steps test this: {0}", Texts.of(phase.name())));
         }
         return Optional.empty();
+    }
+
+    /** In the words of the commands that the learner knows, such as "kafka1 killed". */
+    private static Optional<String> onServer(List<Proof> proofs) {
+        return proofs.stream()
+                .filter(proof -> proofs.size() == 1 && Verb.of(proof) != Verb.OTHER)
+                .map(proof -> Texts.of("{0} {1}", proof.node(), Texts.of(proof.verb())))
+                .findFirst();
     }
 
     private Optional<Mark> lossIn(Event.LogSeen log) {

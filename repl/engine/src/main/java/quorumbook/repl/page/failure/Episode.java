@@ -16,6 +16,7 @@ import quorumbook.labs.observe.Write;
 import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.output.OutputEntry;
 import quorumbook.labs.output.SourceLine;
+import quorumbook.labs.search.CausalOrder;
 import quorumbook.labs.search.Counterexample;
 import quorumbook.labs.search.Counterexample.Step;
 import quorumbook.labs.search.Steps;
@@ -57,7 +58,8 @@ record Episode(
         List<Step> steps = isSearched
                 ? Counterexample.at(history, failure).map(Counterexample::steps).orElse(List.of())
                 : Steps.of(events);
-        return Optional.of(new Episode(events, steps, named, isSearched, writes, server))
+        CausalOrder order = CausalOrder.of(history);
+        return Optional.of(new Episode(events, steps, named, isSearched, order.placed(writes), server))
                 .filter(episode -> isSearched || events.stream().anyMatch(Episode::isOfClient));
     }
 

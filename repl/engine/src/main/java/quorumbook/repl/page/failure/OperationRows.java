@@ -18,8 +18,7 @@ final class OperationRows {
     private final Map<Long, Event.Invoked> invoked = new HashMap<>();
     private final Map<Group, List<Event.Ended>> groups = new LinkedHashMap<>();
 
-    /** @param isNamed whether the check names these operations */
-    private record Group(String client, String target, Shape shape, String reply, boolean isNamed) {}
+    private record Group(String client, String target, Shape shape, String reply) {}
 
     OperationRows(Episode episode) {
         this.episode = episode;
@@ -38,14 +37,13 @@ final class OperationRows {
     }
 
     private Group group(Event.Invoked begin, Event.Ended end) {
-        boolean isNamed = episode.named().contains(begin) || episode.named().contains(end);
         String target = begin.request().what() + " " + begin.request().target();
         if (end.outcome() instanceof Outcome.Failed failed) {
-            return new Group(begin.client(), target, Shape.ERROR_REPLY, failed.error(), isNamed);
+            return new Group(begin.client(), target, Shape.ERROR_REPLY, failed.error());
         }
         return end.outcome() instanceof Outcome.Unknown unknown
-                ? new Group(begin.client(), target, Shape.LOST_REPLY, unknown.error(), isNamed)
-                : new Group(begin.client(), target, Shape.REPLY, Texts.of("acknowledged"), isNamed);
+                ? new Group(begin.client(), target, Shape.LOST_REPLY, unknown.error())
+                : new Group(begin.client(), target, Shape.REPLY, Texts.of("acknowledged"));
     }
 
     void flushTo(List<Row> rows) {
@@ -58,7 +56,13 @@ final class OperationRows {
                     ends.get(ends.size() - 1),
                     new Mark(Shape.REQUEST, client, episode.server(), request),
                     new Mark(group.shape(), episode.server(), client, group.reply()));
-            rows.add(group.isNamed() ? row.asCause(Texts.of("the check fails because of this step")) : row);
+            boolean isNamed = ends.stream()
+                    .anyMatch(end ->
+                            episode.named().contains(end) || episode.named().contains(invoked.get(end.operation())));
+            rows.add(
+                    isNamed && rows.stream().noneMatch(Row::isCause)
+                            ? row.asCause(Texts.of("the check fails because of this step"))
+                            : row);
         });
         groups.clear();
     }

@@ -39,7 +39,11 @@ public final class StatePanel {
         }
         StatePanel panel = new StatePanel();
         Deque<Write> later = new ArrayDeque<>(writes);
-        Instant first = rows.get(0).event().map(Event::at).orElse(rows.get(0).at());
+        Instant first = rows.get(0)
+                .event()
+                .map(Event::at)
+                .filter(rows.get(0).at()::isAfter)
+                .orElse(rows.get(0).at());
         panel.applyUntil(first.minusNanos(1), later);
         panel.show(-1, panel.items());
         for (int step = 0; step < rows.size(); step++) {

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Waited;
+import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.output.ThreadState;
 import quorumbook.labs.search.Counterexample;
 import quorumbook.labs.text.Texts;
@@ -55,11 +55,16 @@ final class ClientDetails {
         List<String> summary = ClientText.summary(all(Event.ClientCalled.class).stream()
                 .filter(each -> !each.call().is("report"))
                 .toList());
-        return Stream.concat(reportedSend().stream(), summary.stream()).toList();
+        // If the send of a lost record has succeeded, the settings explain the loss, and no call does.
+        return reportedSend()
+                .map(send -> send.getValue().call().state() == ClientCall.State.OK
+                        ? List.<String>of()
+                        : List.of(ClientText.reportedSend(send.getValue(), send.getKey())))
+                .orElse(summary);
     }
 
-    /** The last send of the first record that the check names as acknowledged. */
-    private Optional<String> reportedSend() {
+    /** The first record that the check names as acknowledged, and its last send. */
+    private Optional<Map.Entry<String, Event.ClientCalled>> reportedSend() {
         Set<Long> operations = named.stream()
                 .filter(Event.Ended.class::isInstance)
                 .map(event -> ((Event.Ended) event).operation())
@@ -70,14 +75,14 @@ final class ClientDetails {
                 .findFirst();
     }
 
-    private Optional<String> sendOf(String worker, String value) {
+    private Optional<Map.Entry<String, Event.ClientCalled>> sendOf(String worker, String value) {
         return all(Event.ClientCalled.class).stream()
                 .filter(each -> each.worker().equals(worker) && each.call().is("send"))
                 .filter(each -> each.call().details().equals(value)
                         || each.call().records().stream()
                                 .anyMatch(item -> item.value().equals(value)))
                 .reduce((earlier, later) -> later)
-                .map(send -> ClientText.reportedSend(send, value));
+                .map(send -> Map.entry(value, send));
     }
 
     /** How long the lab waited in vain, if it did. */

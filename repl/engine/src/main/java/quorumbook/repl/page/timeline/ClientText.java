@@ -152,11 +152,9 @@ final class ClientText {
 
     /** How the send of a record ended, which the worker has reported as acknowledged. */
     static String reportedSend(Event.ClientCalled send, String value) {
-        String template = switch (send.call().state()) {
-            case OK -> "{0} reported {1} as acknowledged, and its {2} succeeded";
-            case PENDING -> "{0} reported {1} as acknowledged, but its {2} had no result yet";
-            case FAILED -> "{0} reported {1} as acknowledged, but its {2} failed with {3}";
-        };
+        String template = send.call().state() == ClientCall.State.PENDING
+                ? "{0} reported {1} as acknowledged, but its {2} had no result yet"
+                : "{0} reported {1} as acknowledged, but its {2} failed with {3}";
         return Message.of(
                 template,
                 OutputText.worker(send.worker()),

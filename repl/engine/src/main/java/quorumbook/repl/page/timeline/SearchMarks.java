@@ -3,6 +3,7 @@ package quorumbook.repl.page.timeline;
 import java.util.Optional;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.search.Steps;
 
 /** The timeline's marks for a fault search, and for the steps of its failing case. */
 final class SearchMarks {
@@ -15,7 +16,7 @@ final class SearchMarks {
             String words = Message.of(
                     request.reply().isEmpty() ? "{0}: {1}" : "{0}: {1} → {2}",
                     request.worker(),
-                    request.describe(),
+                    Steps.textOf(request),
                     request.reply());
             return Optional.of(Mark.of(
                     Lane.client(request.worker()),

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Note;
+import quorumbook.labs.search.CausalOrder;
 
 /** An attempt as lanes: every event of its history stands in one of the moments, except the beginning of long output
  * and the other diagnostics, which {@code /logs} shows. */
@@ -47,7 +48,7 @@ public record Timeline(List<Lane> lanes, List<Moment> moments, List<Stretch> str
                                 .filter(event ->
                                         !(event instanceof Event.Diagnostic || event instanceof Event.WritesSeen)),
                         output.stream().skip(Math.max(0, output.size() - MAX_OUTPUT)))
-                .sorted(Comparator.comparing(Event::at))
+                .sorted(Comparator.comparing(CausalOrder.of(history)::timeOf))
                 .toList();
         Telling telling = new Telling(new History(history.given(), events), breaks);
         telling.tellExcept(isOptional);

@@ -49,6 +49,8 @@ function start(view) {
   const senders = new Set(all(view, '.step').flatMap(step => step.dataset.lines.split(' ')));
   all(view, '.source li').forEach(line => line.classList.toggle('sends', senders.has(line.dataset.line)));
   view.querySelector('.controls').hidden = false;
+  // Scrolling back from the end leaves as much as possible of what follows the first step in sight.
+  reveal(all(view, '.step').at(-1));
   show(view, Number(view.parentElement.dataset.first ?? view.dataset.first));
 }
 

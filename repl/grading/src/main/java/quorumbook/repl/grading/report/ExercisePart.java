@@ -164,8 +164,8 @@ public final class ExercisePart {
         return Timeline.withoutInternalNotes(
                         history,
                         checks.stream()
-                                .map(check -> new Break(check.claim(), events(check, history)))
-                                .filter(each -> !each.events().isEmpty())
+                                .filter(check -> !events(check, history).isEmpty())
+                                .map(check -> new Break(headline(check).text(), events(check, history)))
                                 .toList())
                 .folded(MANY_MOMENTS);
     }

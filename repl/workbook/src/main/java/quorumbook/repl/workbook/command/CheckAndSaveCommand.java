@@ -21,6 +21,7 @@ import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.GraderLevel;
 import quorumbook.repl.workbook.OpenLesson;
 import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.program.LearnerProgram;
 import quorumbook.repl.workbook.web.BrowserLauncher;
 
 /** {@code /check} at the prompt. It stores a passing attempt, so that it can be handed in from any lesson. */
@@ -65,7 +66,10 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
         // The file may be saved again during the check, and only the checked text has passed.
         Reply reply = checkAndSave(
                 workbook, words, () -> Optional.of(workbook.lesson().handIn().submission(program.source())));
-        Page page = reply.page().then(program.warnings()).then(unsaved);
+        Page page = reply.page()
+                .then(workbook.openProgram().map(LearnerProgram::editedNote).orElse(Page.empty()))
+                .then(program.warnings())
+                .then(unsaved);
         return withOffer(workbook, new Reply(page, reply.turn(), reply.scripts()));
     }
 

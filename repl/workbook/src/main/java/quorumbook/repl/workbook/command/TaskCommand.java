@@ -13,6 +13,7 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.Reading;
 import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.program.LearnerProgram;
 
 /** Shows the task again, with its values, the predictions and the last result. It never waits for servers. */
 final class TaskCommand implements CommandHandler<Workbook> {
@@ -46,6 +47,9 @@ final class TaskCommand implements CommandHandler<Workbook> {
         session.latestReport()
                 .ifPresentOrElse(
                         report -> page.line(Span.title("Your last check"))
+                                .page(workbook.openProgram()
+                                        .map(LearnerProgram::editedNote)
+                                        .orElse(Page.empty()))
                                 .page(ScreenVerdict.of(report, any -> List.of(), NextSteps.of(session), Page.empty())),
                         () -> page.line(Span.plain("You have not checked this attempt yet.")));
         return Reply.done(page.page(workbook.lesson().programSummary()).done());

@@ -131,9 +131,18 @@ public final class Markdown {
                 .runs(source).stream()
                         .map(run -> run.ink() == Ink.PLAIN
                                 ? Markup.escaped(run.text())
-                                : "<span class=\"%s\">%s</span>"
-                                        .formatted(style(run.ink()), Markup.escaped(run.text())))
+                                : Markup.escaped(run.text())
+                                        .replaceAll("[^\n]+", "<span class=\"" + style(run.ink()) + "\">$0</span>"))
                         .collect(Collectors.joining());
+    }
+
+    /** The same with a block for each line, so that a line that is wrapped keeps its indentation. */
+    public static String codeLines(String language, String source) {
+        return code(language, source)
+                .lines()
+                .map(line -> "<span class=\"code-line\" style=\"--indent:%s\">%s</span>"
+                        .formatted(line.length() - line.stripLeading().length(), line.isEmpty() ? "<br>" : line))
+                .collect(Collectors.joining());
     }
 
     /** The class that {@code book.css} has for that colour. */

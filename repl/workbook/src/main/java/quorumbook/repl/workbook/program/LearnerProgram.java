@@ -215,6 +215,23 @@ public final class LearnerProgram {
         return checked;
     }
 
+    /** Whether the last result is about another text. Any thread may call it. */
+    public boolean wasEditedSinceCheck() {
+        Optional<ProgramFile.Saved> last = checked;
+        try {
+            return last.isPresent() && !last.get().text().equals(file.read().text());
+        } catch (IOException unreadable) {
+            return true;
+        }
+    }
+
+    /** For a command that shows the last result again. Empty if that is about the present text. */
+    public Page editedNote() {
+        return wasEditedSinceCheck()
+                ? Page.of(Span.warning("You have edited your program since this check."))
+                : Page.empty();
+    }
+
     public void noteChecked(AttemptSession session, ProgramSource program) {
         checked = Optional.of(ProgramFile.Saved.of(program.text()));
         String used = InputReader.write(ParsedInput.texts(helpersOf(program.inputs())));

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 import quorumbook.labs.text.Texts;
 
-/** Says how old an observation was at the time that is drawn. */
+/** Says how old an observation was at the time that is drawn. It says nothing of a fresh one. */
 record Ages(Instant drawn, StageView.Mode mode) {
     private static final long STALE_SECONDS = 3;
 
@@ -15,13 +15,15 @@ record Ages(Instant drawn, StageView.Mode mode) {
 
     Age of(Instant observed) {
         long seconds = Duration.between(observed, drawn).toSeconds();
-        String amount = seconds < 1 ? "<1 s" : seconds < 120 ? seconds + " s" : Texts.of("{0} min", seconds / 60);
-        boolean stale = seconds >= STALE_SECONDS;
+        String amount = seconds < 120 ? seconds + " s" : Texts.of("{0} min", seconds / 60);
+        if (seconds < STALE_SECONDS) {
+            return new Age("", false);
+        }
         return new Age(
                 Texts.of(
                         mode == StageView.Mode.FROZEN ? "seen {0} before{1}" : "seen {0} ago{1}",
                         amount,
-                        stale && mode == StageView.Mode.CHECKING ? ", paused for the check" : ""),
-                stale);
+                        mode == StageView.Mode.CHECKING ? ", paused for the check" : ""),
+                true);
     }
 }

@@ -5,13 +5,14 @@ import java.util.Optional;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.ComparedReport;
 import quorumbook.repl.page.failure.FailedCheck;
+import quorumbook.repl.workbook.program.LearnerProgram;
 
 /**
  * The check that is running, or else the last one.
  *
  * @param passed the claims that the running check has passed so far
  * @param result empty until the first check has ended
- * @param isOlder whether another check has begun since, or the program no longer compiles
+ * @param isOlder whether another check has begun since, or the program has changed
  * @param entry the id of the transcript's entry that has the result
  */
 public record CheckPanel(
@@ -25,12 +26,17 @@ public record CheckPanel(
         Optional<FailedCheck> withCase =
                 monitor.failure().map(shown -> shown.page().check());
         Optional<ComparedReport> last = session.lastResult();
+        boolean wasEdited = monitor.workbook()
+                .openProgram()
+                .filter(LearnerProgram::wasEditedSinceCheck)
+                .isPresent();
         return new CheckPanel(
                 monitor.passedClaims(),
                 last.map(result -> CheckView.of(result, frames, monitor.lastCheckEnd(), withCase)),
-                monitor.isChecking() || !session.latestReport().equals(last.map(ComparedReport::report)),
+                monitor.isChecking() || wasEdited || !session.latestReport().equals(last.map(ComparedReport::report)),
                 last.map(ComparedReport::report).map(prompt::entryOf).orElse(-1L),
-                session.lab().extendedCheck().isPresent(),
+                session.lab().extendedCheck().isPresent()
+                        && last.filter(result -> result.report().isSolved()).isPresent(),
                 monitor.workbook().lesson().repairAdvice());
     }
 

@@ -23,7 +23,7 @@ import quorumbook.repl.page.failure.FailedCheck;
 import quorumbook.repl.page.timeline.FailureDetails;
 
 /** The last check, with a link from each failed claim to its frame. */
-public record CheckView(String outcome, String summary, List<Span> progress, List<Claim> claims) {
+public record CheckView(String outcome, String summary, List<Span> progress, List<Claim> claims, int skipped) {
     /**
      * @param details label and text, such as "expected" and what was expected
      * @param frame where it failed, if that frame is kept
@@ -51,6 +51,7 @@ public record CheckView(String outcome, String summary, List<Span> progress, Lis
             default -> report.isSolved() ? "Solved, but the extended check has no result" : "No result";
         };
         List<Claim> claims = report.judged().stream()
+                .filter(each -> !(each.verdict() instanceof Verdict.Skipped))
                 // Failures first, because the panel is small.
                 .sorted(Comparator.comparing(each -> each.verdict().outcome() != report.outcome()))
                 .map(each -> claim(report, each, frameOf(report, each, frames, ended), withCase))
@@ -58,7 +59,12 @@ public record CheckView(String outcome, String summary, List<Span> progress, Lis
         List<Span> progress = result.progress().parts().stream()
                 .flatMap(part -> part instanceof Part.Line line ? line.spans().stream() : Stream.<Span>empty())
                 .toList();
-        return new CheckView(report.outcome().name().toLowerCase(Locale.ROOT), summary, progress, claims);
+        return new CheckView(
+                report.outcome().name().toLowerCase(Locale.ROOT),
+                summary,
+                progress,
+                claims,
+                report.judged().size() - claims.size());
     }
 
     private static Claim claim(
@@ -67,13 +73,8 @@ public record CheckView(String outcome, String summary, List<Span> progress, Lis
         Verdict verdict = judged.verdict();
         if (verdict instanceof Verdict.Fail fail) {
             Headline headline = Headline.of(report, judged);
-            return new Claim(
-                    "fail",
-                    "✗",
-                    headline.text(),
-                    details(report, fail, headline),
-                    frame,
-                    withCase.map(FailedCheck::events).equals(Optional.of(fail.events())));
+            boolean hasCase = withCase.map(FailedCheck::events).equals(Optional.of(fail.events()));
+            return new Claim("fail", "✗", headline.text(), details(report, fail, headline, hasCase), frame, hasCase);
         }
         if (verdict instanceof Verdict.Unknown unknown) {
             return new Claim(
@@ -93,12 +94,11 @@ public record CheckView(String outcome, String summary, List<Span> progress, Lis
         List<Map.Entry<String, Span>> results = ExperimentResult.in(verdict).stream()
                 .map(result -> Map.entry(result.question(), Span.plain(result.text())))
                 .toList();
-        return verdict instanceof Verdict.Pass
-                ? new Claim("pass", "✓", text, results, OptionalLong.empty(), false)
-                : new Claim("skipped", "–", text, List.of(), OptionalLong.empty(), false);
+        return new Claim("pass", "✓", text, results, OptionalLong.empty(), false);
     }
 
-    private static List<Map.Entry<String, Span>> details(Report report, Verdict.Fail fail, Headline headline) {
+    private static List<Map.Entry<String, Span>> details(
+            Report report, Verdict.Fail fail, Headline headline, boolean hasCase) {
         List<Map.Entry<String, Span>> rows = new ArrayList<>();
         if (headline.showsExpected()) {
             rows.add(Map.entry("expected", Span.plain(fail.expected())));
@@ -107,7 +107,9 @@ public record CheckView(String outcome, String summary, List<Span> progress, Lis
         FailureDetails.of(report.history(), fail.events(), FailureDetails.Size.SCREEN)
                 .rows()
                 .forEach(row -> rows.add(Map.entry(row.label(), Span.plain(row.text()))));
-        rows.add(Map.entry("see", Span.command(fail.see())));
+        if (!hasCase || !fail.see().equals("/timeline")) {
+            rows.add(Map.entry("see", Span.command(fail.see())));
+        }
         return rows;
     }
 

@@ -58,7 +58,7 @@ final class LessonHtml {
             return Templates.render("figure/view.jte", FigureView.of(drawing.figure(), markdown::inline));
         }
         if (block instanceof Block.Run run) {
-            return Markdown.code(run.language().word(), run.source().strip());
+            return Markdown.codeLines(run.language().word(), run.source().strip());
         }
         if (block instanceof Block.Predict predict) {
             return markdown.html(predict.question());

@@ -7,8 +7,12 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import quorumbook.labs.Report;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.history.Event;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Headline;
 import quorumbook.lessons.Block;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.command.Measurements;
@@ -40,9 +44,17 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
      * @param choices empty if the answer is typed
      * @param answer empty until one is locked in
      * @param result what the last check measured
+     * @param isNamed whether the lesson's text refers to it by its id
+     * @param isWrong whether the last check has refuted this very answer
      */
     public record Field(
-            String question, List<String> choices, String example, String answer, Optional<String> result) {}
+            String question,
+            List<String> choices,
+            String example,
+            String answer,
+            Optional<String> result,
+            boolean isNamed,
+            boolean isWrong) {}
 
     static LessonView of(Workbook workbook, List<Transcript.Entry> entries, LessonHtml renderer, String offered) {
         OpenLesson lesson = workbook.lesson();
@@ -54,7 +66,7 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
                 slot(attempt, block),
                 asItRan(block, bySlot.get(slot(attempt, block))).orElse(html.getOrDefault(block, "")),
                 block instanceof Block.Run,
-                block instanceof Block.Predict question ? field(lesson.session(), question.id()) : Optional.empty(),
+                block instanceof Block.Predict question ? field(lesson, question.id()) : Optional.empty(),
                 Optional.ofNullable(bySlot.get(slot(attempt, block))));
         Reading reading = lesson.reading();
         List<List<Item>> parts = reading.stepsRead().stream()
@@ -75,7 +87,7 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
     /** The learner may have changed the example, and its output belongs to that text. */
     private static Optional<String> asItRan(Block block, Transcript.@Nullable Entry entry) {
         return block instanceof Block.Run run && entry != null
-                ? Optional.of(Markdown.code(run.language().word(), entry.input()))
+                ? Optional.of(Markdown.codeLines(run.language().word(), entry.input()))
                 : Optional.empty();
     }
 
@@ -134,7 +146,8 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
                 .findFirst();
     }
 
-    private static Optional<Field> field(AttemptSession session, String question) {
+    private static Optional<Field> field(OpenLesson lesson, String question) {
+        AttemptSession session = lesson.session();
         if (!session.hasExercise()) {
             return Optional.empty();
         }
@@ -148,6 +161,22 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
                 choices,
                 session.lab().exampleAnswer(session.given(), question).orElse(""),
                 session.answerThatCounts(question).orElse(""),
-                session.lastResult().flatMap(last -> Measurements.resultOf(session.lab(), question, last.report()))));
+                session.lastResult().flatMap(last -> Measurements.resultOf(session.lab(), question, last.report())),
+                lesson.content().blocks().stream()
+                        .anyMatch(block -> block instanceof Block.Prose prose
+                                && prose.markdown().contains("`" + question + "`")),
+                session.lastResult().stream()
+                        .flatMap(last -> wrongAnswers(last.report()))
+                        .anyMatch(wrong -> wrong.question().equals(question)
+                                && session.answerThatCounts(question).equals(Optional.of(wrong.answer())))));
+    }
+
+    private static Stream<Event.Predicted> wrongAnswers(Report report) {
+        return report.judged().stream()
+                .filter(each -> each.verdict() instanceof Verdict.Fail
+                        && !Headline.of(report, each).showsExpected())
+                .flatMap(each -> report.evidence(each).stream())
+                .filter(Event.Predicted.class::isInstance)
+                .map(Event.Predicted.class::cast);
     }
 }

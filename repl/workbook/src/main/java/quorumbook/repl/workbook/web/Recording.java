@@ -210,6 +210,10 @@ final class Recording {
                 .sorted()
                 .map(topic -> new Caption(Caption.Kind.DATA, Texts.of("Topic {0} created", topic)))
                 .toList();
+        if (topics.isEmpty()) {
+            // What changed before the page was opened has no known time, and would be listed after its effects.
+            partitions = Optional.empty();
+        }
         topics = Optional.of(now);
         updatePartitions(sights, at, created);
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import quorumbook.labs.observe.replica.LogGrid;
 import quorumbook.labs.text.Texts;
 
@@ -17,6 +18,7 @@ import quorumbook.labs.text.Texts;
 public record TopicsView(
         Age age, Age groupAge, PartitionTable table, List<Block> blocks, String followed, String note) {
     private static final int FEW_PARTITIONS = 6;
+    private static final int GRID_CHARACTERS = 45;
 
     /** @param degraded whether it has no leader, or a replica is outside the ISR */
     public record Block(
@@ -63,7 +65,8 @@ public record TopicsView(
 
     private static Block block(Partitions.Partition partition, List<GroupOffset> groups, DrawnLogs logs) {
         long longest = partition.longest();
-        Optional<LogGrid> grid = Optional.ofNullable(logs.grids().get(partition.name()));
+        Optional<LogGrid> grid = Optional.ofNullable(logs.grids().get(partition.name()))
+                .map(whole -> whole.narrowedTo(GRID_CHARACTERS, TopicsView::width));
         List<Bar> bars = new ArrayList<>();
         if (grid.isEmpty()) {
             for (Partitions.Replica replica : partition.replicas()) {
@@ -88,6 +91,14 @@ public record TopicsView(
                 partition.leader().isEmpty() || inSync < partition.replicas().size(),
                 grid,
                 bars);
+    }
+
+    private static int width(LogGrid grid, long offset) {
+        return 1
+                + grid.rows().stream()
+                        .flatMap(row -> Stream.ofNullable(row.cells().get(offset)))
+                        .mapToInt(cell -> cell.value().length())
+                        .reduce(2, Math::max);
     }
 
     private static Bar replicaBar(Partitions.Replica replica, boolean leads, long longest) {

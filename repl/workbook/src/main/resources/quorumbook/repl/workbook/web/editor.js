@@ -3,7 +3,7 @@
 
 import { acceptCompletion, closeBrackets, closeBracketsKeymap, startCompletion } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, indentWithTab, isolateHistory } from '@codemirror/commands';
-import { bracketMatching, indentOnInput, indentUnit, syntaxHighlighting } from '@codemirror/language';
+import { bracketMatching, codeFolding, foldEffect, indentOnInput, indentUnit, syntaxHighlighting } from '@codemirror/language';
 import { search, searchKeymap } from '@codemirror/search';
 import { EditorState, Prec, StateEffect, StateField } from '@codemirror/state';
 import { Decoration, EditorView, highlightActiveLineGutter, highlightSpecialChars, keymap, lineNumbers } from '@codemirror/view';
@@ -65,7 +65,7 @@ export function openText(lesson, text, line) {
       Prec.highest(keymap.of([{ key: 'Escape', run: letTabLeave }])),
       nonce, marks, javaSupport(lesson), history(), lineNumbers(), highlightActiveLineGutter(), highlightSpecialChars(),
       syntaxHighlighting(classHighlighter), indentUnit.of('    '), indentOnInput(), bracketMatching(), closeBrackets(),
-      search({ top: true }), keymap.of(findKeys),
+      codeFolding(), search({ top: true }), keymap.of(findKeys),
       keymap.of([{ key: 'Tab', run: completeWord }, indentWithTab, ...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap]),
       // The text is saved anyway, and the browser would offer to save the page.
       keymap.of([{ key: 'Mod-s', run: () => true }]),
@@ -82,6 +82,9 @@ export function openText(lesson, text, line) {
       }),
     ],
   }));
+  // The lesson beside the editor has the task. A click opens the file's copy.
+  const task = /^(\/\/.*)\n(?:\/\/.*\n)+?\/\/ -{40,}/.exec(editor.state.doc.toString());
+  if (task) editor.dispatch({ effects: foldEffect.of({ from: task[1].length, to: task[0].length }) });
   moveToLine(line);
   markStep();
 }

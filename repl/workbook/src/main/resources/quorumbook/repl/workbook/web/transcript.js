@@ -36,7 +36,7 @@ let neededPixels = 0;
 /** The style sheets limit the height. It does not shrink while an input runs, so that the panels move only once. */
 function fit() {
   const shown = byId('earlier-inputs').hasAttribute('open') ? byId('earlier-inputs') : mainEntry();
-  const output = (shown?.offsetHeight ?? 0) + byId('progress').offsetHeight;
+  const output = (shown?.offsetHeight || byId('earlier-inputs').offsetHeight) + byId('progress').offsetHeight;
   const controls = byId('console').querySelectorAll(':scope > :not(#transcript, #checks), #result');
   const needed = [...controls].reduce((sum, each) => sum + each.getBoundingClientRect().height, output + PADDING);
   neededPixels = Math.max(needed, 'busy' in workbook ? neededPixels : 0);

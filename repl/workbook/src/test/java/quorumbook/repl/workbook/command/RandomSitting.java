@@ -65,7 +65,7 @@ final class RandomSitting {
     }
 
     Step request() {
-        return new Step(Kind.REQUEST, "zk.exists(\"/\" + %s, false)".formatted(number()));
+        return new Step(Kind.REQUEST, "zk.exists(\"/\" + %s, false)".formatted(number().replace("next()", FIELD)));
     }
 
     private Step variable() {

@@ -179,14 +179,19 @@ class SameAsJShellIT extends AtThePrompt {
                 .toList();
     }
 
-    /** An edit may take only the objects of the learner's own types, and values whose types Java cannot write. */
+    /**
+     * An edit may take only the objects of the learner's own types, and values whose types Java cannot write. JShell also keeps the
+     * dependencies of earlier variables with the same name.
+     */
     private boolean mayBeLost(String name, Step step) {
         return step.kind() == Kind.TYPO
                 || step.text().startsWith("import ")
                 || reference
-                        .variables()
-                        .filter(each -> each.name().equals(name))
-                        .allMatch(each -> Set.of("Point", "Object").contains(each.typeName()));
+                        .snippets()
+                        .anyMatch(each -> each instanceof VarSnippet variable
+                                && variable.name().equals(name)
+                                && Set.of("Point", "Object").contains(variable.typeName()))
+                || reference.variables().noneMatch(each -> each.name().equals(name));
     }
 
     private void assertSameValues() {

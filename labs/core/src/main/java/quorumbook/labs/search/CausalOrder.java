@@ -1,0 +1,55 @@
+package quorumbook.labs.search;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
+import quorumbook.labs.observe.Write;
+
+/**
+ * The times at which every view shows the events and writes of failing cases. No check reads them.
+ *
+ * <p>A request is recorded with its reply, and a watch event or another client's read may overtake that reply. So a write moves up until it
+ * stands before all that shows it, together with the earlier requests of its client. Nothing moves down.
+ */
+public final class CausalOrder {
+    /** The keys are events and writes. */
+    private final Map<Object, Instant> times = new HashMap<>();
+
+    private CausalOrder() {}
+
+    public static CausalOrder of(History history) {
+        CausalOrder order = new CausalOrder();
+        List<Event> events = history.events();
+        for (int index = 0; index < events.size(); index++) {
+            if (events.get(index) instanceof Event.Searched search && search.endedEarly()) {
+                List<Event> ofCase = events.stream()
+                        .skip(index + 1)
+                        .takeWhile(each -> !(each instanceof Event.Searched || each instanceof Event.Phase))
+                        .filter(each -> !(each instanceof Event.Diagnostic))
+                        .toList();
+                order.times.putAll(new CausalGraph(ofCase, history.all(Event.ClientCalled.class)).times());
+            }
+        }
+        return order;
+    }
+
+    public Instant timeOf(Event event) {
+        return times.getOrDefault(event, event.at());
+    }
+
+    public List<Event> sorted(List<Event> events) {
+        return events.stream().sorted(Comparator.comparing(this::timeOf)).toList();
+    }
+
+    /** In their order, and with these times. That of a worker has the time of its request. */
+    public List<Write> placed(List<Write> writes) {
+        return writes.stream()
+                .map(write -> write.at(times.getOrDefault(write, write.at())))
+                .sorted(Comparator.comparing(Write::at))
+                .toList();
+    }
+}

@@ -1,0 +1,90 @@
+package quorumbook.labs.search;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.observe.Write;
+
+/** What the replies and watch events that a ZooKeeper client got say about a write. */
+final class ZnodeEvidence {
+    private static final Pattern VERSION = Pattern.compile("v(\\d+)$");
+
+    private ZnodeEvidence() {}
+
+    static boolean isCreation(Write write) {
+        return write.kind() == Write.Kind.CREATE || write.kind() == Write.Kind.CREATE_EPHEMERAL;
+    }
+
+    private static boolean isDeletion(Write write) {
+        return write.kind() == Write.Kind.DELETE || write.kind() == Write.Kind.DELETE_WITH_SESSION;
+    }
+
+    private static String parent(String path) {
+        return path.substring(0, Math.max(0, path.lastIndexOf('/')));
+    }
+
+    private static boolean changesChildren(Write write, String path) {
+        return (isCreation(write) || isDeletion(write))
+                && parent(write.target()).equals(path);
+    }
+
+    static boolean fires(Write write, Event.Notified event) {
+        boolean isSameZnode = write.target().equals(event.path());
+        return switch (event.type()) {
+            case "NodeCreated" -> isSameZnode && isCreation(write);
+            case "NodeDeleted" -> isSameZnode && isDeletion(write);
+            case "NodeDataChanged" -> isSameZnode && write.kind() == Write.Kind.SET_DATA;
+            case "NodeChildrenChanged" -> changesChildren(write, event.path());
+            default -> false;
+        };
+    }
+
+    /** Whether the reply depends on that write. A refused write is a read too. */
+    static boolean reads(Event.Requested request, Write write) {
+        boolean isSameZnode = write.target().equals(request.path());
+        return switch (request.operation()) {
+            case "getChildren" ->
+                request.ok() ? changesChildren(write, request.path()) : isSameZnode && isRefusal(request);
+            case "getData", "exists" -> isSameZnode && (request.ok() || isRefusal(request));
+            case "create", "setData", "delete" -> isSameZnode && isRefusal(request);
+            default -> false;
+        };
+    }
+
+    private static boolean isRefusal(Event.Requested request) {
+        return Set.of("NoNode", "NodeExists", "BadVersion").contains(request.reply());
+    }
+
+    /** Whether the reply fits the state of the znode directly after that write. */
+    static boolean fitsAfter(Event.Requested read, Write write) {
+        if (isDeletion(write) || !showsZnode(read, write)) {
+            return isDeletion(write) && !showsZnode(read, write);
+        }
+        boolean isBadVersion = read.reply().equals("BadVersion");
+        Matcher version = VERSION.matcher(isBadVersion ? read.details() : read.reply());
+        boolean areVersionsKnown = version.find() && write.number() >= 0;
+        return !areVersionsKnown || (Long.parseLong(version.group(1)) == write.number()) != isBadVersion;
+    }
+
+    static boolean showsZnode(Event.Requested read, Write write) {
+        return read.path().equals(write.target())
+                ? !read.reply().equals("NoNode")
+                : List.of(read.reply().split("^\\[|, |]$", -1))
+                        .contains(write.target().substring(read.path().length() + 1));
+    }
+
+    /** For a history without the server's log. The version is not known. */
+    static Optional<Write> writeOf(Event.Requested request) {
+        Map<String, Write.Kind> kinds =
+                Map.of("create", Write.Kind.CREATE, "setData", Write.Kind.SET_DATA, "delete", Write.Kind.DELETE);
+        String path =
+                request.operation().equals("create") ? parent(request.path()) + "/" + request.reply() : request.path();
+        return Optional.ofNullable(kinds.get(request.operation()))
+                .filter(any -> request.ok())
+                .map(kind -> new Write(request.at(), kind, request.worker(), path, -1, "", ""));
+    }
+}
