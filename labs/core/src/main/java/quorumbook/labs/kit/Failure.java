@@ -57,7 +57,7 @@ public final class Failure {
         return this;
     }
 
-    /** Declares that the learner cannot undo this mistake. The verdict then suggests {@code /reset} instead of a hint. */
+    /** Declares that the learner has to start over after this mistake. The verdict then suggests {@code /reset} instead of a hint. */
     public Failure needsReset() {
         return needsResetIf(true);
     }

@@ -49,11 +49,7 @@ final class CallSteps {
                     steps.add(step(event, Collections.min(List.of(event.endedAt(), end)), text(call, sent)));
                 }
             } else if (!isFirstClient && !isIdleFlush && hasOwnStep(call)) {
-                // Several polls in one entry have their records only at the end of the last.
-                Instant at = call.is("poll") && call.times() > 1
-                        ? Collections.min(List.of(event.endedAt(), end))
-                        : event.at();
-                steps.add(step(event, at, text(call, sent)));
+                steps.add(step(event, event.at(), text(call, sent)));
             }
             if (call.state() == ClientCall.State.FAILED && !event.endedAt().isAfter(end)) {
                 steps.add(step(event, event.endedAt(), failure(call)));
@@ -113,12 +109,13 @@ final class CallSteps {
             case "endOffsets" -> Texts.of("{0} returned {1}", call.operation(), call.details());
             default -> (call.operation() + " " + call.details()).strip();
         };
-        return call.times() == 1 ? text : Texts.of("{0} (calls from this line: {1})", text, call.times());
+        return call.times() == 1 ? text : Texts.of("{0} ({1} calls from this line)", text, call.times());
     }
 
-    /** Such as {@code p0@3-5 p1@0}. */
+    /** Such as {@code p0@3-5 p1@0}. An entry for several polls stands where the first has returned, so it lists only the records of that. */
     private static String offsets(ClientCall poll) {
         Map<Integer, LongSummaryStatistics> byPartition = poll.records().stream()
+                .limit(poll.details().matches("\\d{1,9}") ? Long.parseLong(poll.details()) : Long.MAX_VALUE)
                 .collect(Collectors.groupingBy(
                         ClientCall.Item::partition, TreeMap::new, Collectors.summarizingLong(ClientCall.Item::offset)));
         String listed = byPartition.entrySet().stream()

@@ -105,6 +105,11 @@ final class CausalGraph {
                             each.operation().equals("multi") || write.target().startsWith(each.path()))
                     .filter(any ->
                             write.kind() != Write.Kind.END_SESSION && write.kind() != Write.Kind.DELETE_WITH_SESSION)
+                    // A long case lacks the requests in its middle, but not their writes.
+                    .filter(request -> writes.stream()
+                            .noneMatch(later -> later.at().isAfter(write.at())
+                                    && !later.at().isAfter(request.at())
+                                    && later.client().equals(write.client())))
                     .ifPresent(request -> byItem.put(write, node(request)));
             Node node = add(write, write.at(), "");
             node.write = index;
@@ -127,7 +132,7 @@ final class CausalGraph {
         }
         for (Event.ClientCalled poll : calls) {
             poll.call().records().stream()
-                    .filter(any -> poll.call().is("poll"))
+                    .filter(any -> poll.call().is("poll") && poll.call().times() == 1)
                     .flatMap(item -> Stream.ofNullable(writers.get(item)))
                     .forEach(writer -> add(poll, poll.at(), "").causes.add(writer));
         }

@@ -1,6 +1,5 @@
 package quorumbook.labs.search;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -46,9 +45,12 @@ final class ZnodeEvidence {
     /** Whether the reply depends on that write. A refused write is a read too. */
     static boolean reads(Event.Requested request, Write write) {
         boolean isSameZnode = write.target().equals(request.path());
+        boolean isWholeList = request.reply().endsWith("]");
         return switch (request.operation()) {
             case "getChildren" ->
-                request.ok() ? changesChildren(write, request.path()) : isSameZnode && isRefusal(request);
+                request.ok()
+                        ? isWholeList && changesChildren(write, request.path())
+                        : isSameZnode && isRefusal(request);
             case "getData", "exists" -> isSameZnode && (request.ok() || isRefusal(request));
             case "create", "setData", "delete" -> isSameZnode && isRefusal(request);
             default -> false;
@@ -71,10 +73,11 @@ final class ZnodeEvidence {
     }
 
     static boolean showsZnode(Event.Requested read, Write write) {
-        return read.path().equals(write.target())
-                ? !read.reply().equals("NoNode")
-                : List.of(read.reply().split("^\\[|, |]$", -1))
-                        .contains(write.target().substring(read.path().length() + 1));
+        if (read.path().equals(write.target())) {
+            return !read.reply().equals("NoNode");
+        }
+        String child = write.target().substring(read.path().length() + 1);
+        return read.reply().replace('[', ' ').replace(']', ',').contains(" " + child + ",");
     }
 
     /** For a history without the server's log. The version is not known. */

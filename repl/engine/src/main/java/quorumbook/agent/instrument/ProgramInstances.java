@@ -74,7 +74,7 @@ public final class ProgramInstances {
     }
 
     /** A program's class calls this when the initializer of a field that the task does not use has thrown. */
-    public static void warnOfUnusedField(String name, Exception thrown) {
+    public static void warnOfUnusedField(String name, Throwable thrown) {
         if (thrown instanceof InterruptedException) {
             throw ProgramInstances.<RuntimeException>rethrow(thrown);
         }

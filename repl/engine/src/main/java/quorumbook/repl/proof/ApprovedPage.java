@@ -54,12 +54,20 @@ final class ApprovedPage {
         for (int index = 0; index < Math.max(approved.size(), seen.size()); index++) {
             String before = index < approved.size() ? approved.get(index) : "(nothing)";
             String now = index < seen.size() ? seen.get(index) : "(nothing)";
-            if (!before.equals(now)) {
+            if (!inEarlierWords(before).equals(inEarlierWords(now))) {
                 return Optional.of("%s:%d: the page differs from the approved one.\napproved: %s\nnow:      %s"
                         .formatted(answer.pageFile(), index + 1, before, now));
             }
         }
         return Optional.empty();
+    }
+
+    /** A page that was approved with 1.9.0 stays valid, although these words of ours have changed, and with them the columns. */
+    private static String inEarlierWords(String line) {
+        return line.replace(" any version", " v-1")
+                .replace("/reset helps", "/hint helps")
+                .replaceAll("(\\d+) calls from this line", "calls from this line: $1")
+                .replaceAll(" {2,}", "  ");
     }
 
     private static Optional<List<String>> approved(Answer answer) {
@@ -89,7 +97,9 @@ final class ApprovedPage {
         return text.replaceAll("0x[0-9a-f]+", "0x…")
                 .replaceAll("127\\.0\\.0\\.1:[0-9]+", "127.0.0.1:…")
                 .replaceAll("[0-9]+(?= updates\\b| were reported\\b)", "…")
-                .replaceAll("[0-9]+(?= of (its|the reported) records| more( were never|\\. The new))", "…")
+                .replaceAll(
+                        "[0-9]+(?= of (its|the reported) records| of the records that send| more( were never|\\. The new))",
+                        "…")
                 .replaceAll("[1-9][0-9]*(?= (of [0-9]+ )?acknowledged records were lost)", "…")
                 .strip()
                 .lines()

@@ -37,6 +37,9 @@ public record Fingerprint(List<Failed> failed) {
 
     private static final Pattern WRONG_ANSWER =
             Pattern.compile("✗ Your answer to (\\S+) is wrong: you answered \"(.*)\"\\. .*");
+    /** Releases differ in where and how they suggest it. */
+    private static final Pattern RESET = Pattern.compile("; [^;]*/reset .*");
+
     private static final Pattern BROKER = Pattern.compile("\\bkafka\\d+");
     private static final Pattern NUMBER = Pattern.compile("(?<![A-Za-z0-9])[0-9…]+(?:\\.[0-9]+)?");
 
@@ -76,6 +79,7 @@ public record Fingerprint(List<Failed> failed) {
 
     private static String steady(String text) {
         String one = BLANKS.matcher(text.strip()).replaceAll(" ");
+        one = RESET.matcher(one).replaceAll("");
         one = OWNER.matcher(one).replaceAll("");
         one = RETURNS.matcher(one).replaceAll("(…) returns ");
         one = ROUND.matcher(one).replaceAll("$1 lost records that your program had reported as acknowledged");

@@ -33,7 +33,7 @@ public final class Acks extends Exercise {
 
     static final Claim TOPIC = Claim.of(
                     "topic-keeps-three-copies",
-                    "the topic has three replicas, and two must have a record",
+                    "the topic has three replicas and min.insync.replicas=2",
                     e -> AcksChecks.topic(e.lastTrial()))
             .onFailure("The topic is missing, or is not set up as the task requires.");
     private static final Claim ACKNOWLEDGED = Claim.of(

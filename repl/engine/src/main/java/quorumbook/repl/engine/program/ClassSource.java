@@ -108,7 +108,7 @@ final class ClassSource extends SimpleJavaFileObject {
         String defaultValue = SourceVersion.isKeyword(type) ? "(new " + type + "[1])[0]" : "null";
         String before = "switch (0) { default -> { try { %s $value = ".formatted(type);
         String after =
-                "; yield $value; } catch (java.lang.Exception $e) { %s.warnOfUnusedField(\"%s\", $e); yield %s; } } }"
+                "; yield $value; } catch (java.lang.Exception | java.lang.AssertionError $e) { %s.warnOfUnusedField(\"%s\", $e); yield %s; } } }"
                         .formatted(ProgramInstances.class.getName(), field.getName(), defaultValue);
         edits.put(part.parsed().start(field.getInitializer()), new Edit(0, before));
         edits.put(part.parsed().end(field.getInitializer()), new Edit(0, after));

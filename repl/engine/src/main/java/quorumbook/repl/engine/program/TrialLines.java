@@ -76,15 +76,19 @@ public final class TrialLines {
     }
 
     private Decision find() {
-        Set<Part> needed = reachedFrom(select(each -> usedByTask.contains(each) || servesTask(each)));
-        Set<Part> members = reachedFrom(select(each -> needed.contains(each) || isAlwaysAMember(each)));
+        Set<Part> members =
+                reachedFrom(select(each -> usedByTask.contains(each) || servesTask(each) || isAlwaysAMember(each)));
+        // A variable may seem to set up a field that it only reads. One that sends a request is known to assign it.
+        Set<Part> mustSucceed = reachedFrom(select(each -> usedByTask.contains(each)
+                || (servesTask(each)
+                        && (each.isBlock() || startsBackgroundWork(each) || sendsRequest(each, codeRunBy(each))))));
         return new Decision(
                 Dependencies.withUsers(
                         select(each -> each.isInitializer() && !members.contains(each) && onlyTries(each)),
                         all,
                         this::uses),
-                Set.copyOf(
-                        select(each -> each.input().isVariable() && !needed.contains(each) && !mayBeAConstant(each))));
+                Set.copyOf(select(
+                        each -> each.input().isVariable() && !mustSucceed.contains(each) && !mayBeAConstant(each))));
     }
 
     private boolean mayBeAConstant(Part field) {

@@ -19,12 +19,12 @@ public record Diagram(List<Lane> lanes, List<Row> rows) {
     static Diagram of(Lane server, List<Row> rows) {
         Stream<Lane> used = rows.stream()
                 .flatMap(row -> row.marks().stream())
-                .filter(mark -> mark.shape() != Mark.Shape.VIOLATION)
+                .filter(mark -> mark.isArrow() || !mark.from().equals(Lane.LAB))
                 .flatMap(mark -> Stream.of(mark.from(), mark.to()));
         return new Diagram(
                 Stream.concat(used, Stream.of(server))
                         .distinct()
-                        .sorted(Comparator.comparing(Lane::role))
+                        .sorted(Comparator.comparing(Lane::role).thenComparing(Lane::name))
                         .toList(),
                 rows);
     }
@@ -61,6 +61,7 @@ public record Diagram(List<Lane> lanes, List<Row> rows) {
                 }
             }
         }
+        alive.retainAll(lanes);
         return alive;
     }
 

@@ -51,7 +51,7 @@ final class DiagramRows {
         this.server = episode.server();
         this.writes = new ArrayDeque<>(episode.writes());
         this.steps = new ArrayDeque<>(episode.steps());
-        this.operations = new OperationRows(episode);
+        this.operations = new OperationRows(episode, history);
     }
 
     static List<Row> of(Episode episode, FailedCheck check, List<FailureDetails.Row> details, History history) {
@@ -64,7 +64,7 @@ final class DiagramRows {
         all.steps.forEach(all::addStep);
         all.operations.flushTo(all.rows);
         Event last = episode.events().get(episode.events().size() - 1);
-        Mark violation = Mark.note(Shape.VIOLATION, Lane.LAB, Texts.of(check.headline()));
+        Mark violation = Mark.note(Shape.VIOLATION, Lane.LAB, Texts.of("The check fails here."));
         all.rows.add(new Row(last.at(), Optional.of(last), 0, List.of(violation), lastLines, ""));
         return all.rows;
     }
@@ -234,9 +234,9 @@ final class DiagramRows {
             return Optional.of(Mark.note(Shape.NOTE, server, Texts.of("{0} ends with its session", name)));
         }
         String request = switch (write.kind()) {
-            case CREATE, CREATE_EPHEMERAL -> "create " + name;
-            case SET_DATA -> "setData " + name + " \"" + write.value() + "\"";
-            case DELETE -> "delete " + name;
+            case CREATE, CREATE_EPHEMERAL -> "create " + write.target();
+            case SET_DATA -> "setData " + write.target() + " \"" + write.value() + "\"";
+            case DELETE -> "delete " + write.target();
             default -> "";
         };
         return request.isEmpty() || !write.client().isEmpty()

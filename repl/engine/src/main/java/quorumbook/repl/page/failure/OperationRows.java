@@ -8,19 +8,24 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
 import quorumbook.labs.history.Outcome;
+import quorumbook.labs.history.Request;
+import quorumbook.labs.output.SourceLine;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.failure.Mark.Shape;
 
 /** Draws the operations of a scripted trial. There may be thousands, so similar ones between two other steps share a row. */
 final class OperationRows {
     private final Episode episode;
+    private final History history;
     private final Map<Long, Event.Invoked> invoked = new HashMap<>();
     private final Map<Group, List<Event.Ended>> groups = new LinkedHashMap<>();
 
     private record Group(String client, String target, Shape shape, String reply) {}
 
-    OperationRows(Episode episode) {
+    OperationRows(Episode episode, History history) {
+        this.history = history;
         this.episode = episode;
     }
 
@@ -41,6 +46,12 @@ final class OperationRows {
         if (end.outcome() instanceof Outcome.Failed failed) {
             return new Group(begin.client(), target, Shape.ERROR_REPLY, failed.error());
         }
+        // A real send has its settings. Of a program's send, the trial knows only the report.
+        boolean isReport = begin.request().what() == Request.What.SEND
+                && begin.request().settings().isEmpty();
+        if (isReport) {
+            return new Group(begin.client(), target, Shape.NOTE, Texts.of("reported as acknowledged"));
+        }
         return end.outcome() instanceof Outcome.Unknown unknown
                 ? new Group(begin.client(), target, Shape.LOST_REPLY, unknown.error())
                 : new Group(begin.client(), target, Shape.REPLY, Texts.of("acknowledged"));
@@ -49,21 +60,42 @@ final class OperationRows {
     void flushTo(List<Row> rows) {
         groups.forEach((group, ends) -> {
             Lane client = Lane.program(group.client());
-            String first = String.valueOf(
-                    Objects.requireNonNull(invoked.get(ends.get(0).operation())).request());
-            String request = ends.size() == 1 ? first : Texts.of("{0} and {1} more", first, ends.size() - 1);
+            String request = describe(
+                    Objects.requireNonNull(invoked.get(ends.get(0).operation())).request(), ends.size());
             Row row = Row.of(
                     ends.get(ends.size() - 1),
                     new Mark(Shape.REQUEST, client, episode.server(), request),
-                    new Mark(group.shape(), episode.server(), client, group.reply()));
+                    group.shape() == Shape.NOTE
+                            ? Mark.note(Shape.NOTE, client, group.reply())
+                            : new Mark(group.shape(), episode.server(), client, group.reply()));
             boolean isNamed = ends.stream()
                     .anyMatch(end ->
                             episode.named().contains(end) || episode.named().contains(invoked.get(end.operation())));
             rows.add(
                     isNamed && rows.stream().noneMatch(Row::isCause)
-                            ? row.asCause(Texts.of("the check fails because of this step"))
+                            ? row.asCause(
+                                    Texts.of("the first step that fails the check"), linesThatCreated(group.client()))
                             : row);
         });
         groups.clear();
+    }
+
+    private static String describe(Request first, int count) {
+        if (count == 1) {
+            return first.toString();
+        }
+        return first.what() == Request.What.SEND
+                ? Texts.of("send {0} records", count)
+                : Texts.of("{0} and {1} more", first, count - 1);
+    }
+
+    /** An operation has no line of its own, and the client's settings decide what its result means. */
+    private List<SourceLine> linesThatCreated(String client) {
+        return history.all(Event.ClientCreated.class).stream()
+                .filter(each -> each.worker().equals(client))
+                .reduce((earlier, later) -> later)
+                .flatMap(each -> each.client().source())
+                .stream()
+                .toList();
     }
 }

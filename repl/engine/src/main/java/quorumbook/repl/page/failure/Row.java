@@ -35,8 +35,8 @@ public record Row(
                 cause);
     }
 
-    Row asCause(String why) {
-        return new Row(at, event, number, marks, source, why);
+    Row asCause(String why, List<SourceLine> lines) {
+        return new Row(at, event, number, marks, lines, why);
     }
 
     public boolean isCause() {

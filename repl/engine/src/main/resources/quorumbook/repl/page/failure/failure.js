@@ -40,7 +40,8 @@ function show(view, wanted) {
   view.querySelector('.controls input').value = at;
   view.querySelector('output').value = view.dataset.textStep.replace('{0}', at + 1).replace('{1}', steps.length);
   all(view, '[data-by]').forEach(button => button.ariaDisabled = at === (button.dataset.by < 0 ? 0 : steps.length - 1));
-  [steps[at], view.querySelector('.source .last'), view.querySelector('.data .changed, .data .removed')].forEach(reveal);
+  const newest = all(view, '.data li:not([hidden])').sort((one, other) => other.dataset.from - one.dataset.from)[0];
+  [steps[at], view.querySelector('.source .last'), view.querySelector('.data .changed, .data .removed') ?? newest].forEach(reveal);
   view.dispatchEvent(new Event('step-shown', { bubbles: true }));
 }
 

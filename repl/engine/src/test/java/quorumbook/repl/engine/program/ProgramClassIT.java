@@ -46,7 +46,7 @@ final class ProgramClassIT {
                 private Object e = new Object() { int size = d.size(); };
                 int leftOver() { switch (a) { case ONE: return d.size(); default: return 0; } }
                 """;
-        assertClassReturns("2", unused + "int two = 2;~int run() { return two; }");
+        assertClassReturns("2", unused + "int two = 2;~int f = List.of(two).get(1);~int run() { return two; }");
 
         load(unused + "int run() { return a; }");
         assertThat(session.resultOf("run()")).contains("IllegalStateException");

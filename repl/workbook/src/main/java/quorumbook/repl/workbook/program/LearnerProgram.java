@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -52,8 +53,8 @@ public final class LearnerProgram {
     private @Nullable ProgramLayout latestLayout;
     private @Nullable Set<String> requiredNames;
 
-    /** What any loaded version has declared, as in {@link ParsedInput#uses}. */
-    private final Set<String> loadedNames = new HashSet<>();
+    /** The latest version of each declaration that was ever loaded. */
+    private final List<ParsedInput> everLoaded = new ArrayList<>();
 
     private final OtherFiles otherFiles = new OtherFiles(this);
 
@@ -357,18 +358,21 @@ public final class LearnerProgram {
     }
 
     private ProgramLoader.Version version(AttemptSession session, ProgramSource program) {
-        program.declarations().stream()
-                .filter(each -> !each.isImport() && Collections.disjoint(each.names(), Predefined.NAMES))
-                .forEach(each -> loadedNames.addAll(each.namesInUses()));
+        everLoaded.removeIf(each -> program.declarations().stream().anyMatch(each::redefines));
+        everLoaded.addAll(program.declarations());
         return new ProgramLoader.Version(session, file.name(), layout(program), helpersOf(program.inputs()));
     }
 
-    /** What an earlier version had, and nothing declares now. A typed line that uses one of them would no longer compile. */
-    Set<String> removedNames(ProgramSource program) {
-        Set<String> removed = new HashSet<>(loadedNames);
+    /** What an earlier version had, and nothing declares now. Typed lines may have used it. */
+    List<ParsedInput> removedFrom(ProgramSource program) {
+        Set<String> present = new HashSet<>();
         Stream.concat(program.declarations().stream(), availableHelpers().stream())
-                .forEach(each -> removed.removeAll(each.namesInUses()));
-        return removed;
+                .forEach(each -> present.addAll(each.namesInUses()));
+        return everLoaded.stream()
+                .filter(each -> !each.isImport() && Collections.disjoint(each.names(), Predefined.NAMES))
+                .filter(each -> Collections.disjoint(each.namesInUses(), present))
+                .sorted(Comparator.comparing(ParsedInput::isVariable))
+                .toList();
     }
 
     private void announceReset(ProgramLoader.Version next) {

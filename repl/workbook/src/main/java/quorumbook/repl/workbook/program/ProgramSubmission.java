@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import quorumbook.labs.kit.RequiredMethods;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.engine.Predefined;
@@ -99,7 +100,20 @@ public record ProgramSubmission(
                 .flatMap(course -> course.lab(program.starter().lesson()))
                 .isPresent();
         List<ParsedInput> helpers = program.helpersOf(code.inputs());
-        Set<String> unavailable = new HashSet<>(program.removedNames(code));
+        Set<String> unavailable = new HashSet<>();
+        // A helper that has left the file may have created the topic that the check needs.
+        List<ParsedInput> removedHelpers = new ArrayList<>();
+        for (ParsedInput removed : program.removedFrom(code)) {
+            boolean wouldChangeProgram = !Collections.disjoint(
+                            removed.methods(), RequiredMethods.ofAllChecks(session.lab()))
+                    || program.hasRequiredName(removed)
+                    || code.declarations().stream().anyMatch(each -> each.overloads(removed) || each.needs(removed));
+            if (wouldChangeProgram) {
+                unavailable.addAll(removed.namesInUses());
+            } else {
+                removedHelpers.add(removed);
+            }
+        }
         code.declarations().stream()
                 .filter(each -> !keepsExamples && program.hasRequiredName(each))
                 .forEach(each -> each.names().forEach(name -> unavailable.add(name + "(")));
@@ -109,12 +123,12 @@ public record ProgramSubmission(
                 .filter(each -> Stream.concat(program.layout(code).declarations().stream(), helpers.stream())
                         .noneMatch(each::redefines))
                 .toList();
-        List<ParsedInput> own = withTheirVariables(
-                withoutUsersOf(unavailable, candidates),
-                each -> keepsExamples
-                        || Language.of(each.text()) == Language.COMMAND
-                        || !(examples.contain(each.text())
-                                || ONLY_READS.matcher(each.text()).lookingAt()));
+        List<ParsedInput> own = withTheirDeclarations(
+                withoutUsersOf(
+                        unavailable,
+                        Stream.concat(removedHelpers.stream(), candidates.stream())
+                                .toList()),
+                each -> candidates.contains(each) && (keepsExamples || mayBeSetUp(each.text())));
         boolean commandsUseVariables = own.stream()
                 .flatMap(each -> each.names().stream())
                 .anyMatch(name ->
@@ -125,18 +139,26 @@ public record ProgramSubmission(
                 .toList();
     }
 
+    private boolean mayBeSetUp(String input) {
+        return Language.of(input) == Language.COMMAND
+                || !(examples.contain(input) || ONLY_READS.matcher(input).lookingAt());
+    }
+
     /** A variable that gets its value from such a line is not available to the later ones either. */
-    private static List<ParsedInput> withoutUsersOf(Set<String> names, List<ParsedInput> lines) {
+    private List<ParsedInput> withoutUsersOf(Set<String> names, List<ParsedInput> lines) {
         Set<String> unavailable = new HashSet<>(names);
         Set<String> variables = new HashSet<>();
         List<ParsedInput> kept = new ArrayList<>();
         for (ParsedInput line : lines) {
             variables.addAll(line.names());
-            if (unavailable.stream().noneMatch(name -> uses(line, name))) {
+            if (unavailable.stream()
+                    .noneMatch(name -> session.given().values().containsKey(name)
+                            ? line.uses().contains(name)
+                            : uses(line, name))) {
                 kept.add(line);
                 unavailable.removeAll(line.names());
             } else {
-                unavailable.addAll(line.names());
+                unavailable.addAll(line.namesInUses());
                 Effects.changedBy(line.text()).stream()
                         .filter(variables::contains)
                         .forEach(unavailable::add);
@@ -145,12 +167,12 @@ public record ProgramSubmission(
         return kept;
     }
 
-    /** The selected lines, and the declarations of the variables that they use, each in its own place. */
-    private static List<ParsedInput> withTheirVariables(List<ParsedInput> lines, Predicate<ParsedInput> selected) {
+    /** The selected lines, and the declarations that they use, each in its own place. */
+    private static List<ParsedInput> withTheirDeclarations(List<ParsedInput> lines, Predicate<ParsedInput> selected) {
         Set<ParsedInput> needed = Dependencies.reachedFrom(
                 lines.stream().filter(selected).toList(),
                 lines,
-                (user, each) -> each.names().stream().anyMatch(name -> uses(user, name)));
+                (user, each) -> user.needs(each) || each.names().stream().anyMatch(name -> uses(user, name)));
         return lines.stream().filter(needed::contains).toList();
     }
 

@@ -173,6 +173,7 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
 
     private static Stream<Event.Predicted> wrongAnswers(Report report) {
         return report.judged().stream()
+                .filter(each -> report.evidence(each).stream().anyMatch(Event.Predicted.class::isInstance))
                 .filter(each -> each.verdict() instanceof Verdict.Fail
                         && !Headline.of(report, each).showsExpected())
                 .flatMap(each -> report.evidence(each).stream())

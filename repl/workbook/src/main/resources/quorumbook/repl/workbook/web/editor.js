@@ -82,11 +82,15 @@ export function openText(lesson, text, line) {
       }),
     ],
   }));
-  // The lesson beside the editor has the task. A click opens the file's copy.
-  const task = /^(\/\/.*)\n(?:\/\/.*\n)+?\/\/ -{40,}/.exec(editor.state.doc.toString());
-  if (task) editor.dispatch({ effects: foldEffect.of({ from: task[1].length, to: task[0].length }) });
+  foldTask();
   moveToLine(line);
   markStep();
+}
+
+/** The lesson beside the editor has the task. A click opens the file's copy. */
+function foldTask() {
+  const task = /^(\/\/.*)\n(?:\/\/.*\n)+?\/\/ -{40,}/.exec(editor.state.doc.toString());
+  if (task) editor.dispatch({ effects: foldEffect.of({ from: task[1].length, to: task[0].length }) });
 }
 
 /** @param {number} number if that line is a comment such as a TODO, the cursor goes before the code below it */
@@ -107,6 +111,7 @@ export function replaceText(text) {
     selection: { anchor: Math.min(editor.state.selection.main.head, insert.length) },
     annotations: isolateHistory.of('full'),
   });
+  foldTask();
   markStep();
 }
 
@@ -131,7 +136,7 @@ function markStep() {
     const at = lines[index] === text ? index : lines.indexOf(text) === lines.lastIndexOf(text) ? lines.indexOf(text) : -1;
     return at < 0 ? [] : Decoration.line({ class: line.ariaCurrent ? 'step-line' : 'last-line' }).range(doc.line(at + 1).from);
   });
-  const scroll = ranges.slice(0, 1).map(({ from }) => EditorView.scrollIntoView(from, { yMargin: 80 }));
+  const scroll = ranges.slice(0, 1).map(({ from }) => EditorView.scrollIntoView(from, { y: 'center' }));
   editor.dispatch({ effects: [setMarks.of(Decoration.set(ranges, true)), ...scroll] });
   noteEarlierText();
 }

@@ -18,8 +18,11 @@ export function goOnWith(slot) {
   const code = block.querySelector('[contenteditable]');
   if (code instanceof HTMLElement) {
     followed = block;
+    // The text of the whole element would have two line breaks for each empty line.
+    const lines = [...code.querySelectorAll(':scope > .code-line')].filter(line => line instanceof HTMLElement);
     // biome-ignore lint/performance/useDomNodeTextContent: a browser may insert a new line as an element
-    send(code.innerText.trim(), 'clicked', { slot });
+    const texts = (lines.length === code.childNodes.length ? lines : [code]).map(each => each.innerText.replace(/\n$/, ''));
+    send(texts.join('\n').trim(), 'clicked', { slot });
   } else {
     block.querySelector('input')?.focus();
     // The browser points at the field that needs an answer.

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.io.AtomicFiles;
+import quorumbook.repl.input.SubmittedProgram;
 
 /** One version of a program lives at a time, and no value is lost without a word. */
 @Tag("ci")
@@ -112,6 +113,18 @@ class ProgramVersionsIT extends AtThePrompt {
         assertThat(type("second.exists(\"/mine\", false) != null")).contains("==> true");
         assertThat(type("import java.sql.*;\nvar day = new java.sql.Date(7)\nday.getTime()"))
                 .contains("==> 7");
+    }
+
+    @Test
+    void aHandInHasTheDeletedHelperOfATypedLine() throws Exception {
+        type(
+                "/goto one-shot-watches\nvoid setUp() throws Exception { zk.create(\"/mine\", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT); }");
+        type("int size(int a) { return a; }\nsetUp()\nvar old = size(1)\nold + 1");
+        save("int size(int a, int b) { return a; }\nvoid follow(String path) {}\n");
+
+        assertThat(SubmittedProgram.of(workbook.lesson().submission()).typed())
+                .containsSubsequence("void setUp()", "\nsetUp()")
+                .doesNotContain("old");
     }
 
     @Test

@@ -33,6 +33,7 @@ import quorumbook.repl.attempt.SessionListener;
 import quorumbook.repl.attempt.Typed;
 import quorumbook.repl.attempt.command.InputDispatcher;
 import quorumbook.repl.input.JavaWords;
+import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.SubmittedProgram;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.page.Conversation.Turn;
@@ -220,7 +221,8 @@ class SameAsJShellIT extends AtThePrompt {
         List<String> inRunningOrder = outsideProgram
                 .lines()
                 .map(line -> line.replaceFirst(";$", ""))
-                .filter(line -> typedJava.contains(line) && !RandomSitting.FIRST_DECLARATIONS.contains(line))
+                .filter(line ->
+                        typedJava.contains(line) && !ParsedInput.of(line).isMethod())
                 .toList();
         if (!inRunningOrder.isEmpty()) {
             assertThat(typedJava).as("%s%nsaved as%n%s", transcript, saved).containsSubsequence(inRunningOrder);
