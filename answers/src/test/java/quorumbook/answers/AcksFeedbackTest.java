@@ -60,7 +60,7 @@ class AcksFeedbackTest {
         assertThat(FailurePage.of(report("acks-one"), List.of()).orElseThrow().fragment())
                 .containsSubsequence("The next steps test this", "paused", "killed", "lacks 600 of these 600")
                 .contains("600 of the records that send reported as acknowledged were lost.")
-                .containsOnlyOnce("the first step that fails the check");
+                .containsOnlyOnce("the failure begins with this step");
     }
 
     @Test

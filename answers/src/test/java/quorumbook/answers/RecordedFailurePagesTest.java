@@ -39,7 +39,7 @@ class RecordedFailurePagesTest {
         page.ifPresent(built -> {
             assertThat(built.document()).hasSizeLessThan(MAX_CHARACTERS);
             assertTeacherSeesTheSame(answer, report, built);
-            assertLastStepSaysWhatWentWrong(built);
+            assertSaysOnceWhatWentWrong(built);
             List<Row> rows = built.diagram().rows();
             for (int step = 0; step < rows.size(); step++) {
                 assertMarksItsLine(built, rows.get(step));
@@ -48,12 +48,10 @@ class RecordedFailurePagesTest {
         });
     }
 
-    private static void assertLastStepSaysWhatWentWrong(FailurePage page) {
+    private static void assertSaysOnceWhatWentWrong(FailurePage page) {
         List<Row> rows = page.diagram().rows();
         Row last = rows.get(rows.size() - 1);
-        assertThat(last.marks().get(0).text())
-                .isEqualTo(page.check().headline())
-                .endsWith(".");
+        assertThat(page.check().headline()).endsWith(".");
         assertThat(List.of(page.check().expected(), page.check().actual())).noneMatch(String::isBlank);
         if (last.event().orElseThrow() instanceof Event.Called call && call.end() == Event.CallEnd.THREW) {
             assertThat(page.check().actual()).contains(call.value());

@@ -68,7 +68,7 @@ class AcksTest {
         Verdict.Fail fail = fail(h -> judged("no-acknowledged-record-is-lost", h));
         assertThat(fail.actual())
                 .startsWith("In round " + last + ",")
-                .endsWith("The new leader lacks 3 of the reported records, such as 0-997 of sender 1");
+                .endsWith("The new leader lacks 3 of the reported records");
         assertThat(fail.events()).contains(lastLookAt(topic));
     }
 

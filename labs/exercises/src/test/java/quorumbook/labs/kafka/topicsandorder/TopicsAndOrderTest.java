@@ -208,7 +208,7 @@ class TopicsAndOrderTest {
         story.threeEach(1).sealed("moving-keys", moving).threeEach(4);
 
         assertThat(fail(judged("partitions-were-added-later", story.seen())).actual())
-                .isEqualTo(after + " partitions");
+                .isEqualTo(after + " partitions; /reset starts again");
     }
 
     @Test
@@ -242,7 +242,7 @@ class TopicsAndOrderTest {
         story.sealed("moving-keys", moving).grow();
 
         assertThat(fail(judged("events-count-up", story.threeEach(2).seen())).actual())
-                .isEqualTo("1 of them");
+                .isEqualTo("1 of them; /reset starts again");
     }
 
     @Test

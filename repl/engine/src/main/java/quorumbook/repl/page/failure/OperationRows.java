@@ -74,7 +74,7 @@ final class OperationRows {
             rows.add(
                     isNamed && rows.stream().noneMatch(Row::isCause)
                             ? row.asCause(
-                                    Texts.of("the first step that fails the check"), linesThatCreated(group.client()))
+                                    Texts.of("the failure begins with this step"), linesThatCreated(group.client()))
                             : row);
         });
         groups.clear();

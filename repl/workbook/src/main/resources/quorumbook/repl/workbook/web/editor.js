@@ -142,6 +142,8 @@ function markStep() {
 }
 
 document.addEventListener('step-shown', markStep);
+// The editor gets its final height only after the result is shown.
+new ResizeObserver(() => editor.hasFocus || markStep()).observe(byId('editor'));
 
 // Tab passes through the editor, until another key or a click shows that the learner wants to work in it.
 editor.contentDOM.addEventListener('focus', ({ relatedTarget }) => relatedTarget && editor.setTabFocusMode(DAY_MILLIS));

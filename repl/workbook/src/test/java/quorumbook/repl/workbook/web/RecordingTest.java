@@ -171,7 +171,7 @@ class RecordingTest {
     void anOldObservationShowsItsAge() {
         observe(0, 1, Role.LEADER);
 
-        assertThat(stage(900, StageView.Mode.LIVE).rows().get(0).age()).isEqualTo(new Age("seen <1 s ago", false));
+        assertThat(stage(900, StageView.Mode.LIVE).rows().get(0).age()).isEqualTo(new Age("", false));
         assertThat(stage(7_000, StageView.Mode.CHECKING).rows().get(0).age())
                 .isEqualTo(new Age("seen 7 s ago, paused for the check", true));
     }
