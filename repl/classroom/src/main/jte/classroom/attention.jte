@@ -12,27 +12,15 @@
         @else
             <ol id="hand-list">
                 @for(var hand : attention.hands())
-                    <li id="hand-${hand.learner()}">
-                        <p class="person">
-                            <b><bdi>${hand.name()}</bdi></b> <span class="time">${hand.waiting()}</span>
-                            <button id="lower-${hand.learner()}" data-lower="${hand.learner()}" aria-label="${Texts.of("Done: lower the hand of {0}", hand.name())}">${Texts.of("Done")}</button>
-                        </p>
-                        <p class="question"><button id="answer-${hand.learner()}" data-answer="${hand.learner()}" aria-label="${Texts.of("Answer {0}", hand.name())}">${Texts.of("Answer")}</button><bdi>${hand.question()}</bdi></p>
-                        @if(!hand.lesson().equals(board.focus()))
-                            <p class="detail">${Texts.of("in {0}", hand.lesson())}</p>
-                        @endif
-                        @if(!hand.lines().isEmpty())
-                            <details id="lines-${hand.learner()}">
-                                <summary>${Texts.of("Shared lines ({0})", hand.lines().size())}</summary>
-                                <pre>${String.join("\n", hand.lines())}</pre>
-                            </details>
-                        @endif
-                        @if(hand.hasProgram() || !hand.lines().isEmpty())
-                            <a id="shared-${hand.learner()}" href="shared-${hand.learner()}" target="_blank">${hand.hasProgram() ? Texts.of("Read the program") : Texts.of("Read at full width")}</a>
-                        @endif
-                    </li>
+                    @template.classroom.hand(hand, board.focus())
                 @endfor
             </ol>
+        @endif
+        @if(!board.projector() && !attention.olderHands().isEmpty())
+            <details id="older-hands">
+                <summary>${Texts.of("Older questions ({0})", attention.olderHands().size())}</summary>
+                <ol>@for(var hand : attention.olderHands())@template.classroom.hand(hand, board.focus())@endfor</ol>
+            </details>
         @endif
         @if(!board.lastMessage().isEmpty())
             <p id="last-message" class="detail">${board.lastMessage()}</p>
@@ -47,7 +35,7 @@
         @else
             <ol>
                 @for(var stuck : attention.stuck())
-                    <li>
+                    <li id="stuck-${stuck.learner()}">
                         <p class="person"><b><bdi>${stuck.name()}</bdi></b> <span class="time">${stuck.time()}</span></p>
                         <p class="detail">${stuck.lesson().equals(board.focus()) ? stuck.detail() : Texts.of("in {0}: {1}", stuck.lesson(), stuck.detail())}</p>
                     </li>

@@ -7,8 +7,8 @@
         <li class="failure">
             <b class="tally">${failure.learners()}</b>
             <div>
-                <p><b>${Wording.check(failure.check())}</b> ${failure.exercise().equals(board.focus()) ? "" : Texts.of("in {0}", failure.exercise())}</p>
-                <p class="detail">“${Texts.of(failure.claim())}”</p>
+                <p><b>“${Texts.of(failure.claim())}”</b> ${failure.exercise().equals(board.focus()) ? "" : Texts.of("in {0}", failure.exercise())}</p>
+                <p class="detail">${Wording.check(failure.check())}</p>
                 @for(var mistake : failure.mistakes())
                     <p class="mistake"><b>${mistake.learners()} × ${Texts.of("the same symptom as our example {0}", mistake.name())}</b> ${mistake.why().isEmpty() ? "" : Texts.of("In that example: {0}", Texts.of(mistake.why()))} <a href="${mistake.link()}" target="_blank">${Texts.of("Show our case")}</a></p>
                 @endfor

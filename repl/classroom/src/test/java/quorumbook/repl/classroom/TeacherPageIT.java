@@ -5,7 +5,6 @@ import static quorumbook.repl.classroom.Fixtures.eventuallyContains;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,7 +77,7 @@ class TeacherPageIT {
     }
 
     @Test
-    void aGridThatIsTooWideScrollsToTheChosenExercise() throws Exception {
+    void theGridShowsTheChosenExercise() throws Exception {
         try (LocalClass teacher = new LocalClass(folder)) {
             MadeUpClass.join(teacher);
             open(teacher, "?exercise=kafka/store-snapshots", 1280);
@@ -86,7 +85,7 @@ class TeacherPageIT {
             eventuallyContains(() -> value("""
                     (box => document.elementFromPoint(box.x + box.width / 2, box.bottom - 5)?.closest('th')?.title)(
                         document.querySelector('th.in-focus').getBoundingClientRect())"""), "kafka/store-snapshots");
-            browser.picture(SCREENSHOTS.resolve("classroom-scrolled.png"));
+            browser.picture(SCREENSHOTS.resolve("classroom-chosen.png"));
         }
     }
 
@@ -145,17 +144,9 @@ class TeacherPageIT {
     }
 
     @Test
-    void withThreeHundredLearnersAndFortyTwoExercisesEveryPanelStaysOnScreenAndKeepsItsScrollPosition()
-            throws Exception {
-        List<Curriculum.Exercise> exercises = new ArrayList<>(Fixtures.COURSE.exercises());
-        while (exercises.size() < 42) {
-            String name = "extra-" + exercises.size();
-            exercises.add(new Curriculum.Exercise(
-                    "more/" + name, name, "More", Duration.ofMinutes(5), Map.of(), Map.of(), Map.of(), List.of()));
-        }
-        Curriculum course = new Curriculum(Fixtures.COURSE.lessons(), exercises, Checkout.BOOK);
-        fill(course, 299);
-        try (LocalClass teacher = new LocalClass(folder, course)) {
+    void withThreeHundredLearnersEveryPanelStaysOnScreenAndKeepsItsScrollPosition() throws Exception {
+        fill(Fixtures.COURSE, 299);
+        try (LocalClass teacher = new LocalClass(folder)) {
             open(teacher, "", 1280);
             browser.prefer("light");
             browser.value("document.querySelector('#grid-scroll').scrollTop = 1000");

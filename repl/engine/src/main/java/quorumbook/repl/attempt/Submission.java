@@ -87,7 +87,7 @@ public final class Submission {
         return withoutNotes(one).equals(withoutNotes(other));
     }
 
-    private static String withoutNotes(String submission) {
+    public static String withoutNotes(String submission) {
         return PromptVerdict.removedFrom(AnswerNote.removedFrom(submission));
     }
 

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import quorumbook.labs.Lab;
+import quorumbook.labs.text.Texts;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Question;
 import quorumbook.lessons.Syllabus;
@@ -37,6 +38,7 @@ public record Curriculum(Map<String, String> lessons, List<Exercise> exercises, 
     /**
      * An exercise.
      *
+     * @param chapter its title, after that of its track
      * @param estimate the time that the syllabus gives for it
      * @param claims what each check claims, by its id
      * @param questions the text of each question, by its id, in the exercise's order
@@ -45,7 +47,7 @@ public record Curriculum(Map<String, String> lessons, List<Exercise> exercises, 
     public record Exercise(
             String id,
             String name,
-            String track,
+            String chapter,
             Duration estimate,
             Map<String, String> claims,
             Map<String, String> questions,
@@ -57,24 +59,26 @@ public record Curriculum(Map<String, String> lessons, List<Exercise> exercises, 
         List<Exercise> exercises = new ArrayList<>();
         Map<Path, Optional<KnownMistakes>> answers = new HashMap<>();
         for (Syllabus.Track track : book.syllabus().tracks()) {
-            List<Syllabus.Entry> entries = track.chapters().stream()
-                    .flatMap(chapter -> chapter.entries().stream())
-                    .toList();
-            for (Syllabus.Entry entry : entries) {
-                LessonId id = entry.id();
-                lessons.put(id.toString(), book.syllabus().shortName(id));
-                book.lab(id)
-                        .ifPresent(lab -> exercises.add(new Exercise(
-                                id.toString(),
-                                book.syllabus().shortName(id),
-                                track.title(),
-                                Duration.ofMinutes(entry.minutes().orElse(DEFAULT_MINUTES)),
-                                claims(lab),
-                                new LinkedHashMap<>(lab.questions()),
-                                answers.computeIfAbsent(book.answers(id), Curriculum::mistakesIn)
-                                        .map(known -> known.byDigest(id.toString()))
-                                        .orElse(Map.of()),
-                                book.lesson(id).questions())));
+            for (Syllabus.Chapter chapter : track.chapters()) {
+                String title = chapter.title()
+                        .map(own -> Texts.of("{0}: {1}", Texts.of(track.title()), Texts.of(own)))
+                        .orElse(Texts.of(track.title()));
+                for (Syllabus.Entry entry : chapter.entries()) {
+                    LessonId id = entry.id();
+                    lessons.put(id.toString(), book.syllabus().shortName(id));
+                    book.lab(id)
+                            .ifPresent(lab -> exercises.add(new Exercise(
+                                    id.toString(),
+                                    book.syllabus().shortName(id),
+                                    title,
+                                    Duration.ofMinutes(entry.minutes().orElse(DEFAULT_MINUTES)),
+                                    claims(lab),
+                                    new LinkedHashMap<>(lab.questions()),
+                                    answers.computeIfAbsent(book.answers(id), Curriculum::mistakesIn)
+                                            .map(known -> known.byDigest(id.toString()))
+                                            .orElse(Map.of()),
+                                    book.lesson(id).questions())));
+                }
             }
         }
         return new Curriculum(lessons, exercises, book);
@@ -100,6 +104,15 @@ public record Curriculum(Map<String, String> lessons, List<Exercise> exercises, 
 
     public Optional<Exercise> exercise(String id) {
         return exercises.stream().filter(each -> each.id().equals(id)).findFirst();
+    }
+
+    /** The lesson's own exercise, or else the next one, for which the lesson prepares. */
+    public Optional<Exercise> exerciseFrom(String lesson) {
+        return book.syllabus().lessons().stream()
+                .map(LessonId::toString)
+                .dropWhile(each -> !each.equals(lesson))
+                .flatMap(each -> exercise(each).stream())
+                .findFirst();
     }
 
     Set<String> mistakeDigests() {

@@ -3,15 +3,26 @@ package quorumbook.repl.classroom.room;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import quorumbook.repl.classroom.protocol.Feedback;
 import quorumbook.repl.classroom.protocol.Json;
 import quorumbook.repl.file.FileName;
 
-/** The released grades, one file for each assignment. {@code grade} writes them, and the class reads them at each request. */
-public record FeedbackFiles(Path root) {
+/** The released grades, one file for each assignment. {@code grade} writes them, and the class reads each again when it has changed. */
+public final class FeedbackFiles {
+    private final Path root;
+    private final Map<Path, Cached> cache = new HashMap<>();
+
+    private record Cached(String stamp, Content content) {}
+
+    public FeedbackFiles(Path root) {
+        this.root = root;
+    }
 
     /** @param workbooks the hashes of the tokens that were one row when it was graded */
     public record Addressed(List<String> workbooks, Feedback.GradedAssignment grades) {
@@ -57,12 +68,23 @@ public record FeedbackFiles(Path root) {
         return ClassFolder.feedback(root).resolve(FileName.of(assignment) + ".json");
     }
 
+    private synchronized Content cached(Path file) throws IOException {
+        BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+        String stamp = attributes.lastModifiedTime() + " " + attributes.size() + " " + attributes.fileKey();
+        Cached known = cache.get(file);
+        if (known == null || !known.stamp().equals(stamp)) {
+            known = new Cached(stamp, Json.readFile(file, Content.class));
+            cache.put(file, known);
+        }
+        return known.content();
+    }
+
     /** Only grades that rest on this row's workbooks alone, so undoing a wrong merge hides the joint grades at once. */
     Feedback of(ClassRow row) throws IOException {
         List<Feedback.GradedAssignment> own = new ArrayList<>();
         for (String name : ClassFolder.names(ClassFolder.feedback(root))) {
             if (name.endsWith(".json") && !name.startsWith(".")) {
-                Json.readFile(ClassFolder.feedback(root).resolve(name), Content.class).learners().stream()
+                cached(ClassFolder.feedback(root).resolve(name)).learners().stream()
                         .filter(each -> row.tokenHashes().containsAll(each.workbooks()))
                         .forEach(each -> own.add(each.grades()));
             }

@@ -1,5 +1,6 @@
 package quorumbook.repl.classroom.room;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -24,6 +25,9 @@ public record Learner(
         Set<String> handedIn,
         Optional<Hand> hand)
         implements Json.Translatable {
+    /** The class has no timetable, so what is older than this counts as part of an earlier lab. */
+    public static final Duration LONGEST_LAB = Duration.ofHours(3);
+
     public Learner {
         exercises = Map.copyOf(exercises);
         handedIn = Set.copyOf(handedIn);
@@ -38,7 +42,25 @@ public record Learner(
      */
     public record Identity(int id, String name, String folder, String tokenHash) {}
 
-    public record Hand(Instant raised, HelpRequest request) {}
+    public record Hand(Instant raised, HelpRequest request) {
+        public boolean isFromEarlierLab(Instant now) {
+            return raised.plus(LONGEST_LAB).isBefore(now);
+        }
+
+        /** Tells the hand that the teacher has read from a later one. */
+        public String version() {
+            return Integer.toHexString(hashCode());
+        }
+
+        /** An unanswered question stays behind the new one. Within a lab, the learner keeps their place in the queue. */
+        Hand followedBy(HelpRequest next, Instant now) {
+            String earlier = request.question();
+            String both = earlier.isEmpty() ? next.question() : next.question() + " · " + earlier;
+            String question = earlier.startsWith(next.question()) ? earlier : both;
+            return new Hand(
+                    isFromEarlierLab(now) ? now : raised, new HelpRequest(question, next.lines(), next.program()));
+        }
+    }
 
     static Learner joined(Identity identity, Instant now) {
         return new Learner(identity, false, Activity.opened("", now), Map.of(), Set.of(), Optional.empty());

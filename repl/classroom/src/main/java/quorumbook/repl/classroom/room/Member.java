@@ -2,12 +2,15 @@ package quorumbook.repl.classroom.room;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.function.UnaryOperator;
 import quorumbook.repl.classroom.protocol.Json;
 
 /** A learner with their file. Each has its own lock, so that the fsyncs of different learners run side by side. */
 public final class Member {
+    private static final Duration LONG_ABSENCE = Duration.ofMinutes(30);
+
     private final Path file;
     private volatile Learner learner;
     private volatile Instant lastHeard;
@@ -30,7 +33,11 @@ public final class Member {
         return lastHeard;
     }
 
-    void heard(Instant now) {
+    /** A laptop that has slept was not stuck meanwhile. The next update stores this, and a restart before it sees the same absence. */
+    synchronized void heard(Instant now) {
+        if (lastHeard.plus(LONG_ABSENCE).isBefore(now)) {
+            learner = learner.withActivity(Activity.opened(learner.activity().lesson(), now));
+        }
         lastHeard = now;
     }
 

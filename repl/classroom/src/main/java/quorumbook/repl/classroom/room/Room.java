@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.DueDate;
@@ -34,12 +35,14 @@ public final class Room {
     private final InstantSource clock;
     private final Runnable onChange;
     private final Map<String, Member> byTokenHash = new ConcurrentHashMap<>();
+    private final FeedbackFiles feedback;
     private int lastId;
     private volatile Register register;
 
     private Room(ClassFolder folder, Curriculum curriculum, InstantSource clock, Runnable onChange, Register register) {
         this.register = register;
         this.folder = folder;
+        this.feedback = new FeedbackFiles(folder.root());
         this.curriculum = curriculum;
         this.clock = clock;
         this.onChange = onChange;
@@ -224,7 +227,7 @@ public final class Room {
 
     public Feedback feedback(Member member) {
         try {
-            return new FeedbackFiles(folder.root()).of(rowOf(member));
+            return feedback.of(rowOf(member));
         } catch (IOException e) {
             // A temporary refusal would be repeated, and hold up the workbook's hand-ins.
             throw new RefusedException(
@@ -241,17 +244,21 @@ public final class Room {
         update(member, learner -> ProgressMerge.apply(learner, update, curriculum, clock.instant()));
     }
 
-    /** A learner who rewords their question keeps their place in the queue. */
     public void raiseHand(Member member, HelpRequest request) throws IOException {
-        update(member, learner -> {
-            Instant raised = learner.hand().map(Learner.Hand::raised).orElseGet(clock::instant);
-            return learner.withHand(Optional.of(new Learner.Hand(raised, request)));
-        });
+        Instant now = clock.instant();
+        update(
+                member,
+                learner -> learner.withHand(learner.hand()
+                        .map(earlier -> earlier.followedBy(request, now))
+                        .or(() -> Optional.of(new Learner.Hand(now, request)))));
     }
 
-    public void lowerHand(int rowId) throws IOException {
+    /** @param version if present, any other hand of that row stays raised; see {@link Learner.Hand#version} */
+    public void lowerHand(int rowId, Optional<String> version) throws IOException {
+        Predicate<Learner.Hand> isUnread =
+                hand -> version.isPresent() && !version.get().equals(hand.version());
         for (Learner workbook : row(rowId).workbooks()) {
-            update(member(workbook), learner -> learner.withHand(Optional.empty()));
+            update(member(workbook), learner -> learner.withHand(learner.hand().filter(isUnread)));
         }
     }
 

@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.nio.file.InvalidPathException;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 import org.eclipse.jetty.io.EndPoint;
@@ -57,7 +58,7 @@ record LearnerEndpoint(
         config.routes.put(Endpoints.HAND, this::raiseHand);
         config.routes.delete(
                 Endpoints.HAND,
-                request -> room.lowerHand(room.rowOf(sender(request)).id()));
+                request -> room.lowerHand(room.rowOf(sender(request)).id(), Optional.empty()));
         config.routes.put(Endpoints.SUBMISSIONS + "<exercise>", this::handIn);
         config.routes.get(Endpoints.FEEDBACK, request -> respond(request, room.feedback(sender(request))));
         config.routes.get(Endpoints.INBOX, this::poll);

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.classroom.room.Announcements;
@@ -55,10 +56,10 @@ record TeacherPage(
             announcements.send(request.body());
             updates.signal();
         });
-        config.routes.delete(guard.path("hands/{learner}"), request -> room.lowerHand(row(request)));
+        config.routes.delete(guard.path("hands/{learner}"), this::lowerHand);
         config.routes.post(guard.path("hands/{learner}"), request -> {
             announcements.answer(room.row(row(request)), request.body());
-            room.lowerHand(row(request));
+            lowerHand(request);
         });
         installRowEditor(config);
         installProblemPages(config);
@@ -74,6 +75,10 @@ record TeacherPage(
                     .result(Translator.current()
                             .text("The class's folder cannot be written. Free some disk space, and try again."));
         });
+    }
+
+    private void lowerHand(Context request) throws IOException {
+        room.lowerHand(row(request), Optional.ofNullable(request.queryParam("version")));
     }
 
     private void installProblemPages(JavalinConfig config) {

@@ -9,10 +9,11 @@ import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.classroom.room.Learner;
 
 /** The learners whom the teacher may want to visit. In projector mode the entries have no names and no typed text. */
-public record Attention(List<Hand> hands, List<Stuck> stuck, List<NotStarted> notStarted) {
+public record Attention(List<Hand> hands, List<Hand> olderHands, List<Stuck> stuck, List<NotStarted> notStarted) {
     /** @param learner the learner's id; 0 in projector mode */
     public record Hand(
             int learner,
+            String version,
             String name,
             String lesson,
             String waiting,
@@ -20,21 +21,20 @@ public record Attention(List<Hand> hands, List<Stuck> stuck, List<NotStarted> no
             List<String> lines,
             boolean hasProgram) {}
 
-    public record Stuck(String name, String lesson, String time, String detail) {}
+    public record Stuck(int learner, String name, String lesson, String time, String detail) {}
 
     /** @param where the lesson that they are in, or that they are away */
     public record NotStarted(String name, String where) {}
 
     static Attention of(List<LearnerStatus> learners, Optional<Curriculum.Exercise> focus, boolean projector) {
-        List<Hand> hands = learners.stream()
-                .filter(each -> each.learner().hand().isPresent())
-                .sorted(Comparator.comparing(
-                        each -> each.learner().hand().orElseThrow().raised()))
-                .map(each -> hand(each, projector))
-                .toList();
         List<Stuck> stuck = learners.stream()
                 .filter(each -> each.stuckFor().isPresent())
-                .sorted(Comparator.comparing(each -> each.learner().activity().advanced()))
+                .sorted(Comparator.comparing((LearnerStatus each) -> each.learner()
+                                .activity()
+                                .advanced()
+                                .plus(Learner.LONGEST_LAB)
+                                .isBefore(each.now()))
+                        .thenComparing(each -> each.learner().activity().advanced()))
                 .map(each -> stuck(each, projector))
                 .toList();
         List<NotStarted> notStarted = learners.stream()
@@ -42,7 +42,17 @@ public record Attention(List<Hand> hands, List<Stuck> stuck, List<NotStarted> no
                         .isPresent())
                 .map(each -> new NotStarted(projector ? "" : each.name(), where(each, focus)))
                 .toList();
-        return new Attention(hands, stuck, notStarted);
+        return new Attention(hands(learners, true, projector), hands(learners, false, projector), stuck, notStarted);
+    }
+
+    private static List<Hand> hands(List<LearnerStatus> learners, boolean recent, boolean projector) {
+        return learners.stream()
+                .filter(each -> each.learner().hand().isPresent() && each.hasRecentHand() == recent)
+                .sorted(Comparator.comparing((LearnerStatus each) -> !each.isConnected())
+                        .thenComparing(
+                                each -> each.learner().hand().orElseThrow().raised()))
+                .map(each -> hand(each, projector))
+                .toList();
     }
 
     private static String where(LearnerStatus status, Optional<Curriculum.Exercise> focus) {
@@ -56,9 +66,10 @@ public record Attention(List<Hand> hands, List<Stuck> stuck, List<NotStarted> no
         Learner.Hand hand = status.learner().hand().orElseThrow();
         String waiting = Wording.duration(status.since(hand.raised()));
         return projector
-                ? new Hand(0, "", status.lesson(), waiting, "", List.of(), false)
+                ? new Hand(0, "", "", status.lesson(), waiting, "", List.of(), false)
                 : new Hand(
                         status.learner().identity().id(),
+                        hand.version(),
                         status.name(),
                         status.lesson(),
                         waiting,
@@ -75,6 +86,7 @@ public record Attention(List<Hand> hands, List<Stuck> stuck, List<NotStarted> no
                 .map(Wording::check)
                 .orElse(progress.checks() == 0 ? "no check yet" : Wording.checks(progress.checks()));
         return new Stuck(
+                projector ? 0 : status.learner().identity().id(),
                 projector ? "" : status.name(),
                 status.lesson(),
                 Wording.duration(status.stuckFor().orElseThrow()),

@@ -5,10 +5,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.Inbox;
 import quorumbook.repl.classroom.room.Curriculum;
@@ -57,7 +60,11 @@ public record Dashboard(
                 .toList();
         List<LearnerStatus> members = where(all, each -> !each.learner().left());
         Optional<Curriculum.Exercise> chosen = curriculum.exercise(options.exercise());
-        Optional<Curriculum.Exercise> focus = chosen.or(() -> mostOpen(curriculum, members));
+        Optional<Curriculum.Exercise> focus = chosen.or(() -> mostOpen(curriculum, members))
+                .or(() -> term.current(now)
+                        .flatMap(due -> due.exercises().stream().findFirst())
+                        .flatMap(curriculum::exercise))
+                .or(() -> curriculum.exercises().stream().findFirst());
         return new Dashboard(
                 options.projector(),
                 members.size(),
@@ -80,7 +87,7 @@ public record Dashboard(
                         curriculum,
                         all,
                         focus,
-                        chosen.isPresent() ? term.with(options.exercise()) : term.current(now),
+                        focus.flatMap(exercise -> term.with(exercise.id())),
                         options.projector()),
                 options.projector() ? "" : lastMessage(sent, now),
                 options.projector() ? enrolment.withoutNames() : enrolment);
@@ -90,10 +97,15 @@ public record Dashboard(
     private static Optional<Curriculum.Exercise> mostOpen(Curriculum curriculum, List<LearnerStatus> members) {
         List<LearnerStatus> connected = where(members, LearnerStatus::isConnected);
         List<LearnerStatus> counted = connected.isEmpty() ? members : connected;
+        Map<String, Long> byExercise = new HashMap<>();
+        counted.stream()
+                .collect(Collectors.groupingBy(each -> each.learner().activity().lesson(), Collectors.counting()))
+                .forEach((lesson, count) -> curriculum
+                        .exerciseFrom(lesson)
+                        .ifPresent(exercise -> byExercise.merge(exercise.id(), count, Long::sum)));
         return curriculum.exercises().stream()
-                .sorted(Comparator.comparingInt(exercise ->
-                        -where(counted, each -> each.hasOpen(exercise)).size()))
-                .findFirst();
+                .filter(each -> byExercise.containsKey(each.id()))
+                .max(Comparator.comparing(each -> byExercise.getOrDefault(each.id(), 0L)));
     }
 
     private static List<Share> shares(Curriculum.Exercise exercise, List<LearnerStatus> members) {

@@ -2,19 +2,15 @@ package quorumbook.repl.classroom.view;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.ExerciseProgress;
 import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.grading.term.Assignment;
 
-/** A row for each learner and a column for each exercise, or for each of one assignment. */
-public record Grid(Optional<Assignment> assignment, List<Track> tracks, List<Column> columns, List<Row> rows) {
-    public record Track(String title, int columns) {}
-
+/** A row for each learner. The columns are the assignment of the exercise in focus, or else its chapter. */
+public record Grid(Optional<Assignment> assignment, String chapter, List<Column> columns, List<Row> rows) {
     public record Column(String exercise, String name, boolean inFocus) {}
 
     /**
@@ -22,8 +18,9 @@ public record Grid(Optional<Assignment> assignment, List<Track> tracks, List<Col
      *
      * @param key identifies the row between updates
      * @param flag "hand", "stuck", "away", "left" or empty
+     * @param passed how many exercises of the whole course
      */
-    public record Row(int key, String name, String flag, String flagText, List<GridCells.Cell> cells) {}
+    public record Row(int key, String name, String flag, String flagText, long passed, List<GridCell> cells) {}
 
     /** @param learners sorted by name */
     static Grid of(
@@ -32,29 +29,23 @@ public record Grid(Optional<Assignment> assignment, List<Track> tracks, List<Col
             Optional<Curriculum.Exercise> focus,
             Optional<Assignment> assignment,
             boolean projector) {
+        String chapter = focus.map(Curriculum.Exercise::chapter).orElse("");
         List<Curriculum.Exercise> shown = curriculum.exercises().stream()
-                .filter(each ->
-                        assignment.isEmpty() || assignment.get().exercises().contains(each.id()))
+                .filter(each -> assignment
+                        .map(due -> due.exercises().contains(each.id()))
+                        .orElse(each.chapter().equals(chapter)))
                 .toList();
-        Map<String, Integer> tracks = new LinkedHashMap<>();
-        shown.forEach(each -> tracks.merge(each.track(), 1, Integer::sum));
         List<Column> columns = shown.stream()
                 .map(each -> new Column(
                         each.id(),
                         each.name(),
                         focus.map(Curriculum.Exercise::id).equals(Optional.of(each.id()))))
                 .toList();
-        GridCells cells = new GridCells(shown);
         return new Grid(
-                assignment,
-                tracks.entrySet().stream()
-                        .map(each -> new Track(Texts.of(each.getKey()), each.getValue()))
-                        .toList(),
-                columns,
-                projector ? anonymousRows(learners, cells) : namedRows(learners, cells));
+                assignment, chapter, columns, projector ? anonymousRows(learners, shown) : namedRows(learners, shown));
     }
 
-    private static List<Row> namedRows(List<LearnerStatus> learners, GridCells cells) {
+    private static List<Row> namedRows(List<LearnerStatus> learners, List<Curriculum.Exercise> shown) {
         return learners.stream()
                 .sorted(Comparator.comparing(each -> each.learner().left()))
                 .map(each -> {
@@ -66,19 +57,26 @@ public record Grid(Optional<Assignment> assignment, List<Track> tracks, List<Col
                         case "stuck" -> Texts.of("stuck");
                         default -> "";
                     };
-                    return new Row(each.learner().identity().id(), each.name(), flag, text, cells.of(each));
+                    return new Row(
+                            each.learner().identity().id(),
+                            each.name(),
+                            flag,
+                            text,
+                            passed(each),
+                            GridCell.row(each, shown));
                 })
                 .toList();
     }
 
     /** Sorted by progress and without flags: the alphabet, or a hand that the room can see, would tell whose row it is. */
-    private static List<Row> anonymousRows(List<LearnerStatus> learners, GridCells cells) {
+    private static List<Row> anonymousRows(List<LearnerStatus> learners, List<Curriculum.Exercise> shown) {
         List<Row> rows = new ArrayList<>();
         learners.stream()
                 .filter(each -> !each.learner().left())
                 .sorted(Comparator.comparingLong((LearnerStatus each) -> -passed(each))
                         .thenComparing(each -> each.learner().identity().tokenHash()))
-                .forEach(each -> rows.add(new Row(rows.size() + 1, "", "", "", cells.of(each))));
+                .forEach(each ->
+                        rows.add(new Row(rows.size() + 1, "", "", "", passed(each), GridCell.row(each, shown))));
         return rows;
     }
 
@@ -92,7 +90,7 @@ public record Grid(Optional<Assignment> assignment, List<Track> tracks, List<Col
         if (!status.isConnected()) {
             return status.learner().left() ? "left" : "away";
         }
-        if (status.learner().hand().isPresent()) {
+        if (status.hasRecentHand()) {
             return "hand";
         }
         return status.stuckFor().isPresent() ? "stuck" : "";

@@ -24,6 +24,10 @@ record LearnerStatus(Learner learner, Instant lastHeard, Curriculum curriculum, 
         return !learner.left() && since(lastHeard).compareTo(AWAY_AFTER) < 0;
     }
 
+    boolean hasRecentHand() {
+        return learner.hand().filter(hand -> !hand.isFromEarlierLab(now)).isPresent();
+    }
+
     boolean hasOpen(Curriculum.Exercise exercise) {
         return learner.activity().lesson().equals(exercise.id());
     }

@@ -9,7 +9,6 @@ const dialog = document.querySelector('dialog');
 const dialogContent = document.getElementById('dialog-content');
 const dialogStatus = document.getElementById('dialog-status');
 let events;
-let revealedExercise;
 
 // Updates change only the nodes that differ, so focus, selection, scroll positions and open details stay.
 
@@ -56,22 +55,12 @@ function patchChildren(parent, wantedParent) {
   while (next) removeNext();
 }
 
-// A long course is wider than a small window. Scroll only when the exercise changes, so that the teacher's own scrolling stays.
-function revealColumnInFocus() {
-  const column = dashboard.querySelector('th.in-focus');
-  if (!column || column.dataset.exercise === revealedExercise) return;
-  revealedExercise = column.dataset.exercise;
-  const grid = document.getElementById('grid-scroll');
-  grid.scrollLeft = column.offsetLeft - grid.clientWidth * 0.75;
-}
-
 function show(html) {
   const focused = document.activeElement;
   const panel = focused.closest('.panel');
   const template = document.createElement('template');
   template.innerHTML = html;
   patchChildren(dashboard, template.content);
-  revealColumnInFocus();
   if (panel && document.activeElement !== focused) {
     (focused.isConnected ? focused : panel).focus({ preventScroll: true });
   }
@@ -93,6 +82,7 @@ function connect() {
   events = new EventSource('events' + query(projector));
   let latest = null;
   events.addEventListener('update', event => {
+    if (!document.getElementById('offline').hidden) statusLine.textContent = dialogStatus.textContent = '';
     document.getElementById('offline').hidden = true;
     // A slow page skips to the latest content.
     if (latest === null) {

@@ -109,7 +109,7 @@ class DashboardTest {
         pass(4);
         assertThat(board().attention().stuck()).isEmpty();
         pass(2);
-        assertThat(board().attention().stuck()).containsExactly(new Attention.Stuck("Ana", "tree", "6 min", CHECK));
+        assertThat(board().attention().stuck()).containsExactly(new Attention.Stuck(1, "Ana", "tree", "6 min", CHECK));
 
         report("Ana", checked(TREE, 2, failure(2, CHECK)));
 
@@ -142,7 +142,7 @@ class DashboardTest {
         pass(11);
 
         assertThat(board().attention().stuck())
-                .containsExactly(new Attention.Stuck("Ana", "tree", "11 min", "no check yet"));
+                .containsExactly(new Attention.Stuck(1, "Ana", "tree", "11 min", "no check yet"));
         assertThat(board().connected()).isEqualTo(2);
         assertThat(board().grid().rows()).extracting("flagText").containsExactly("stuck", "", "away 11 min");
     }

@@ -5,6 +5,7 @@ import static quorumbook.repl.classroom.Fixtures.eventuallyContains;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.command.InputDispatcher;
@@ -105,6 +106,31 @@ class ClassroomCommandsTest extends AtThePrompt {
 
             assertThat(dialogue.submit("/submit --class --replace")).isEqualTo(Turn.DONE);
             eventuallyContains(() -> Files.readString(handedIn), "delete");
+        }
+    }
+
+    @Test
+    void checkedWorkThatTheClassHasIsKnownFromAnotherLesson() throws Exception {
+        try (LocalClass teacher = new LocalClass(folder.resolve("class"))) {
+            dialogue.submit("/join " + teacher.invitation() + " Ana");
+            eventuallyContains(screen::text, "You have joined");
+            typeIn("missed-events", "/predict set-twice 1");
+            workbook.classroom()
+                    .handIn(Map.of("zookeeper/missed-events", workbook.lesson().submission() + "// /check: failed\n"));
+            eventuallyContains(() -> workbook.classroom().storedExercises().toString(), "missed-events");
+
+            dialogue.submit("/goto tree");
+            assertThat(dialogue.submit("/submit --class")).isEqualTo(Turn.DONE);
+            dialogue.submit("/lessons");
+            typeIn("missed-events", "/predict set-twice 2");
+            dialogue.submit("/lessons");
+
+            assertThat(screen.text().replaceAll("\\s+", " "))
+                    .containsSubsequence(
+                            "already has this work",
+                            "missed-events: not solved, but handed in",
+                            "missed-events: not solved, and changed since")
+                    .doesNotContain("is not handed in", "left out");
         }
     }
 

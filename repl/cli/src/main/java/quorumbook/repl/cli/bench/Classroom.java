@@ -23,6 +23,8 @@ import quorumbook.repl.file.Places;
 /** The teacher's process, as the launcher starts it, under the load of a large class on loopback. */
 final class Classroom implements Contest {
     private static final int LEARNERS = 300;
+    private static final Figure JOINING =
+            new Figure("classroom-join", "all learners join, one after the other", Unit.SECONDS, new Goal.Below(60));
     private static final Figure UPDATE =
             new Figure("classroom-update", "a check to the page, 99th percentile", Unit.SECONDS, new Goal.Below(1));
     private static final Figure MESSAGE =
@@ -42,12 +44,13 @@ final class Classroom implements Contest {
 
     @Override
     public List<Figure> figures() {
-        return List.of(UPDATE, MESSAGE, MEMORY);
+        return List.of(JOINING, UPDATE, MESSAGE, MEMORY);
     }
 
     @Override
     public String legend() {
-        return LEARNERS + " simulated learners with a full grid, over TLS on loopback. Each reports a check every "
+        return LEARNERS
+                + " simulated learners in the longest chapter, over TLS on loopback. Each reports a check every "
                 + SimulatedClass.INTERVAL.toSeconds() + " s, " + SimulatedClass.ROUNDS
                 + " times. The time ends when the"
                 + " page's event stream has delivered the check; a browser then still has to draw it.";
@@ -103,11 +106,20 @@ final class Classroom implements Contest {
             }
             try (SimulatedClass learners = new SimulatedClass(
                     Invitation.parse(addresses.group(1)), URI.create(addresses.group(2)), Curriculum.of(book))) {
+                long start = System.nanoTime();
                 learners.join(LEARNERS);
+                double joining = Unit.SECONDS.of(System.nanoTime() - start);
                 double update = Unit.SECONDS.of(learners.updateNanos());
                 double message = Unit.SECONDS.of(learners.messageNanos());
                 return Map.of(
-                        UPDATE.name(), update, MESSAGE.name(), message, MEMORY.name(), Memory.peakOf(teacher.pid()));
+                        JOINING.name(),
+                        joining,
+                        UPDATE.name(),
+                        update,
+                        MESSAGE.name(),
+                        message,
+                        MEMORY.name(),
+                        Memory.peakOf(teacher.pid()));
             }
         } finally {
             teacher.destroyForcibly().waitFor();

@@ -8,6 +8,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +47,7 @@ final class SimulatedClass implements AutoCloseable {
     private final Invitation invitation;
     private final URI page;
     private final List<Curriculum.Exercise> exercises;
+    private final Curriculum.Exercise exercise;
     private final HttpClient browser =
             HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build();
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -59,15 +62,18 @@ final class SimulatedClass implements AutoCloseable {
         this.invitation = invitation;
         this.page = page;
         this.exercises = curriculum.exercises();
+        List<String> chapters =
+                exercises.stream().map(Curriculum.Exercise::chapter).toList();
+        this.exercise = Collections.max(
+                exercises, Comparator.comparing(each -> Collections.frequency(chapters, each.chapter())));
     }
 
-    /** Each has passed all exercises but the first, which makes the page as large as it gets. */
+    /** Each has passed all other exercises, which makes the page as large as it gets, and opens both of its connections. */
     void join(int count) throws IOException, InterruptedException {
-        // The counts differ as they do in a class, because the grid shares equal cells.
         Random random = new Random(1);
         for (int number = 0; number < count; number++) {
             List<ExerciseProgress> passed = exercises.stream()
-                    .skip(1)
+                    .filter(each -> !each.id().equals(exercise.id()))
                     .map(each -> new ExerciseProgress(
                             each.id(),
                             true,
@@ -79,9 +85,13 @@ final class SimulatedClass implements AutoCloseable {
                     .toList();
             ClassroomClient client = new ClassroomClient(invitation, Secrets.create());
             client.join("Learner " + number);
-            client.report(new ProgressUpdate(exercises.get(0).id(), true, passed));
             learners.add(client);
             messageArrivals.add(threads.submit(() -> awaitMessage(client)));
+            client.report(new ProgressUpdate(exercise.id(), true, passed));
+        }
+        for (ClassroomClient each : learners) {
+            // By now the long poll holds one connection, and this request leaves another open.
+            each.reconnect();
         }
     }
 
@@ -131,7 +141,6 @@ final class SimulatedClass implements AutoCloseable {
     }
 
     private Update send(Update update) throws IOException, InterruptedException {
-        Curriculum.Exercise exercise = exercises.get(0);
         List<String> failed = exercise.claims().keySet().stream().limit(2).toList();
         CheckSummary check = new CheckSummary(CheckSummary.Result.FAIL, 0, failed, Optional.empty());
         ExerciseProgress progress =

@@ -14,8 +14,6 @@ public final class PageUpdates implements AutoCloseable {
     /** Also without a signal, content is rendered this often: ages change, and a closed connection shows only on a write. */
     private static final Duration REFRESH = Duration.ofSeconds(1);
 
-    private static final int CHARACTERS_PER_MILLI = 250;
-
     private final Duration minimumGap;
     private long version;
     private boolean closed;
@@ -38,25 +36,17 @@ public final class PageUpdates implements AutoCloseable {
             for (long seen = awaitAfter(-1); seen >= 0 && !client.terminated(); seen = awaitAfter(seen)) {
                 // In an event stream, a carriage return ends a line and could start a field of its own.
                 String current = content.get().replace("\r\n", "\n").replace('\r', '\n');
-                Duration gap = minimumGap;
                 if (current.equals(sent)) {
                     client.sendComment("unchanged");
                 } else {
                     client.sendEvent("update", current);
                     sent = current;
-                    gap = gapAfter(current);
                 }
-                waitUntil(() -> closed, gap);
+                waitUntil(() -> closed, minimumGap);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    /** A browser queues the events that it has not shown yet, so it is given more time for a large one. */
-    private Duration gapAfter(String content) {
-        long millis = Math.min(content.length() / CHARACTERS_PER_MILLI, REFRESH.toMillis());
-        return Duration.ofMillis(Math.max(millis, minimumGap.toMillis()));
     }
 
     /** The current version, or -1 once closed. */

@@ -32,8 +32,7 @@ public record Mark(Shape shape, Lane from, Lane to, String text) {
     public String spoken() {
         return switch (shape) {
             case LOST_REQUEST, LOST_REPLY -> Texts.of("from {0} to {1}, lost:", from.name(), to.name());
-            case SCENARIO, DISTURBANCE -> "";
-            case VIOLATION -> Texts.of("The check fails:");
+            case SCENARIO, DISTURBANCE, VIOLATION -> "";
             default -> isArrow() ? Texts.of("from {0} to {1}:", from.name(), to.name()) : from.name();
         };
     }

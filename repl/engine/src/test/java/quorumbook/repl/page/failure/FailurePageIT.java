@@ -73,7 +73,7 @@ class FailurePageIT {
         open(Cases.lock("two"), 1366);
         press("Home");
 
-        assertThat(texts(".violation .words, .step dl > *")).startsWith("one znode|printed|copy 1: two");
+        assertThat(texts(".violation .words, .step dl > *")).startsWith("The check fails here.|printed|copy 1: two");
         assertThat(texts(".controls button")).isEqualTo("Start|← Step back|Forward →");
         Contrast.assertReadable(browser, ".later :is(.words, .number, dt, dd)");
     }

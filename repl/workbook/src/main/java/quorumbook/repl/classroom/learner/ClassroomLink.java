@@ -11,6 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.attempt.PromptVerdict;
+import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.classroom.learner.Membership.State;
 import quorumbook.repl.classroom.protocol.DueDate;
 import quorumbook.repl.classroom.protocol.HelpRequest;
@@ -181,15 +183,30 @@ public final class ClassroomLink implements AutoCloseable {
         return active().flatMap(each -> each.membership().dueDates()).orElse(List.of());
     }
 
-    /** Whether this is the text that the class has acknowledged last. Empty if no text of that exercise is on record. */
+    /** Whether this is the work that the class has acknowledged last. Empty if no text of that exercise is on record. */
     public Optional<Boolean> hasStored(String exercise, String text) {
-        String token = required().membership().token();
-        return file.all().stream()
-                .filter(each -> each.token().equals(token))
-                .findFirst()
+        String unchecked = PromptVerdict.removedFrom(text);
+        // Up to 1.9.0, the digest included the notes.
+        List<String> forms = List.of(
+                Submission.withoutNotes(text),
+                text,
+                unchecked,
+                unchecked + new PromptVerdict(false, List.of(), List.of()).line());
+        return Optional.ofNullable(storedDigests().get(exercise))
+                .map(digest -> forms.stream().map(Sha256::of).anyMatch(digest::equals));
+    }
+
+    /** The exercises for which the class has acknowledged some work. Empty outside a class. */
+    public Set<String> storedExercises() {
+        return storedDigests().keySet();
+    }
+
+    private Map<String, String> storedDigests() {
+        return active().flatMap(own -> file.all().stream()
+                        .filter(each -> each.token().equals(own.membership().token()))
+                        .findFirst())
                 .flatMap(Membership::stored)
-                .map(all -> all.get(exercise))
-                .map(Sha256.of(text)::equals);
+                .orElse(Map.of());
     }
 
     /** Whether handing in that exercise could replace an earlier version. It needs no connection. */

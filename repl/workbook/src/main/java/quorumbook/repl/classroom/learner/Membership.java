@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.classroom.protocol.DueDate;
 import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.file.Sha256;
@@ -18,7 +19,7 @@ import quorumbook.repl.file.Sha256;
  * @param outbox the submissions that the teacher's process has not acknowledged, by exercise
  * @param handedIn the exercises that were ever queued; absent if the membership was stored by a release that did not record them
  * @param dueDates as the class last gave them, so that they can be shown while it is not running
- * @param stored the SHA-256 of the last text that the class has acknowledged, by exercise; earlier releases did not record it
+ * @param stored the SHA-256 of the last work that the class has acknowledged, without its notes, by exercise; earlier releases did not record it
  */
 record Membership(
         String invitation,
@@ -82,7 +83,7 @@ record Membership(
 
     Membership withStored(String exercise, String text) {
         Map<String, String> next = new HashMap<>(stored.orElse(Map.of()));
-        next.put(exercise, Sha256.of(text));
+        next.put(exercise, Sha256.of(Submission.withoutNotes(text)));
         return new Membership(
                 invitation, name, token, state, lastMessage, outbox, handedIn, dueDates, Optional.of(next));
     }

@@ -3,10 +3,14 @@ package quorumbook.repl.workbook.command;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
@@ -30,7 +34,9 @@ final class DueDates {
         List<DueDate> dates = workbook.classroom().dueDates().stream()
                 .filter(each -> isShown(each, now))
                 .toList();
-        if (dates.isEmpty()) {
+        Set<String> others = new TreeSet<>(workbook.classroom().storedExercises());
+        dates.forEach(date -> date.exercises().forEach(others::remove));
+        if (dates.isEmpty() && others.isEmpty()) {
             return Page.empty();
         }
         Page.Writing page = Page.writing().line(Span.title("Your class's assignments"));
@@ -41,9 +47,16 @@ final class DueDates {
                     date.due().isAfter(now)
                             ? Span.plain(Message.of("{0} is due {1}:", date.assignment(), time))
                             : Span.faint(Message.of("{0} was due {1}:", date.assignment(), time)));
-            date.exercises()
-                    .forEach(id -> page.indented(4, Span.plain("  "), Span.plain(line(id, date, state(workbook, id)))));
+            for (String id : date.exercises()) {
+                page.indented(4, Span.plain("  "), Span.plain(line(id, date, state(workbook, id))));
+            }
         }
+        Map<String, List<String>> byState = new TreeMap<>();
+        for (String id : others) {
+            byState.computeIfAbsent(state(workbook, id), any -> new ArrayList<>())
+                    .add(id);
+        }
+        byState.forEach((state, ids) -> page.indented(2, Span.plain(Message.of("{0}: {1}", ids, state))));
         return page.line(Span.faint("/submit --class hands in your work, and /feedback shows your points."))
                 .gap()
                 .done();
@@ -65,11 +78,11 @@ final class DueDates {
                 .orElseGet(() -> Message.of("{0}: {1}", exercise, state));
     }
 
-    private static String state(Workbook workbook, String exercise) {
+    private static String state(Workbook workbook, String exercise) throws InterruptedException {
         Optional<String> solution =
                 workbook.book().syllabus().find(exercise).flatMap(id -> HandInPlan.solution(workbook, id));
         if (solution.isEmpty()) {
-            return "has not passed /check";
+            return stateOfUnsolved(workbook, exercise);
         }
         ClassroomLink classroom = workbook.classroom();
         Optional<Boolean> isStored = classroom.hasStored(exercise, solution.get());
@@ -77,6 +90,19 @@ final class DueDates {
             return "has passed /check";
         }
         return isStored.orElse(false) ? "solved and handed in" : "solved, but this solution is not handed in";
+    }
+
+    private static String stateOfUnsolved(Workbook workbook, String exercise) throws InterruptedException {
+        ClassroomLink classroom = workbook.classroom();
+        Optional<LessonId> id = workbook.book().syllabus().find(exercise);
+        if (id.isEmpty() || !classroom.storedExercises().contains(exercise)) {
+            return classroom.mayHaveHandedIn(exercise) ? "has not passed /check" : "not solved, and not handed in";
+        }
+        return HandInPlan.work(workbook, id.get())
+                        .flatMap(work -> classroom.hasStored(exercise, work))
+                        .orElse(true)
+                ? "not solved, but handed in"
+                : "not solved, and changed since you handed it in";
     }
 
     /** The exercises that are due next, and those that were due lately. */

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiPredicate;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.kit.Message;
@@ -22,21 +22,29 @@ import quorumbook.repl.workbook.Workbook;
 /** Chooses what {@code /submit} hands in, and names what has not passed or is left out. */
 final class HandInPlan {
     private final Workbook workbook;
-    private final BiPredicate<LessonId, String> keepsEarlier;
+    private final BiFunction<LessonId, String, Earlier> earlier;
     private final Map<LessonId, String> submissions = new LinkedHashMap<>();
     private final List<LessonId> unsolved = new ArrayList<>();
     private final List<LessonId> withheld = new ArrayList<>();
     private final List<LessonId> leftOut = new ArrayList<>();
     private final List<LessonId> missing = new ArrayList<>();
+    private final List<LessonId> unchanged = new ArrayList<>();
+
+    /** What a hand-in would replace. */
+    enum Earlier {
+        NONE,
+        SAME,
+        OTHER
+    }
 
     /**
      * @param exercises those that may be handed in
-     * @param keepsEarlier whether that unsolved work must not replace what is there already
+     * @param earlier compares unsolved work with what is there already
      */
-    HandInPlan(Workbook workbook, List<LessonId> exercises, BiPredicate<LessonId, String> keepsEarlier)
+    HandInPlan(Workbook workbook, List<LessonId> exercises, BiFunction<LessonId, String, Earlier> earlier)
             throws InterruptedException {
         this.workbook = workbook;
-        this.keepsEarlier = keepsEarlier;
+        this.earlier = earlier;
         List<DueDate> dates = workbook.classroom().dueDates();
         Set<String> due = DueDates.dueNow(dates, Instant.now());
         for (LessonId id : exercises) {
@@ -57,10 +65,17 @@ final class HandInPlan {
         // The solution of an exercise that has passed in an IDE is not the attempt that this workbook has.
         boolean hasPassedElsewhere = workbook.standing().isSolved(id);
         boolean isWanted = isOpen(id) || (isDue && isStarted && !hasPassedElsewhere);
-        Optional<String> work = isWanted ? work(id) : Optional.empty();
-        if (work.isPresent() && keepsEarlier.test(id, work.get())) {
+        Optional<String> work =
+                isWanted || workbook.classroom().storedExercises().contains(id.toString())
+                        ? work(workbook, id)
+                        : Optional.empty();
+        Earlier replaced = work.map(text -> earlier.apply(id, text)).orElse(Earlier.NONE);
+        // Sent again with other notes, the same work would be a new version, and perhaps a late one.
+        if (replaced == Earlier.SAME) {
+            unchanged.add(id);
+        } else if (isWanted && replaced == Earlier.OTHER) {
             withheld.add(id);
-        } else if (work.isPresent()) {
+        } else if (isWanted && work.isPresent()) {
             submissions.put(id, work.get());
             unsolved.add(id);
         } else if (isStarted) {
@@ -71,7 +86,7 @@ final class HandInPlan {
     }
 
     /** One unreadable program must not keep the other exercises from being handed in. */
-    private Optional<String> work(LessonId id) throws InterruptedException {
+    static Optional<String> work(Workbook workbook, LessonId id) throws InterruptedException {
         try {
             return workbook.navigator().work(id);
         } catch (IllegalArgumentException e) {
@@ -104,6 +119,10 @@ final class HandInPlan {
         return submissions.containsKey(id) && !unsolved.contains(id);
     }
 
+    boolean hasUnchangedWork() {
+        return !unchanged.isEmpty();
+    }
+
     boolean omitsOpenAttempt() {
         return Stream.concat(withheld.stream(), leftOut.stream()).anyMatch(this::isOpen);
     }
@@ -129,6 +148,10 @@ final class HandInPlan {
                                             ? "To hand it in anyway, type "
                                             : Message.of("To hand it in anyway, type /goto {0} and then ", id)),
                             Span.code(command + " " + SubmitCommand.REPLACE));
+        }
+        if (hasUnchangedWork()) {
+            page.line(Span.plain(
+                    Message.of("Your class already has this work, which has not passed /check: {0}.", unchanged)));
         }
         if (!leftOut.isEmpty()) {
             page.line(Span.warning(Message.of(

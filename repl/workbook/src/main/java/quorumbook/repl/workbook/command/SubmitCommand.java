@@ -10,18 +10,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import quorumbook.labs.io.NumberedPaths;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.text.LimitedInput;
-import quorumbook.repl.attempt.PromptVerdict;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.classroom.learner.ClassroomLink;
 import quorumbook.repl.classroom.learner.Outcome;
+import quorumbook.repl.file.SavedText;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.GraderLevel;
@@ -47,16 +46,16 @@ final class SubmitCommand implements CommandHandler<Workbook> {
                 .sorted(Comparator.comparing(id -> !id.equals(open)))
                 .toList();
         HandInPlan plan = new HandInPlan(workbook, exercises, (id, work) -> {
-            boolean mayReplace = id.equals(open) && arguments.all().contains(REPLACE);
-            // The same work may have been handed in before it was checked.
-            return !mayReplace
-                    && Stream.of(work, PromptVerdict.removedFrom(work))
-                            .allMatch(text -> toClass
-                                    ? mayDiffer(workbook.classroom(), id, text)
-                                    : differs(file(folder, id), text));
+            if (id.equals(open) && arguments.all().contains(REPLACE)) {
+                return HandInPlan.Earlier.NONE;
+            }
+            return toClass ? inClass(workbook.classroom(), id, work) : inFile(file(folder, id), work);
         });
         Page warnings = plan.warnings(("/submit " + words.text()).strip());
         if (plan.submissions().isEmpty()) {
+            if (plan.hasUnchangedWork() && !plan.omitsOpenAttempt()) {
+                return Reply.done(warnings);
+            }
             if (!warnings.isEmpty()) {
                 return Reply.failed(
                         Page.of(Span.warning("Nothing was handed in.")).then(warnings));
@@ -69,9 +68,23 @@ final class SubmitCommand implements CommandHandler<Workbook> {
         return plan.omitsOpenAttempt() ? Reply.failed(page) : new Reply(page, reply.turn(), reply.scripts());
     }
 
-    private static boolean mayDiffer(ClassroomLink classroom, LessonId id, String work) {
-        return classroom.mayHaveHandedIn(id.toString())
-                && !classroom.hasStored(id.toString(), work).orElse(false);
+    private static HandInPlan.Earlier inClass(ClassroomLink classroom, LessonId id, String work) {
+        if (!classroom.mayHaveHandedIn(id.toString())) {
+            return HandInPlan.Earlier.NONE;
+        }
+        return classroom.hasStored(id.toString(), work).orElse(false)
+                ? HandInPlan.Earlier.SAME
+                : HandInPlan.Earlier.OTHER;
+    }
+
+    /** Writing the same work again does no harm. */
+    private static HandInPlan.Earlier inFile(Path file, String work) {
+        try {
+            boolean isOther = Files.isRegularFile(file) && !Submission.isSameWork(SavedText.read(file), work);
+            return isOther ? HandInPlan.Earlier.OTHER : HandInPlan.Earlier.NONE;
+        } catch (IOException unreadable) {
+            return HandInPlan.Earlier.OTHER;
+        }
     }
 
     private static Reply writeAll(Workbook workbook, Path folder, HandInPlan plan) throws InterruptedException {

@@ -62,7 +62,8 @@ class EditorInBrowserIT extends PageInBrowser {
 
         await(element(".step-line .tok-string"));
         Contrast.assertReadable(browser, ".step-line span");
-        assertThat(text(".sequence")).containsOnlyOnce("NoNodeException");
+        assertThat(text(".sequence")).doesNotContain("NoNodeException");
+        awaitText("#result", "NoNodeException");
     }
 
     private void openEditor(String text) throws Exception {

@@ -11,6 +11,21 @@ import quorumbook.repl.page.Span;
 /** A failed search on a real server, as the live page shows it. */
 class FailingCaseInBrowserIT extends PageInBrowser {
     @Test
+    void aWrongPredictionLooksWrongUntilItIsChanged() throws Exception {
+        LessonId lesson = LessonId.of("zookeeper/first-watch");
+        workbook.navigator().open(lesson);
+        dialogue.submitAll(workbook.book().answer(lesson).orElseThrow() + "\n/predict two-sets 2\n/check");
+        while (!workbook.lesson().reading().isAtTask()) {
+            type("/next");
+        }
+        showPage();
+
+        awaitText(".prediction[data-wrong]", "two-sets");
+        type("/predict two-sets 1");
+        await("!" + element(".prediction[data-wrong]"));
+    }
+
+    @Test
     void aPageThatIsOpenedAfterTheFailureBeginsWithIt() throws Exception {
         workbook.navigator().open(LessonId.of("zookeeper/compare-and-set"));
         dialogue.submitAll("void increment(String path) throws Exception { zk.exists(path, false); }\n/check");

@@ -8,9 +8,22 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.await.Eventually;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.workbook.html.Markdown;
 
 /** Moving between lessons by clicks alone. */
 class ReadingInBrowserIT extends PageInBrowser {
+    @Test
+    void anExampleIsSentWithItsIndentationAndEmptyLines() throws Exception {
+        workbook.navigator().open(LessonId.of("kafka/java-futures"));
+        showPage();
+        String java = "int one() {\n\n    return 1;\n}";
+        browser.value(element(".example code") + ".innerHTML = `" + Markdown.codeLines("java", java) + "`");
+
+        clickOn(".example button");
+
+        assertThat(takeClick()).isEqualTo(java);
+    }
+
     @Test
     void aLinkLeadsToItsLessonAndBackAndAReadingCanBeSkipped() throws Exception {
         workbook.navigator().open(LessonId.of("kafka/java-futures"));

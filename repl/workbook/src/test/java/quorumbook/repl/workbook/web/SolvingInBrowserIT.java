@@ -75,6 +75,8 @@ class SolvingInBrowserIT extends PageInBrowser {
         assertThat(runClick()).isEqualTo("/hint");
         awaitText("#transcript", "hint 1 of");
         awaitText("#changes", "Checks passed:");
+        write(READS_THEN_WATCHES + "// an edit without a check");
+        await(element("#result[data-older]"));
 
         write(READS_THEN_WATCHES.replace("String(value)", "String(valeu)"));
         press("Enter", CTRL);
@@ -113,6 +115,10 @@ class SolvingInBrowserIT extends PageInBrowser {
                 .findFirst()
                 .orElseThrow()
                 .text());
+        await(element("#check [data-line='/check extended'][hidden]"));
+        clickOn("#check [data-line='/check']");
+        assertThat(runClick()).isEqualTo("/check");
+        awaitText(".outcome", "Solved");
         clickOn("#check [data-line='/check extended']");
         assertThat(dialogue.submit(takeClick())).isEqualTo(Turn.FAILED);
         awaitText(".outcome", "Solved, but the extended check failed");
