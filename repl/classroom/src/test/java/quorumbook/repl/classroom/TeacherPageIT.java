@@ -123,8 +123,8 @@ class TeacherPageIT {
                     assertThat(
                                     value(
                                             "(grid => grid.scrollWidth <= grid.clientWidth)(document.querySelector('#grid-scroll'))"))
-                            .as("all columns fit, except in a small window or beside the projector's predictions")
-                            .isEqualTo(String.valueOf(mode.equals("teacher") && width == 1920));
+                            .as("all columns fit")
+                            .isEqualTo("true");
                     assertThat(value("document.querySelectorAll('tbody tr').length"))
                             .isEqualTo("30");
                     assertThat(value("document.body.textContent"))

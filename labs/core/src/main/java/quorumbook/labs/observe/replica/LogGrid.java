@@ -41,6 +41,13 @@ public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWater
     }
 
     public record Row(NodeId broker, Status status, Map<Long, Cell> cells) {
+        Row withoutLongValues() {
+            Map<Long, Cell> shorter = new HashMap<>(cells);
+            shorter.replaceAll((offset, cell) ->
+                    cell.value().endsWith("…") ? new Cell("", cell.epoch(), cell.isMissingOnLeader()) : cell);
+            return new Row(broker, status, shorter);
+        }
+
         boolean differs() {
             return cells.values().stream().anyMatch(Cell::isMissingOnLeader);
         }
@@ -71,13 +78,21 @@ public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWater
         return new LogGrid(kept, narrow, highWatermark);
     }
 
-    /** Keeps as many columns as fit into that width. */
+    /** Keeps as many columns as fit into that width. Where the replicas differ, the columns matter more than the starts of long values. */
     public LogGrid narrowedTo(int width, ToIntBiFunction<LogGrid, Long> widthAtOffset) {
         boolean fits = offsets.stream()
                         .mapToInt(offset -> widthAtOffset.applyAsInt(this, offset))
                         .sum()
                 <= width;
-        return fits ? this : narrowedTo(offsets.size() - 1).narrowedTo(width, widthAtOffset);
+        if (fits) {
+            return this;
+        }
+        boolean replicasDiffer = rows.stream().map(Row::cells).distinct().count() > 1;
+        List<Row> shorter =
+                replicasDiffer ? rows.stream().map(Row::withoutLongValues).toList() : rows;
+        LogGrid next =
+                shorter.equals(rows) ? narrowedTo(offsets.size() - 1) : new LogGrid(offsets, shorter, highWatermark);
+        return next.narrowedTo(width, widthAtOffset);
     }
 
     /** An ellipsis says that earlier offsets are left out. */

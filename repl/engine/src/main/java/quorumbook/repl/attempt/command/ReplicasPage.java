@@ -117,7 +117,7 @@ final class ReplicasPage {
         if (cell == null) {
             return Span.plain("");
         }
-        String text = Translator.current().value(cell.value()) + ":e" + cell.epoch();
+        String text = (cell.value().isEmpty() ? "e" : Translator.current().value(cell.value()) + ":e") + cell.epoch();
         if (row.status() == LogGrid.Status.DISCARDED) {
             return Span.bad("~" + text);
         }

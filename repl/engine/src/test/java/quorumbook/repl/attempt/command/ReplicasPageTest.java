@@ -15,6 +15,24 @@ import quorumbook.repl.page.look.PageWriter;
 
 class ReplicasPageTest {
     @Test
+    void longValuesGiveWayToTheColumnsOnlyIfTheReplicasDiffer() {
+        List<Long> offsets = LongStream.range(0, 12).boxed().toList();
+        var leader = new LogGrid.Row(
+                NodeId.kafka(1),
+                LogGrid.Status.LEADER,
+                offsets.stream()
+                        .collect(Collectors.toMap(offset -> offset, offset -> new LogGrid.Cell("Good mo…", 0, false))));
+        var behind = new LogGrid.Row(NodeId.kafka(2), LogGrid.Status.DOWN, Map.of());
+
+        assertThat(ReplicasPage.of(new LogGrid(offsets, List.of(leader), OptionalLong.empty()))
+                        .plainText())
+                .contains("Good mo…:e0");
+        assertThat(ReplicasPage.of(new LogGrid(offsets, List.of(leader, behind), OptionalLong.empty()))
+                        .plainText())
+                .containsIgnoringWhitespaces("e0".repeat(12));
+    }
+
+    @Test
     void theNewestRecordsFitEightyColumns() {
         List<Long> offsets = LongStream.range(0, 13).boxed().toList();
         Map<Long, LogGrid.Cell> cells = offsets.stream()
