@@ -85,7 +85,8 @@ class TwoWeeksIT {
     }
 
     private void weekTwo(ClassroomServer teacher, WorkbookWindow ana, WorkbookWindow ben) throws Exception {
-        shows("#assignment", "week-2");
+        // Both learners still have the first week's exercise open.
+        shows("#assignment", "week-1");
         ben.see("Connected to your class again")
                 .enter(open("tree/answer.jsh"), "Created /shop-")
                 .enter("/check", "Solved")

@@ -52,13 +52,14 @@ public record Learner(
             return Integer.toHexString(hashCode());
         }
 
-        /** An unanswered question stays behind the new one. Within a lab, the learner keeps their place in the queue. */
+        /** An unanswered question stays behind the new one. For an hour, the learner keeps their place in the queue. */
         Hand followedBy(HelpRequest next, Instant now) {
             String earlier = request.question();
             String both = earlier.isEmpty() ? next.question() : next.question() + " · " + earlier;
             String question = earlier.startsWith(next.question()) ? earlier : both;
-            return new Hand(
-                    isFromEarlierLab(now) ? now : raised, new HelpRequest(question, next.lines(), next.program()));
+            boolean keepsPlace = raised.plus(Duration.ofHours(1)).isAfter(now);
+            HelpRequest shared = next.lines().isEmpty() && next.program().isEmpty() ? request : next;
+            return new Hand(keepsPlace ? raised : now, new HelpRequest(question, shared.lines(), shared.program()));
         }
     }
 

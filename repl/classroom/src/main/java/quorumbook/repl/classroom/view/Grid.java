@@ -20,7 +20,7 @@ public record Grid(Optional<Assignment> assignment, String chapter, List<Column>
      * @param flag "hand", "stuck", "away", "left" or empty
      * @param passed how many exercises of the whole course
      */
-    public record Row(int key, String name, String flag, String flagText, long passed, List<GridCell> cells) {}
+    public record Row(int key, String name, String flag, String flagText, long passed, List<GridCells.Cell> cells) {}
 
     /** @param learners sorted by name */
     static Grid of(
@@ -41,11 +41,12 @@ public record Grid(Optional<Assignment> assignment, String chapter, List<Column>
                         each.name(),
                         focus.map(Curriculum.Exercise::id).equals(Optional.of(each.id()))))
                 .toList();
+        GridCells cells = new GridCells(shown);
         return new Grid(
-                assignment, chapter, columns, projector ? anonymousRows(learners, shown) : namedRows(learners, shown));
+                assignment, chapter, columns, projector ? anonymousRows(learners, cells) : namedRows(learners, cells));
     }
 
-    private static List<Row> namedRows(List<LearnerStatus> learners, List<Curriculum.Exercise> shown) {
+    private static List<Row> namedRows(List<LearnerStatus> learners, GridCells cells) {
         return learners.stream()
                 .sorted(Comparator.comparing(each -> each.learner().left()))
                 .map(each -> {
@@ -58,25 +59,19 @@ public record Grid(Optional<Assignment> assignment, String chapter, List<Column>
                         default -> "";
                     };
                     return new Row(
-                            each.learner().identity().id(),
-                            each.name(),
-                            flag,
-                            text,
-                            passed(each),
-                            GridCell.row(each, shown));
+                            each.learner().identity().id(), each.name(), flag, text, passed(each), cells.of(each));
                 })
                 .toList();
     }
 
     /** Sorted by progress and without flags: the alphabet, or a hand that the room can see, would tell whose row it is. */
-    private static List<Row> anonymousRows(List<LearnerStatus> learners, List<Curriculum.Exercise> shown) {
+    private static List<Row> anonymousRows(List<LearnerStatus> learners, GridCells cells) {
         List<Row> rows = new ArrayList<>();
         learners.stream()
                 .filter(each -> !each.learner().left())
                 .sorted(Comparator.comparingLong((LearnerStatus each) -> -passed(each))
                         .thenComparing(each -> each.learner().identity().tokenHash()))
-                .forEach(each ->
-                        rows.add(new Row(rows.size() + 1, "", "", "", passed(each), GridCell.row(each, shown))));
+                .forEach(each -> rows.add(new Row(rows.size() + 1, "", "", "", passed(each), cells.of(each))));
         return rows;
     }
 

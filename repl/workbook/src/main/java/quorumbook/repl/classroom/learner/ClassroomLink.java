@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.PromptVerdict;
@@ -17,6 +18,7 @@ import quorumbook.repl.classroom.learner.Membership.State;
 import quorumbook.repl.classroom.protocol.DueDate;
 import quorumbook.repl.classroom.protocol.HelpRequest;
 import quorumbook.repl.classroom.protocol.Invitation;
+import quorumbook.repl.file.AnswerNote;
 import quorumbook.repl.file.Sha256;
 import quorumbook.repl.net.http.Secrets;
 import quorumbook.repl.page.Page;
@@ -193,7 +195,15 @@ public final class ClassroomLink implements AutoCloseable {
                 unchecked,
                 unchecked + new PromptVerdict(false, List.of(), List.of()).line());
         return Optional.ofNullable(storedDigests().get(exercise))
-                .map(digest -> forms.stream().map(Sha256::of).anyMatch(digest::equals));
+                .map(digest -> forms.stream()
+                        .flatMap(form ->
+                                Stream.of(form, form.replace(AnswerNote.OPENED.line(), AnswerNote.NOT_OPENED.line())))
+                        .map(Sha256::of)
+                        .anyMatch(digest::equals));
+    }
+
+    public boolean isQueued(String exercise) {
+        return required().membership().outbox().containsKey(exercise);
     }
 
     /** The exercises for which the class has acknowledged some work. Empty outside a class. */

@@ -72,9 +72,11 @@ final class SubmitCommand implements CommandHandler<Workbook> {
         if (!classroom.mayHaveHandedIn(id.toString())) {
             return HandInPlan.Earlier.NONE;
         }
-        return classroom.hasStored(id.toString(), work).orElse(false)
-                ? HandInPlan.Earlier.SAME
-                : HandInPlan.Earlier.OTHER;
+        if (!classroom.hasStored(id.toString(), work).orElse(false)) {
+            return HandInPlan.Earlier.OTHER;
+        }
+        // A version that is still waiting to be sent has to be replaced.
+        return classroom.isQueued(id.toString()) ? HandInPlan.Earlier.NONE : HandInPlan.Earlier.SAME;
     }
 
     /** Writing the same work again does no harm. */

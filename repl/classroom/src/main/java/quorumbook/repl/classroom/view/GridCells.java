@@ -1,0 +1,84 @@
+package quorumbook.repl.classroom.view;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.classroom.protocol.CheckSummary;
+import quorumbook.repl.classroom.protocol.ExerciseProgress;
+import quorumbook.repl.classroom.room.Curriculum;
+
+/**
+ * Creates the cells of one grid. Equal cells are shared: a large class has thousands, the grid is drawn five times a second, and each
+ * translatable text leaves a weak reference for the garbage collector.
+ */
+public final class GridCells {
+    private static final Cell EMPTY = new Cell("", "", "");
+
+    private final List<Curriculum.Exercise> columns;
+    private final Map<Facts, Cell> cache = new HashMap<>();
+
+    /** @param description empty for an exercise that was never opened, which keeps a large grid small */
+    public record Cell(String symbol, String cssClass, String description) {}
+
+    /** Everything that a cell shows. */
+    private record Facts(
+            String exercise, CellState state, Optional<Effort> effort, boolean isHandedIn, boolean isOpenNow) {}
+
+    private record Effort(int checks, int hints, List<String> failedChecks) {}
+
+    GridCells(List<Curriculum.Exercise> columns) {
+        this.columns = columns;
+    }
+
+    List<Cell> of(LearnerStatus status) {
+        return columns.stream()
+                .map(exercise -> cache.computeIfAbsent(facts(status, exercise), GridCells::cell))
+                .toList();
+    }
+
+    private static Facts facts(LearnerStatus status, Curriculum.Exercise exercise) {
+        return new Facts(
+                exercise.name(),
+                status.state(exercise),
+                status.learner().progress(exercise.id()).map(GridCells::effort),
+                status.learner().handedIn().contains(exercise.id()),
+                status.isConnected() && status.hasOpen(exercise));
+    }
+
+    private static Effort effort(ExerciseProgress progress) {
+        List<String> failed = progress.lastCheck().map(CheckSummary::failed).orElse(List.of());
+        return new Effort(progress.checks(), progress.hints(), failed);
+    }
+
+    private static Cell cell(Facts facts) {
+        CellState state = facts.state();
+        if (state == CellState.NOT_OPENED && !facts.isHandedIn()) {
+            return EMPTY;
+        }
+        List<String> phrases = new ArrayList<>(List.of(state.label()));
+        facts.effort().ifPresent(effort -> {
+            phrases.add(Wording.checks(effort.checks()));
+            phrases.add(Wording.hints(effort.hints()));
+            if (state == CellState.FAILED) {
+                effort.failedChecks().forEach(id -> phrases.add(failure(id)));
+            }
+        });
+        String cssClass = state.cssClass();
+        if (facts.isHandedIn()) {
+            phrases.add("handed in");
+            cssClass += " handed-in";
+        }
+        if (facts.isOpenNow()) {
+            phrases.add("open now");
+            cssClass += " open-now";
+        }
+        return new Cell(state.symbol(), cssClass, Texts.of("{0}: {1}", facts.exercise(), phrases));
+    }
+
+    private static String failure(String check) {
+        return check.equals(CheckSummary.DOES_NOT_COMPILE) ? Wording.check(check) : Texts.of("fails {0}", check);
+    }
+}
