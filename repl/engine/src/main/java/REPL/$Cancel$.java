@@ -2,7 +2,6 @@ package REPL;
 
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Where a snippet looks, at each method entry and each jump back, whether it is to stop. On JDK 20 and later, which have

@@ -6,8 +6,6 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import quorumbook.agent.protocol.GeneratedNames;
-import quorumbook.agent.protocol.Notice;
-import quorumbook.agent.worker.WorkerLogs;
 
 /**
  * Initializes each program's class, and keeps its one instance. Each worker has its own class loader, and so its own instance.
@@ -73,19 +71,6 @@ public final class ProgramInstances {
         STATES.get(program.getClass()).instance = program;
     }
 
-    /** A program's class calls this when the initializer of a field that the task does not use has thrown. */
-    public static void warnOfUnusedField(String name, Throwable thrown) {
-        if (thrown instanceof InterruptedException) {
-            throw ProgramInstances.<RuntimeException>rethrow(thrown);
-        }
-        String cause = GeneratedNames.removedFrom(thrown.toString());
-        if (WorkerLogs.isCapturing()) {
-            System.err.println(Notice.UNUSED_FIELD_FAILED.inEnglish(name, cause));
-        } else {
-            Notice.UNUSED_FIELD_FAILED.send(name, cause);
-        }
-    }
-
     /** Runs the static initializers, unless they have succeeded before. */
     public static void initialize(Class<?> type) {
         State state = STATES.get(type);
@@ -127,6 +112,7 @@ public final class ProgramInstances {
     }
 
     @SuppressWarnings("unchecked")
+    /** Throws a checked exception without declaring it. */
     private static <E extends Throwable> RuntimeException rethrow(Throwable thrown) throws E {
         throw (E) thrown;
     }

@@ -10,8 +10,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import quorumbook.agent.instrument.ProgramInstances;
+import quorumbook.agent.protocol.GeneratedNames;
 import quorumbook.agent.protocol.LogBatch;
 import quorumbook.agent.protocol.LogEntry;
+import quorumbook.agent.protocol.Notice;
 import quorumbook.agent.protocol.Payload;
 import quorumbook.agent.protocol.RemoteThrowable;
 import quorumbook.agent.thread.Daemons;
@@ -104,6 +107,19 @@ public final class WorkerLogs {
                 // The program must end as it would without a log.
                 return;
             }
+        }
+    }
+
+    /** A program's class calls this when the initializer of a field that the task does not use has thrown. */
+    public static void warnOfUnusedField(String name, Throwable thrown) {
+        if (thrown instanceof InterruptedException) {
+            throw ProgramInstances.<RuntimeException>rethrow(thrown);
+        }
+        String cause = GeneratedNames.removedFrom(thrown.toString());
+        if (capturing) {
+            System.err.println(Notice.UNUSED_FIELD_FAILED.inEnglish(name, cause));
+        } else {
+            Notice.UNUSED_FIELD_FAILED.send(name, cause);
         }
     }
 

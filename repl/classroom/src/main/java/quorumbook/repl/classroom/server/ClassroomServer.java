@@ -73,7 +73,7 @@ public final class ClassroomServer implements Closeable {
                     identity.pin(Invitation.PIN_BYTES),
                     settings.joinCode());
 
-            PageUpdates updates = new PageUpdates(BETWEEN_UPDATES);
+            PageUpdates updates = new PageUpdates(BETWEEN_UPDATES, BETWEEN_UPDATES);
             Room room = Room.open(folder, curriculum, clock, updates::signal, warnings);
             Announcements announcements = new Announcements(folder, clock);
             Json.writeFile(

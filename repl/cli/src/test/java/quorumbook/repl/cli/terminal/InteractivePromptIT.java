@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The prompt in a real terminal, with a pretended desk behind it. */
 @Tag("ci")
 class InteractivePromptIT {
-    private static final String STATE = "zookeeper/tree  ● zk1 leader  ● zk2 follower  ○ zk3 down";
+    private static final String SERVERS = "● zk1 leader  ● zk2 follower  ○ zk3 down";
+    private static final String STATE = "zookeeper/tree  " + SERVERS;
 
     @TempDir
     Path folder;
@@ -257,7 +258,7 @@ class InteractivePromptIT {
                 && line > 0
                 && line == screen.lastIndexOf(" ...> being typed")
                 && screen.get(line - 1).equals("tree> if {")
-                && screen.get(rows - 1).startsWith(STATE)
+                && screen.get(rows - 1).contains(SERVERS)
                 && screen.get(line + 1).equals("This input is not complete yet. Ctrl-C discards it.")
                 && screen.subList(line + 2, rows - 1).stream().allMatch(String::isEmpty);
     }

@@ -13,6 +13,7 @@ import javax.lang.model.SourceVersion;
 import javax.lang.model.element.Modifier;
 import javax.tools.SimpleJavaFileObject;
 import quorumbook.agent.instrument.ProgramInstances;
+import quorumbook.agent.worker.WorkerLogs;
 import quorumbook.repl.engine.source.SourceCompiler;
 
 /** The source file of a program's class. It remembers which part each of its characters has come from. */
@@ -109,7 +110,7 @@ final class ClassSource extends SimpleJavaFileObject {
         String before = "switch (0) { default -> { try { %s $value = ".formatted(type);
         String after =
                 "; yield $value; } catch (java.lang.Exception | java.lang.AssertionError $e) { %s.warnOfUnusedField(\"%s\", $e); yield %s; } } }"
-                        .formatted(ProgramInstances.class.getName(), field.getName(), defaultValue);
+                        .formatted(WorkerLogs.class.getName(), field.getName(), defaultValue);
         edits.put(part.parsed().start(field.getInitializer()), new Edit(0, before));
         edits.put(part.parsed().end(field.getInitializer()), new Edit(0, after));
     }

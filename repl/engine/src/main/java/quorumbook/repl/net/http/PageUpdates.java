@@ -14,13 +14,22 @@ public final class PageUpdates implements AutoCloseable {
     /** Also without a signal, content is rendered this often: ages change, and a closed connection shows only on a write. */
     private static final Duration REFRESH = Duration.ofSeconds(1);
 
+    private static final int CHARACTERS_PER_MILLI = 250;
+
     private final Duration minimumGap;
+    private final Duration maximumGap;
     private long version;
     private boolean closed;
 
     /** Signals that arrive within {@code minimumGap} after an event are sent as one. */
     public PageUpdates(Duration minimumGap) {
+        this(minimumGap, REFRESH);
+    }
+
+    /** A page that skips to the latest event by itself needs no longer gap after a large one. */
+    public PageUpdates(Duration minimumGap, Duration maximumGap) {
         this.minimumGap = minimumGap;
+        this.maximumGap = maximumGap;
     }
 
     /** Says that the content may have changed. Never blocks on a browser. */
@@ -36,17 +45,25 @@ public final class PageUpdates implements AutoCloseable {
             for (long seen = awaitAfter(-1); seen >= 0 && !client.terminated(); seen = awaitAfter(seen)) {
                 // In an event stream, a carriage return ends a line and could start a field of its own.
                 String current = content.get().replace("\r\n", "\n").replace('\r', '\n');
+                Duration gap = minimumGap;
                 if (current.equals(sent)) {
                     client.sendComment("unchanged");
                 } else {
                     client.sendEvent("update", current);
                     sent = current;
+                    gap = gapAfter(current);
                 }
-                waitUntil(() -> closed, minimumGap);
+                waitUntil(() -> closed, gap);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** A browser queues the events that it has not shown yet, so it is given more time for a large one. */
+    private Duration gapAfter(String content) {
+        long millis = Math.min(content.length() / CHARACTERS_PER_MILLI, maximumGap.toMillis());
+        return Duration.ofMillis(Math.max(millis, minimumGap.toMillis()));
     }
 
     /** The current version, or -1 once closed. */

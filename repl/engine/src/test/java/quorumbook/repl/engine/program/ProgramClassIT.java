@@ -36,6 +36,7 @@ final class ProgramClassIT {
     }
 
     @Test
+    @Tag("newer-jdk")
     void aFieldThatTheTaskDoesNotUseCannotFailIt() throws Exception {
         String unused = """
                 static int fail() { throw new IllegalStateException("left over"); }
@@ -44,6 +45,10 @@ final class ProgramClassIT {
                 static boolean c = fail() > 0;
                 var d = Stream.of(1).map(each -> fail()).toList();
                 private Object e = new Object() { int size = d.size(); };
+                private long g = e instanceof String text ? text.length() : switch (a) { case 0 -> fail(); default -> 1L; };
+                private static final IntSupplier H = () -> { int n = 1; IntSupplier inner = () -> n; return inner.getAsInt(); };
+                private final Runnable again = () -> { if (a > 0) again.run(); };
+                private double i = new StringBuilder(a > 0 ? "x" : "y" + fail()).length();
                 int leftOver() { switch (a) { case ONE: return d.size(); default: return 0; } }
                 """;
         assertClassReturns("2", unused + "int two = 2;~int f = List.of(two).get(1);~int run() { return two; }");

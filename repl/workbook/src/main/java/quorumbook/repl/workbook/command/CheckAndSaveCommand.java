@@ -66,10 +66,8 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
         // The file may be saved again during the check, and only the checked text has passed.
         Reply reply = checkAndSave(
                 workbook, words, () -> Optional.of(workbook.lesson().handIn().submission(program.source())));
-        Page page = reply.page()
-                .then(workbook.openProgram().map(LearnerProgram::editedNote).orElse(Page.empty()))
-                .then(program.warnings())
-                .then(unsaved);
+        Page page = reply.page().then(program.warnings()).then(unsaved);
+
         return withOffer(workbook, new Reply(page, reply.turn(), reply.scripts()));
     }
 
@@ -108,6 +106,7 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
         Page page = reply.page()
                 .then(asksForExtended(words) ? Verdicts.whyNotExtended(lab, report) : Page.empty())
                 .then(extendedAdvice(workbook, report))
+                .then(workbook.openProgram().map(LearnerProgram::editedNote).orElse(Page.empty()))
                 .then(report.isSolved() ? DueDates.extendedReminder(workbook, lesson.id()) : Page.empty());
         // An exercise that was solved from another program leaves no work here.
         Optional<String> work = repeats

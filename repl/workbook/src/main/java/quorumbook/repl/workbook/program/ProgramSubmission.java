@@ -5,16 +5,13 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.RequiredMethods;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.engine.Predefined;
-import quorumbook.repl.engine.advice.Effects;
 import quorumbook.repl.engine.program.TrialLines;
-import quorumbook.repl.input.Dependencies;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.input.ParsedInput;
@@ -123,16 +120,17 @@ public record ProgramSubmission(
                 .filter(each -> Stream.concat(program.layout(code).declarations().stream(), helpers.stream())
                         .noneMatch(each::redefines))
                 .toList();
-        List<ParsedInput> own = withTheirDeclarations(
-                withoutUsersOf(
+        List<ParsedInput> own = LineSelection.withTheirDeclarations(
+                LineSelection.withoutUsersOf(
                         unavailable,
                         Stream.concat(removedHelpers.stream(), candidates.stream())
-                                .toList()),
+                                .toList(),
+                        session.given().values().keySet()),
                 each -> candidates.contains(each) && (keepsExamples || mayBeSetUp(each.text())));
         boolean commandsUseVariables = own.stream()
                 .flatMap(each -> each.names().stream())
-                .anyMatch(name ->
-                        own.stream().anyMatch(each -> Language.of(each.text()) != Language.JAVA && uses(each, name)));
+                .anyMatch(name -> own.stream()
+                        .anyMatch(each -> Language.of(each.text()) != Language.JAVA && LineSelection.uses(each, name)));
         boolean keepsJava = commandsUseVariables || usesCluster(own, code);
         return own.stream()
                 .filter(each -> keepsJava || Language.of(each.text()) != Language.JAVA)
@@ -142,46 +140,6 @@ public record ProgramSubmission(
     private boolean mayBeSetUp(String input) {
         return Language.of(input) == Language.COMMAND
                 || !(examples.contain(input) || ONLY_READS.matcher(input).lookingAt());
-    }
-
-    /** A variable that gets its value from such a line is not available to the later ones either. */
-    private List<ParsedInput> withoutUsersOf(Set<String> names, List<ParsedInput> lines) {
-        Set<String> unavailable = new HashSet<>(names);
-        Set<String> variables = new HashSet<>();
-        List<ParsedInput> kept = new ArrayList<>();
-        for (ParsedInput line : lines) {
-            variables.addAll(line.names());
-            if (unavailable.stream()
-                    .noneMatch(name -> session.given().values().containsKey(name)
-                            ? line.uses().contains(name)
-                            : uses(line, name))) {
-                kept.add(line);
-                unavailable.removeAll(line.names());
-            } else {
-                unavailable.addAll(line.namesInUses());
-                Effects.changedBy(line.text()).stream()
-                        .filter(variables::contains)
-                        .forEach(unavailable::add);
-            }
-        }
-        return kept;
-    }
-
-    /** The selected lines, and the declarations that they use, each in its own place. */
-    private static List<ParsedInput> withTheirDeclarations(List<ParsedInput> lines, Predicate<ParsedInput> selected) {
-        Set<ParsedInput> needed = Dependencies.reachedFrom(
-                lines.stream().filter(selected).toList(),
-                lines,
-                (user, each) -> user.needs(each) || each.names().stream().anyMatch(name -> uses(user, name)));
-        return lines.stream().filter(needed::contains).toList();
-    }
-
-    /** A line of a tool uses a variable as {@code $name}. */
-    private static boolean uses(ParsedInput line, String name) {
-        return line.uses().contains(name)
-                || Pattern.compile("\\$\\{?" + Pattern.quote(name) + "\\b")
-                        .matcher(line.text())
-                        .find();
     }
 
     private boolean usesCluster(List<ParsedInput> java, ProgramSource code) {

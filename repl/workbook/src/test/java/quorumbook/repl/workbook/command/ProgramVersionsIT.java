@@ -116,6 +116,15 @@ class ProgramVersionsIT extends AtThePrompt {
     }
 
     @Test
+    void aResultThatIsShownAgainSaysThatTheProgramWasEdited() throws Exception {
+        assertThat(type("/goto java-client\n/check\n/check details")).doesNotContain("You have edited");
+        save("// nothing");
+
+        assertThat(type("/check details")).contains("You have edited");
+        assertThat(type("/task")).contains("You have edited");
+    }
+
+    @Test
     void aHandInHasTheDeletedHelperOfATypedLine() throws Exception {
         type(
                 "/goto one-shot-watches\nvoid setUp() throws Exception { zk.create(\"/mine\", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT); }");

@@ -1,0 +1,58 @@
+package quorumbook.repl.workbook.program;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import quorumbook.repl.engine.advice.Effects;
+import quorumbook.repl.input.Dependencies;
+import quorumbook.repl.input.ParsedInput;
+
+/** Chooses among typed lines so that no line lacks a declaration. Their order never changes. */
+final class LineSelection {
+    private LineSelection() {}
+
+    /**
+     * A variable that gets its value from such a line is not available to the later ones either.
+     *
+     * @param given the names of the attempt's values, which a tool's line can always use
+     */
+    static List<ParsedInput> withoutUsersOf(Set<String> names, List<ParsedInput> lines, Set<String> given) {
+        Set<String> unavailable = new HashSet<>(names);
+        Set<String> variables = new HashSet<>();
+        List<ParsedInput> kept = new ArrayList<>();
+        for (ParsedInput line : lines) {
+            variables.addAll(line.names());
+            if (unavailable.stream()
+                    .noneMatch(name -> given.contains(name) ? line.uses().contains(name) : uses(line, name))) {
+                kept.add(line);
+                unavailable.removeAll(line.names());
+            } else {
+                unavailable.addAll(line.namesInUses());
+                Effects.changedBy(line.text()).stream()
+                        .filter(variables::contains)
+                        .forEach(unavailable::add);
+            }
+        }
+        return kept;
+    }
+
+    /** The selected lines, and the declarations that they use, each in its own place. */
+    static List<ParsedInput> withTheirDeclarations(List<ParsedInput> lines, Predicate<ParsedInput> selected) {
+        Set<ParsedInput> needed = Dependencies.reachedFrom(
+                lines.stream().filter(selected).toList(),
+                lines,
+                (user, each) -> user.needs(each) || each.names().stream().anyMatch(name -> uses(user, name)));
+        return lines.stream().filter(needed::contains).toList();
+    }
+
+    /** A line of a tool uses a variable as {@code $name}. */
+    static boolean uses(ParsedInput line, String name) {
+        return line.uses().contains(name)
+                || Pattern.compile("\\$\\{?" + Pattern.quote(name) + "\\b")
+                        .matcher(line.text())
+                        .find();
+    }
+}
