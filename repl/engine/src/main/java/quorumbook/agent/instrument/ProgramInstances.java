@@ -111,9 +111,9 @@ public final class ProgramInstances {
         }
     }
 
-    @SuppressWarnings("unchecked")
     /** Throws a checked exception without declaring it. */
-    private static <E extends Throwable> RuntimeException rethrow(Throwable thrown) throws E {
+    @SuppressWarnings("unchecked")
+    public static <E extends Throwable> RuntimeException rethrow(Throwable thrown) throws E {
         throw (E) thrown;
     }
 }
