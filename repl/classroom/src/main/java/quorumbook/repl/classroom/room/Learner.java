@@ -47,12 +47,12 @@ public record Learner(
             return raised.plus(LONGEST_LAB).isBefore(now);
         }
 
-        /** Tells the hand that the teacher has read from a later one. */
+        /** Changes when the request changes, so that the teacher cannot dismiss a question that they have not seen. */
         public String version() {
             return Integer.toHexString(hashCode());
         }
 
-        /** An unanswered question stays behind the new one. For an hour, the learner keeps their place in the queue. */
+        /** An unanswered question is appended to the new one. For an hour, the learner keeps their place in the queue. */
         Hand followedBy(HelpRequest next, Instant now) {
             String earlier = request.question();
             String both = earlier.isEmpty() ? next.question() : next.question() + " · " + earlier;

@@ -33,7 +33,7 @@ public final class Member {
         return lastHeard;
     }
 
-    /** A laptop that has slept was not stuck meanwhile. The next update stores this, and a restart before it sees the same absence. */
+    /** A long absence does not count as time stuck. This is saved with the next update, or computed again after a restart. */
     synchronized void heard(Instant now) {
         if (lastHeard.plus(LONG_ABSENCE).isBefore(now)) {
             learner = learner.withActivity(Activity.opened(learner.activity().lesson(), now));
