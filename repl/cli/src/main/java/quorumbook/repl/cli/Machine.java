@@ -45,13 +45,18 @@ final class Machine {
         findings.addAll(limits(folders.state()));
         findings.addAll(List.of(ports(), terminal()));
         if (OwnNameLookup.isSlow()) {
-            findings.add(new Finding(
-                    Level.NOTE,
-                    Texts.of("host name"),
-                    "its look-up is slow, so the first ZooKeeper lab starts late, and your Java code finds only the names in /etc/hosts",
-                    "Add the line '127.0.0.1 NAME' to /etc/hosts, with the name that the command hostname prints."));
+            findings.add(slowHostName());
         }
         return findings;
+    }
+
+    /** Without the IPv6 line, macOS still asks the network for a name that ends in {@code .local}. */
+    static Finding slowHostName() {
+        return new Finding(
+                Level.NOTE,
+                Texts.of("host name"),
+                "its look-up is slow, so the first ZooKeeper lab starts late, and your Java code finds only the names in /etc/hosts",
+                "Add the lines '127.0.0.1 NAME' and '::1 NAME' to /etc/hosts, with the name that the command hostname prints.");
     }
 
     /** None of them stops every lab. */

@@ -19,6 +19,11 @@ class MachineTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
     @Test
+    void aSlowHostNameNeedsBothLoopbackAddresses() {
+        assertThat(Machine.slowHostName().remedy()).contains("'127.0.0.1 NAME'", "'::1 NAME'");
+    }
+
+    @Test
     void aPortThatRefusesIsGood() throws IOException {
         try (Socket notListening = new Socket()) {
             notListening.bind(new InetSocketAddress(LOOPBACK, 0));
