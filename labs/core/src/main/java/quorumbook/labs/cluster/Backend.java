@@ -37,6 +37,9 @@ public interface Backend {
         }
     }
 
+    /** Starts no more downloads for later labs. A command that runs one lab would cancel them when it exits. */
+    default void disableBackgroundPulls() {}
+
     /** Whether it can start such servers on this system now, without a download. */
     default boolean canRun(Software software) {
         return true;

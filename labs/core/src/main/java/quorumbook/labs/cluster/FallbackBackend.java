@@ -28,6 +28,7 @@ final class FallbackBackend implements Backend {
         final Set<Software> failed = ConcurrentHashMap.newKeySet();
         final CompletableFuture<Backend> firstFailure = new CompletableFuture<>();
         volatile boolean usedFallback;
+        volatile boolean pullsInBackground = true;
     }
 
     FallbackBackend(Backend preferred, Backend fallback, Consumer<String> onFallback) {
@@ -75,6 +76,11 @@ final class FallbackBackend implements Backend {
         }
     }
 
+    @Override
+    public void disableBackgroundPulls() {
+        state.pullsInBackground = false;
+    }
+
     private Cluster start(ClusterSpec spec, Function<Backend, Cluster> start) {
         if (spec instanceof HandInstalled) {
             // Such servers are processes in either runtime.
@@ -94,7 +100,7 @@ final class FallbackBackend implements Backend {
     }
 
     private void pullInBackground(Software software) {
-        if (!state.pulling.add(software)) {
+        if (!state.pullsInBackground || !state.pulling.add(software)) {
             return;
         }
         onFallback.accept(

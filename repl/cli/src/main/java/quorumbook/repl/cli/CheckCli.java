@@ -134,6 +134,7 @@ final class CheckCli implements Callable<Integer> {
         submission.remarks().forEach(remark -> screen.stream(Screen.Stream.ERR, Message.of("{0}\n", remark)));
         try (Program program = Program.begin(folders, runtime.choice())) {
             program.sweep(screen);
+            program.chosen().backend().disableBackgroundPulls();
             book.lab(id)
                     .ifPresent(
                             lab -> program.chosen().backend().pullRequired(lab.cluster(), lab.demands(), screen::busy));
