@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.page.Conversation.Turn;
 
-/** ZooKeeper on the page. It also takes the screenshot {@code docs/images/election.png}. */
+/** ZooKeeper on the page. */
 class ElectionInBrowserIT extends PageInBrowser {
     @Test
     void anExerciseThatCountsEveryZxidIsSolvedWithAClickAndItsElectionCanBeReplayed() throws Exception {
