@@ -62,7 +62,12 @@ final class Lag {
 
     /** Returns the result of a call on the copy. If the call waits for records, the lag ends. */
     String finish(ConcurrentCalls<StoreCall>.Started call) throws Exception {
-        if (!callEndsWithin(Store.HOLD)) {
+        return finishAfter(Store.HOLD, call);
+    }
+
+    /** The same, but the lag continues for so long. */
+    String finishAfter(Duration time, ConcurrentCalls<StoreCall>.Started call) throws Exception {
+        if (!callEndsWithin(time)) {
             end();
         }
         return call.awaitReturn();

@@ -72,6 +72,30 @@ final class OrderScenarios {
         };
     }
 
+    static void writeAfterLaggingPut(Case run) throws Exception {
+        Store store = Store.of(run, 2);
+        writeDuringLag(run, store, store.put("x", "1"), store.compareAndSet("x", "1", "2"));
+    }
+
+    static void writeAfterLaggingCompare(Case run) throws Exception {
+        Store store = Store.of(run, 2);
+        writeDuringLag(run, store, store.compareAndSet("x", "1", "2"), store.put("x", "1"));
+    }
+
+    /** If the lagging copy sends its command again, and that record is applied too, it undoes the other copy's write. */
+    private static void writeDuringLag(Case run, Store store, StoreCall lagging, StoreCall other) throws Exception {
+        Lag lag = Lag.begin(run, store.copy(2));
+        var first = store.start(store.copy(2), lagging);
+        lag.callEndsWithin(Store.HOLD);
+        var second = store.start(store.copy(1), other);
+        lag.finishAfter(Lag.LONG, first);
+        lag.end();
+        second.awaitReturn();
+        awaitAllWrites(store, 2);
+        store.call(store.copy(1), get("x"));
+        store.expectOneOrder();
+    }
+
     static void twoCompares(Case run) throws Exception {
         Store store = Store.of(run, 2);
         List<String> results = store.overlap(store.compareAndSet("x", "0", "1"), store.compareAndSet("x", "0", "2"));
@@ -84,9 +108,13 @@ final class OrderScenarios {
     }
 
     /** A copy that shows one more write has applied all earlier ones, so its x is final. */
-    private static void expectFinalValue(Store store, int copies, String value) throws Exception {
+    private static void awaitAllWrites(Store store, int copies) throws Exception {
         store.call(store.copy(copies), store.put("last", "1"));
         store.awaitEverywhere("last", "1");
+    }
+
+    private static void expectFinalValue(Store store, int copies, String value) throws Exception {
+        awaitAllWrites(store, copies);
         for (int number = 1; number <= copies; number++) {
             store.expect(store.copy(number), get("x"), value);
         }

@@ -37,7 +37,9 @@ public final class StoreReplicate extends Exercise {
                                 "a lagging instance writes",
                                 OrderScenarios::laggingPut,
                                 OrderScenarios.laggingCompare("0"),
-                                OrderScenarios.laggingCompare("1")),
+                                OrderScenarios.laggingCompare("1"),
+                                OrderScenarios::writeAfterLaggingPut,
+                                OrderScenarios::writeAfterLaggingCompare),
                         ORDERED.holdsWhen("two instances write at once", OrderScenarios::twoCompares)
                                 .budget(6)
                                 .parallelism(PARALLELISM),
