@@ -5,7 +5,7 @@
 
     <groupId>org.quorumbook</groupId>
     <artifactId>quorumbook</artifactId>
-    <version>1.9.0</version>
+    <version>1.10.0</version>
     <packaging>pom</packaging>
     <name>Quorumbook</name>
     <description>An interactive workbook that teaches ZooKeeper and Kafka on real clusters.</description>
@@ -42,22 +42,22 @@
 
         <!-- Newer than what the servers and Curator ask for, because of known vulnerabilities: see repl/dist/advisories.txt.
              The modules in labs/servers have more of these. -->
-        <snappy.version>1.1.10.12</snappy.version>
-        <lz4.version>1.14.1</lz4.version>
-        <zstd.version>1.5.7-28</zstd.version>
-        <logback.version>1.6.5</logback.version>
-        <netty.version>4.1.141.Final</netty.version>
-        <guava.version>33.7.2-jre</guava.version>
+        <snappy.version>1.1.10.13</snappy.version>
+        <lz4.version>1.17.1</lz4.version>
+        <zstd.version>1.6.0-3</zstd.version>
+        <logback.version>1.6.10</logback.version>
+        <netty.version>4.1.142.Final</netty.version>
+        <guava.version>33.8.0-jre</guava.version>
 
         <testcontainers.version>2.0.5</testcontainers.version>
-        <!-- Pauses processes on Windows; Testcontainers brings the same. -->
-        <jna.version>5.18.1</jna.version>
+        <!-- Pauses processes on Windows; Testcontainers uses it too. -->
+        <jna.version>5.19.1</jna.version>
         <curator.version>5.9.0</curator.version>
-        <h2.version>2.5.252</h2.version>
-        <jline.version>4.5.0</jline.version>
-        <commonmark.version>0.32.0</commonmark.version>
-        <snakeyaml.version>3.0.1</snakeyaml.version>
-        <jackson.version>3.2.4</jackson.version>
+        <h2.version>2.6.260</h2.version>
+        <jline.version>4.7.0</jline.version>
+        <commonmark.version>0.33.0</commonmark.version>
+        <snakeyaml.version>3.2</snakeyaml.version>
+        <jackson.version>3.3.1</jackson.version>
         <picocli.version>4.7.7</picocli.version>
         <slf4j.version>2.0.20</slf4j.version>
         <!-- The server and the templates of the live pages; loaded only when a page is opened. -->
@@ -65,7 +65,7 @@
         <jte.version>3.2.5</jte.version>
         <!-- What Kafka's servers log with, each line-up on a class path of its own. -->
         <kafka-slf4j.version>1.7.36</kafka-slf4j.version>
-        <log4j.version>2.25.5</log4j.version>
+        <log4j.version>2.26.1</log4j.version>
         <!-- What ZooKeeper's server needs beside its own jar, as its POM of that version says. -->
         <dropwizard-metrics.version>4.1.12.1</dropwizard-metrics.version>
         <!-- What zkCli's commands parse their options with; ZooKeeper's own POM leaves it out. -->
@@ -78,7 +78,7 @@
         <!-- Reads and writes gettext catalogues; loaded only for a language other than English. -->
         <jgettext.version>0.15.1</jgettext.version>
         <!-- commons-compress needs it for the LZMA in 7z archives. -->
-        <xz.version>1.10</xz.version>
+        <xz.version>1.13</xz.version>
         <!-- Tells legacy text encodings apart; loaded only for files that are not UTF-8 or UTF-16. -->
         <juniversalchardet.version>2.5.2</juniversalchardet.version>
         <!-- Instruments the learner's classes for the fault search. -->

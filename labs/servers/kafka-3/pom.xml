@@ -5,7 +5,7 @@
     <parent>
         <groupId>org.quorumbook</groupId>
         <artifactId>quorumbook-servers</artifactId>
-        <version>1.9.0</version>
+        <version>1.10.0</version>
     </parent>
     <artifactId>quorumbook-server-kafka-3</artifactId>
     <packaging>pom</packaging>
@@ -28,14 +28,14 @@
             <dependency>
                 <groupId>com.fasterxml.jackson</groupId>
                 <artifactId>jackson-bom</artifactId>
-                <version>2.18.12</version>
+                <version>2.18.13</version>
                 <type>pom</type>
                 <scope>import</scope>
             </dependency>
             <dependency>
                 <groupId>ch.qos.reload4j</groupId>
                 <artifactId>reload4j</artifactId>
-                <version>1.2.26</version>
+                <version>1.2.27</version>
             </dependency>
             <!-- These are the versions that it asks for. -->
             <dependency>

@@ -5,7 +5,7 @@
     <parent>
         <groupId>org.quorumbook</groupId>
         <artifactId>quorumbook-servers</artifactId>
-        <version>1.9.0</version>
+        <version>1.10.0</version>
     </parent>
     <artifactId>quorumbook-server-kafka-4</artifactId>
     <packaging>pom</packaging>
@@ -18,7 +18,7 @@
                 <!-- Newer than what this Kafka asks for, because of a known vulnerability. -->
                 <groupId>com.fasterxml.jackson</groupId>
                 <artifactId>jackson-bom</artifactId>
-                <version>2.21.9</version>
+                <version>2.21.10</version>
                 <type>pom</type>
                 <scope>import</scope>
             </dependency>
