@@ -5,17 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.Lab;
+import quorumbook.repl.course.UnmatchedHeadlines;
 import quorumbook.repl.proof.Answer;
 
 /** Our own exercises say what happened when a check fails. {@link ReplayTest} keeps the approved pages current. */
 class HeadlinesTest {
-    private static final Pattern DECLARED =
-            Pattern.compile("(?:\\.onFailure\\(|\\.promise\\(\\s*\"[\\w-]+\",|Map\\.entry\\()\\s*\"[^\"]*\",");
-
     @Test
     void everyApprovedFailureLeadsWithASentenceOfItsOwn() throws IOException {
         for (Answer answer : Answers.all()) {
@@ -29,30 +26,17 @@ class HeadlinesTest {
         }
     }
 
-    /** Otherwise, rewording an expectation would silently lose its headline. The kit composes the subjects that contain "…". */
+    /** Otherwise, rewording an expectation would silently lose its headline. */
     @Test
     void everyHeadlineIsForAnExpectationThatExists() throws IOException {
-        String shared = sourceOf(Answers.CORE_SOURCES, "quorumbook.labs.kit")
-                + sourceOf(Answers.CORE_SOURCES, "quorumbook.labs.search")
-                + sourceOf(Answers.CORE_SOURCES, "quorumbook.labs.search.inject")
-                + sourceOf(Answers.CORE_SOURCES, "quorumbook.labs.worker");
         for (Lab lab : Answers.selectedLabs()) {
-            String source =
-                    shared + sourceOf(Answers.EXERCISE_SOURCES, lab.getClass().getPackageName());
-            assertThat(lab.checks().stream().flatMap(check -> check.headlines().keySet().stream()))
-                    .as(lab.id().toString())
-                    .filteredOn(key -> !key.isEmpty() && !key.contains("…"))
-                    .allMatch(key -> source.contains('"' + key.replace("\"", "\\\"") + '"'));
-        }
-    }
-
-    private static String sourceOf(Path root, String packageName) throws IOException {
-        StringBuilder text = new StringBuilder();
-        try (Stream<Path> files = Files.list(root.resolve(packageName.replace('.', '/')))) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                text.append(Files.readString(file));
+            Path folder = Answers.EXERCISE_SOURCES.resolve(
+                    lab.getClass().getPackageName().replace('.', '/'));
+            try (Stream<Path> files = Files.list(folder)) {
+                assertThat(UnmatchedHeadlines.warnings(
+                                files.filter(Files::isRegularFile).toList()))
+                        .isEmpty();
             }
         }
-        return DECLARED.matcher(text).replaceAll("");
     }
 }

@@ -91,6 +91,10 @@ public final class Attempt implements AutoCloseable {
         return bench;
     }
 
+    public RunnerContext runner() {
+        return bench.runner;
+    }
+
     public Cluster cluster() {
         return bench.cluster();
     }

@@ -36,18 +36,14 @@ import quorumbook.labs.text.Texts;
 public final class Bench implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
+    final RunnerContext runner = new RunnerContext();
+
     private final Cluster cluster;
     private final Given given;
     private final Clock clock;
     private final Instant begun;
     private final Journal journal;
     private final Deque<AutoCloseable> background = new ConcurrentLinkedDeque<>();
-    private volatile Programs programs = Programs.NONE;
-    private volatile Optional<Shelf> shelf = Optional.empty();
-    private volatile Progress progress = Progress.silent();
-    private volatile SearchListener searchListener = SearchListener.NONE;
-    private volatile boolean lateWork;
-    private volatile boolean extended;
     private volatile boolean reusable = true;
     private volatile BooleanSupplier cancelled = () -> false;
     private volatile Optional<Bench> clientOwner = Optional.empty();
@@ -65,7 +61,7 @@ public final class Bench implements AutoCloseable {
     /** A bench for one case of a fault search. It has a history of its own, and uses this bench's clients. */
     public Bench forCase(BooleanSupplier isCancelled) {
         Bench child = new Bench(cluster, given, clock);
-        child.programs = programs;
+        child.runner.setPrograms(programs());
         child.cancelled = isCancelled;
         child.clientOwner = Optional.of(this);
         return child;
@@ -88,9 +84,9 @@ public final class Bench implements AutoCloseable {
         return begun;
     }
 
-    /** What runs the learner's own program; lent before a trial by whoever runs the attempt. */
+    /** What runs the learner's program. */
     public Programs programs() {
-        return programs;
+        return runner.programs();
     }
 
     /** Begins to wait for something of the learner's program. */
@@ -98,60 +94,19 @@ public final class Bench implements AutoCloseable {
         return Patience.begin(programs()::cpu).cancelledWhen(cancelled);
     }
 
-    /** Lends what runs the learner's own program. */
-    public void lend(Programs running) {
-        programs = running;
-    }
-
-    /** Where the learner's program writes, if it is a stranger's, and has no folder of this machine. */
+    /** The folder that a submission in the sandbox writes to. Empty if the learner's code runs on this machine. */
     public Optional<Shelf> shelf() {
-        return shelf;
+        return runner.shelf();
     }
 
-    /** Lends the place where a stranger's program writes. */
-    public void lend(Shelf theirs) {
-        shelf = Optional.of(theirs);
-    }
-
-    /** From now on that one hears what a long trial is at. */
-    public void tell(Progress listener) {
-        progress = listener;
-    }
-
-    public SearchListener searchListener() {
-        return searchListener;
-    }
-
-    /** Replaces the listener of this attempt's fault searches. */
-    public void followSearches(SearchListener listener) {
-        searchListener = listener;
-    }
-
-    /** Whether the next trials continue with the {@link ExtendedCheck}. */
-    public void requestExtendedCheck(boolean requested) {
-        extended = requested;
-    }
-
+    /** Whether the trial is to continue with the {@link ExtendedCheck}. */
     public boolean isExtendedCheckRequested() {
-        return extended;
+        return runner.isExtendedCheckRequested();
     }
 
-    /** Names what a long trial is at: {@code "round 2"}. */
+    /** Shows the learner what a long trial is doing, such as {@code "round 2"}. */
     public void phase(String words) {
-        progress.phase(words);
-    }
-
-    /**
-     * Says that a program is judged when its last line has been run, and by nobody who could look again: what callbacks and
-     * threads of it do may not be over yet.
-     */
-    public void expectLateWork() {
-        lateWork = true;
-    }
-
-    /** Whether that was said. */
-    public boolean hasLateWork() {
-        return lateWork;
+        runner.progress().phase(words);
     }
 
     /** Gives the next attempt new servers. Call it before a change to a server's files that the history does not show. */
@@ -311,5 +266,53 @@ public final class Bench implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** @deprecated only a runner needs it; see {@link RunnerContext#setPrograms} */
+    @Deprecated
+    public void lend(Programs programs) {
+        runner.setPrograms(programs);
+    }
+
+    /** @deprecated only a runner needs it; see {@link RunnerContext#setShelf} */
+    @Deprecated
+    public void lend(Shelf shelf) {
+        runner.setShelf(shelf);
+    }
+
+    /** @deprecated only a runner needs it; see {@link RunnerContext#setProgress} */
+    @Deprecated
+    public void tell(Progress listener) {
+        runner.setProgress(listener);
+    }
+
+    /** @deprecated only a runner needs it; see {@link RunnerContext#setSearchListener} */
+    @Deprecated
+    public void followSearches(SearchListener listener) {
+        runner.setSearchListener(listener);
+    }
+
+    /** @deprecated only a runner needs it; see {@link RunnerContext#searchListener} */
+    @Deprecated
+    public SearchListener searchListener() {
+        return runner.searchListener();
+    }
+
+    /** @deprecated only a runner needs it; see {@link RunnerContext#requestExtendedCheck} */
+    @Deprecated
+    public void requestExtendedCheck(boolean requested) {
+        runner.requestExtendedCheck(requested);
+    }
+
+    /** @deprecated only a runner needs it; see {@link RunnerContext#expectLateWork} */
+    @Deprecated
+    public void expectLateWork() {
+        runner.expectLateWork();
+    }
+
+    /** @deprecated only a runner needs it; see {@link RunnerContext#hasLateWork} */
+    @Deprecated
+    public boolean hasLateWork() {
+        return runner.hasLateWork();
     }
 }

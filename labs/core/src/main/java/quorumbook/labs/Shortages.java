@@ -32,7 +32,7 @@ final class Shortages {
         }
     }
 
-    Optional<Shortage> before(Lab lab) {
+    Optional<Shortage> before(LabRequirements lab) {
         return machine.lack(Resource.OPEN_FILES, lab.openFiles())
                 .or(() -> machine.lack(Resource.DISK, lab.diskMegabytes()));
     }

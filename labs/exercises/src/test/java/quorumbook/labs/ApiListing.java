@@ -30,7 +30,8 @@ final class ApiListing {
             "((await|catalogue|cluster|fault|history|history\\.invariant|kit|linearizability|observe|probe|program|workload)\\.)?[\\w$]+\\.class");
 
     /** Add a new type here if it is meant for authors. Every type that the listing has already is stable too. */
-    private static final Set<String> STABLE_TYPES = Set.of("kit.LastStep");
+    private static final Set<String> STABLE_TYPES =
+            Set.of("kit.LastStep", "LabAdvice", "LabChecks", "LabCommands", "LabQuestions", "LabRequirements");
 
     private ApiListing() {}
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Lab;
+import quorumbook.labs.RunnerContext;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.fault.ClientLink;
@@ -34,7 +35,7 @@ public final class Idle {
     /** Only a submission is waited for: at the prompt, the learner sees that callbacks still run and checks again. */
     static History inspect(Bench bench, Lab lab, Callable<History> look) throws Exception {
         History seen = look.call();
-        boolean changing = bench.hasLateWork();
+        boolean changing = RunnerContext.of(bench).hasLateWork();
         for (int moment = 0;
                 moment < MAX_MOMENTS
                         && changing

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.Report;
+import quorumbook.labs.RunnerContext;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Event.CaseOutcome;
 import quorumbook.labs.search.run.CaseResult;
@@ -41,7 +42,8 @@ final class SearchHistory implements SearchLog {
             searches.get(search - 1)
                     .claims()
                     .filter(claim -> !open.contains(claim) && trial.holds(claim))
-                    .forEach(claim -> trial.bench().searchListener().claimPassed(claim.text()));
+                    .forEach(claim ->
+                            RunnerContext.of(trial.bench()).searchListener().claimPassed(claim.text()));
         }
     }
 
@@ -57,7 +59,7 @@ final class SearchHistory implements SearchLog {
     public void confirming(int search, CaseResult first) {
         trial.bench().phase(Message.of("repeating a case, when {0}", phase(search)));
         if (first.failure().isPresent()) {
-            trial.bench().searchListener().confirming(() -> provisional(first));
+            RunnerContext.of(trial.bench()).searchListener().confirming(() -> provisional(first));
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.function.IntPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.Bench;
+import quorumbook.labs.RunnerContext;
 import quorumbook.labs.SearchListener;
 import quorumbook.labs.await.Pace;
 import quorumbook.labs.io.DaemonThreads;
@@ -62,7 +63,7 @@ final class TrialSearches implements AutoCloseable {
                 specs,
                 new CaseThreads(searches, (search, mode, result) -> result),
                 history,
-                bench.searchListener(),
+                RunnerContext.of(bench).searchListener(),
                 jvmsAreUsed);
         jvmsAreUsed = true;
         Optional<SearchRunner.Failure> failure = runner.run(bench.given().seed(), retryable);

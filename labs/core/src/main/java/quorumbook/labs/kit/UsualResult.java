@@ -1,12 +1,12 @@
 package quorumbook.labs.kit;
 
 import java.util.function.Function;
-import quorumbook.labs.Lab;
+import quorumbook.labs.LabQuestions;
 
 /** The right answer to a question if the experiment is done as the task describes. */
 record UsualResult<T>(Question<T> question, Function<Evidence, T> result) {
     /** A missing, late or unreadable answer fails as a wrong one does. */
-    Judge judge(Lab lab) {
+    Judge judge(LabQuestions lab) {
         return evidence -> {
             if (question.answers(evidence).isEmpty()) {
                 return question.unanswered(evidence);

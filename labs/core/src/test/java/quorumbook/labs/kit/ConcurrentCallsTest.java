@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
 import quorumbook.labs.Report;
+import quorumbook.labs.RunnerContext;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.linearizability.SequentialModel;
@@ -147,7 +148,7 @@ class ConcurrentCallsTest {
         };
         Deque<String> left = new ArrayDeque<>(List.of(results));
         try (Bench bench = new Bench(noCluster(), exercise.given(1), Clock.systemUTC())) {
-            bench.lend((client, reach, call, sink) -> new Scripted(left));
+            RunnerContext.of(bench).setPrograms((client, reach, call, sink) -> new Scripted(left));
             return Report.of(exercise, Trial.run(exercise, bench, scenario))
                     .judged()
                     .get(0)

@@ -12,6 +12,7 @@ import quorumbook.labs.Attempt;
 import quorumbook.labs.Bench;
 import quorumbook.labs.ExtendedCheck;
 import quorumbook.labs.Report;
+import quorumbook.labs.RunnerContext;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.Verdict.Outcome;
 import quorumbook.labs.cluster.Capability;
@@ -104,13 +105,13 @@ class ExtendedCheckTest {
     }
 
     private Report check(Exercise exercise, boolean extended) throws Exception {
-        bench.requestExtendedCheck(extended);
+        RunnerContext.of(bench).requestExtendedCheck(extended);
         return Report.of(exercise, exercise.trial(bench));
     }
 
     private static String advice(Exercise exercise, boolean extended) throws Exception {
         try (Attempt attempt = Attempt.begin(exercise, noServers(), 1)) {
-            attempt.bench().requestExtendedCheck(extended);
+            attempt.runner().requestExtendedCheck(extended);
             List<Report.Judged> judged = attempt.check().judged();
             return ((Verdict.Unknown) judged.get(judged.size() - 1).verdict()).next();
         }

@@ -98,8 +98,8 @@ class SearchIT {
             for (int megabytes = 0; megabytes < 20; megabytes++) {
                 attempt.bench().zooKeeper().setData("/", new byte[1_000_000], -1);
             }
-            attempt.bench()
-                    .lend(new InThisJvm(
+            attempt.runner()
+                    .setPrograms(new InThisJvm(
                             (zk, path, log) -> overwrite(zk, path),
                             attempt.bench().clock()));
 
@@ -118,8 +118,8 @@ class SearchIT {
     void theHistoryHasTheWritesOfTheFailedCaseAndOnlyItsZnodesStay() throws Exception {
         Counter lab = new Counter(SearchIT::rivalWrites);
         try (Attempt attempt = Attempt.begin(lab, servers.cluster(), SEEDS.incrementAndGet())) {
-            attempt.bench()
-                    .lend(new InThisJvm(
+            attempt.runner()
+                    .setPrograms(new InThisJvm(
                             (zk, path, log) -> overwrite(zk, path),
                             attempt.bench().clock()));
             attempt.check();
@@ -258,7 +258,7 @@ class SearchIT {
 
     private static Report walk(InThisJvm.Work program) throws Exception {
         try (Attempt attempt = Attempt.begin(new Walking(), servers.cluster(), SEEDS.incrementAndGet())) {
-            attempt.bench().lend(new InThisJvm(program, attempt.bench().clock()));
+            attempt.runner().setPrograms(new InThisJvm(program, attempt.bench().clock()));
             return attempt.check();
         }
     }
@@ -310,8 +310,9 @@ class SearchIT {
         Report check(InThisJvm.Work program) throws Exception {
             news.clear();
             try (Attempt attempt = Attempt.begin(new TwoClaims(), servers.cluster(), SEEDS.incrementAndGet())) {
-                attempt.bench().lend(new InThisJvm(program, attempt.bench().clock()));
-                attempt.bench().followSearches(this);
+                attempt.runner()
+                        .setPrograms(new InThisJvm(program, attempt.bench().clock()));
+                attempt.runner().setSearchListener(this);
                 return attempt.check();
             }
         }
@@ -429,7 +430,7 @@ class SearchIT {
 
     private static Report search(Search.Scenario scenario, InThisJvm.Work program) throws Exception {
         try (Attempt attempt = Attempt.begin(new Counter(scenario), servers.cluster(), SEEDS.incrementAndGet())) {
-            attempt.bench().lend(new InThisJvm(program, attempt.bench().clock()));
+            attempt.runner().setPrograms(new InThisJvm(program, attempt.bench().clock()));
             return attempt.check();
         }
     }

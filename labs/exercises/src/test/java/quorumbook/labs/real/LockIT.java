@@ -40,7 +40,8 @@ class LockIT {
     @Test
     void acceptsTheRecipeTwiceInARow() throws Exception {
         try (Attempt attempt = Attempt.begin(LAB, servers.cluster(), 1)) {
-            attempt.bench().lend(new InThisJvm(LockIT::recipe, attempt.bench().clock()));
+            attempt.runner()
+                    .setPrograms(new InThisJvm(LockIT::recipe, attempt.bench().clock()));
 
             assertThat(words(attempt.check())).allMatch(words -> words.contains("Pass"));
             assertThat(words(attempt.check())).allMatch(words -> words.contains("Pass"));
@@ -50,7 +51,8 @@ class LockIT {
     @Test
     void refusesAHerd() throws Exception {
         try (Attempt attempt = Attempt.begin(LAB, servers.cluster(), 2)) {
-            attempt.bench().lend(new InThisJvm(LockIT::herd, attempt.bench().clock()));
+            attempt.runner()
+                    .setPrograms(new InThisJvm(LockIT::herd, attempt.bench().clock()));
 
             Report report = attempt.check();
             assertThat(report.outcome()).isEqualTo(Verdict.Outcome.FAIL);
@@ -67,7 +69,8 @@ class LockIT {
     void neverRefusesTheRecipeOnAStarvedMachine() throws Exception {
         try (Burners burning = Burners.start();
                 Attempt attempt = Attempt.begin(LAB, servers.cluster(), 3)) {
-            attempt.bench().lend(new InThisJvm(LockIT::recipe, attempt.bench().clock()));
+            attempt.runner()
+                    .setPrograms(new InThisJvm(LockIT::recipe, attempt.bench().clock()));
 
             Report report = attempt.check();
             assertThat(report.outcome()).as(words(report).toString()).isNotEqualTo(Verdict.Outcome.FAIL);
@@ -78,7 +81,8 @@ class LockIT {
     void chargesNobodyWithASilenceOnAStarvedMachine() throws Exception {
         try (Burners burning = Burners.start();
                 Attempt attempt = Attempt.begin(LAB, servers.cluster(), 4)) {
-            attempt.bench().lend(new InThisJvm(LockIT::nothing, attempt.bench().clock()));
+            attempt.runner()
+                    .setPrograms(new InThisJvm(LockIT::nothing, attempt.bench().clock()));
 
             Report report = attempt.check();
             assertThat(report.outcome()).as(words(report).toString()).isEqualTo(Verdict.Outcome.UNKNOWN);
@@ -90,7 +94,8 @@ class LockIT {
     void refusesAHerdOnAStarvedMachineOrCannotTell() throws Exception {
         try (Burners burning = Burners.start();
                 Attempt attempt = Attempt.begin(LAB, servers.cluster(), 5)) {
-            attempt.bench().lend(new InThisJvm(LockIT::herd, attempt.bench().clock()));
+            attempt.runner()
+                    .setPrograms(new InThisJvm(LockIT::herd, attempt.bench().clock()));
 
             assertThat(attempt.check().outcome()).isNotEqualTo(Verdict.Outcome.PASS);
         }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -19,6 +20,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.cli.terminal.ProgressScreen;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.course.CourseFolder;
+import quorumbook.repl.course.UnmatchedHeadlines;
 import quorumbook.repl.course.UnsupportedImports;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.grading.prove.LiveProof;
@@ -111,9 +113,10 @@ final class ProveCli implements Callable<Integer> {
         Book book = Quorumbook.book(spec);
         Recordings recordings = Recordings.of(book.course());
         ProgressScreen screen = ProgressScreen.ofStandardStreams(System.getenv());
-        book.course()
-                .map(UnsupportedImports::warnings)
-                .orElse(List.of())
+        book.course().stream()
+                .flatMap(course ->
+                        Stream.of(UnsupportedImports.warnings(course), UnmatchedHeadlines.warnings(course.sources())))
+                .flatMap(List::stream)
                 .forEach(warning -> screen.show(Page.of(Span.warning(warning))));
         List<Answer> answers =
                 selected(

@@ -37,8 +37,8 @@ final class Checking {
         host.beforeCheck();
         attempt.bench().findBackground(RunningSystem.class).ifPresent(RunningSystem::close);
         screen.busy("checking");
-        attempt.bench()
-                .tell(phase -> screen.busy(Message.of(
+        attempt.runner()
+                .setProgress(phase -> screen.busy(Message.of(
                         ExtendedCheck.isIn(attempt.history()) ? "extended check: {0}" : "checking: {0}", phase)));
         CheckListener around = host.checkListener();
         try {

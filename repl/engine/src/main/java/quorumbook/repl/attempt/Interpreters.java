@@ -230,8 +230,8 @@ public final class Interpreters implements AutoCloseable {
         takeUnenforcedLimits();
         connected = Optional.of(attempt);
         output.hideConnectionEvents(attempt.lab().id().equals(PracticeCluster.WELCOME));
-        attempt.bench()
-                .lend(programs.of(
+        attempt.runner()
+                .setPrograms(programs.of(
                         attempt.given().values(),
                         Reach.brokers(attempt.cluster()),
                         attempt.bench().clock()));

@@ -58,7 +58,7 @@ public final class Sandbox {
         ground.limitTraffic(attempt.lab().trafficMegabytes());
         if (attempt.cluster().spec() instanceof HandInstalled theirs) {
             try {
-                attempt.bench().lend(ground.share(theirs.folder()));
+                attempt.runner().setShelf(ground.share(theirs.folder()));
             } catch (ClusterException e) {
                 ground.failed(Texts.of("could have no folder for what it writes. {0}", e.getMessage()));
             }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -78,6 +79,29 @@ class CourseFolderTest {
         assertThat(book.starter(LessonId.of("shop/tickets")).orElseThrow()).contains("takeTicket");
         assertThat(book.answer(LessonId.of("shop/opening"))).isPresent();
         assertThat(book.answer(LessonId.of("zookeeper/node-kinds"))).isPresent();
+    }
+
+    @Test
+    void aSentenceForAnExpectationThatDoesNotExistGetsAWarning() throws IOException {
+        Path source = Files.writeString(folder.resolve("Shop.java"), """
+                class Shop {
+                    void define() {
+                        run.expect(isOne, "one ticket " + "is drawn", "there are {0}");
+                        check.onFailure("one ticket is drawn", "Matches the line above.");
+                        check.onFailure("one ticket is drwan", "Is mistyped."); // "one ticket is drwan"
+                        check.onFailure("the check \\"{0}\\" must pass first", "Matches a text of the kit.");
+                        project.promise("retry", "must pass first", "Is only a part of that text.");
+                        check.onFailure("Covers all failures.");
+                    }
+                }
+                """);
+
+        assertThat(UnmatchedHeadlines.warnings(open().course().orElseThrow().sources()))
+                .isEmpty();
+        assertThat(UnmatchedHeadlines.warnings(List.of(source)))
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("Shop.java:5:", "drwan"),
+                        second -> assertThat(second).contains("Shop.java:7:"));
     }
 
     @Test

@@ -34,7 +34,7 @@ public final class CheckCommand implements CommandHandler<AttemptSession> {
                 session.lastFailedCase(),
                 session::setLastFailedCase);
         boolean isAttended = session.screen().isAttended();
-        session.attempt().bench().followSearches(isAttended ? feedback : SearchListener.NONE);
+        session.attempt().runner().setSearchListener(isAttended ? feedback : SearchListener.NONE);
         Report report = session.check();
         Page progress = session.compare(report, feedback.lastCase(), news.done());
         Page above = (isAttended ? progress : Page.empty()).then(Measurements.of(session.lab(), report));

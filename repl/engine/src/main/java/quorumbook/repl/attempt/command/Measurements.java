@@ -5,6 +5,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.Lab;
+import quorumbook.labs.LabAdvice;
+import quorumbook.labs.LabQuestions;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
@@ -27,7 +29,7 @@ public final class Measurements {
     }
 
     /** What the check measured for that question, whether the answer was right or wrong. Empty if it measured nothing. */
-    public static Optional<String> resultOf(Lab lab, String question, Report report) {
+    public static Optional<String> resultOf(LabQuestions lab, String question, Report report) {
         for (Report.Judged judged : report.judged()) {
             boolean isAboutQuestion = report.evidence(judged).stream()
                     .anyMatch(event -> event instanceof Event.Predicted answer
@@ -49,7 +51,7 @@ public final class Measurements {
     }
 
     /** Nothing while a question is open, because the result for one question can give away the answer to another. */
-    private static Stream<ExperimentResult> besideWrongAnswer(Lab lab, Report report) {
+    private static Stream<ExperimentResult> besideWrongAnswer(LabQuestions lab, Report report) {
         History history = report.history();
         boolean hasWrongAnswer = report.judged().stream().anyMatch(each -> isWrongAnswer(report, each));
         boolean areAllAnswered = lab.questions().keySet().stream()
@@ -72,7 +74,7 @@ public final class Measurements {
     }
 
     /** Any other failure than a wrong answer needs the screen. */
-    private static Page results(Lab lab, Report report) {
+    private static Page results(LabQuestions lab, Report report) {
         boolean hasRoom = report.judged().stream()
                 .allMatch(each -> !(each.verdict() instanceof Verdict.Fail) || isWrongAnswer(report, each));
         List<ExperimentResult> results = (report.outcome() == Verdict.Outcome.PASS
@@ -93,7 +95,7 @@ public final class Measurements {
         return page.gap().done();
     }
 
-    private static Page figures(Lab lab, Report report) {
+    private static Page figures(LabAdvice lab, Report report) {
         List<String> lines = lab.measurements(report.history()).stream()
                 .map(Measurements::aligned)
                 .toList();

@@ -3,7 +3,7 @@ package quorumbook.repl.attempt.command;
 import java.util.List;
 import java.util.Objects;
 import quorumbook.labs.Attempt;
-import quorumbook.labs.Lab;
+import quorumbook.labs.LabQuestions;
 import quorumbook.labs.Report;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Exercise;
@@ -76,7 +76,7 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
     }
 
     /** A number stands for the question at that place in the list. */
-    private static String question(Lab lab, String typed) {
+    private static String question(LabQuestions lab, String typed) {
         List<String> ids = List.copyOf(lab.questions().keySet());
         int number = typed.matches("\\d{1,3}") ? Integer.parseInt(typed) : 0;
         return number >= 1 && number <= ids.size() ? ids.get(number - 1) : typed;

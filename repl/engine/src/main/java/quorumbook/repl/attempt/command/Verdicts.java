@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import quorumbook.labs.Lab;
+import quorumbook.labs.LabChecks;
 import quorumbook.labs.Report;
 import quorumbook.labs.Report.Judged;
 import quorumbook.labs.Verdict;
@@ -261,7 +261,7 @@ public final class Verdicts {
     }
 
     /** For a learner who has asked for the extended check; empty if it has run. */
-    public static Page whyNotExtended(Lab lab, Report report) {
+    public static Page whyNotExtended(LabChecks lab, Report report) {
         if (report.extended().isPresent()) {
             return Page.empty();
         }

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.Check;
 import quorumbook.labs.ExtendedCheck;
-import quorumbook.labs.Lab;
+import quorumbook.labs.LabChecks;
 
 /**
  * The checks of an exercise, as its lab declares them.
@@ -25,7 +25,7 @@ public record Declared(List<String> checks, Set<String> safety, boolean hasExten
         }
     }
 
-    public static Declared of(Lab lab) {
+    public static Declared of(LabChecks lab) {
         List<Check> checks = lab.checks();
         return new Declared(
                 checks.stream().map(Check::id).toList(),

@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import quorumbook.labs.ExtendedCheck;
 import quorumbook.labs.Lab;
+import quorumbook.labs.LabChecks;
 import quorumbook.labs.PartialShare;
 import quorumbook.labs.Report;
 import quorumbook.labs.Report.Judged;
@@ -149,7 +150,7 @@ public final class Results {
     }
 
     /** The extended check counts only where it has run. */
-    private static int declared(Lab lab, List<CheckResult> checks) {
+    private static int declared(LabChecks lab, List<CheckResult> checks) {
         boolean extended = checks.stream().anyMatch(check -> check.id().equals(ExtendedCheck.ID));
         return (extended ? lab.checksWithExtended() : lab.checks()).size();
     }

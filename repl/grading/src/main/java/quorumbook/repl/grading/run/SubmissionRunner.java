@@ -200,10 +200,10 @@ public final class SubmissionRunner implements Runner {
         laps.lap(Stage.SUBMISSION);
         laps.move(session.interpreters().waitedForJava(), Stage.SUBMISSION, Stage.JVM);
         if (session.interpreters().haveJava()) {
-            attempt.bench().expectLateWork();
+            attempt.runner().expectLateWork();
         }
-        attempt.bench().followSearches(searchListener);
-        attempt.bench().requestExtendedCheck(paper.extended());
+        attempt.runner().setSearchListener(searchListener);
+        attempt.runner().requestExtendedCheck(paper.extended());
         // The session would wait for an interpreter that hangs.
         Report report = returned ? session.check() : attempt.check();
         laps.lap(Stage.CHECKS);

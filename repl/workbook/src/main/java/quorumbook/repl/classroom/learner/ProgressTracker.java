@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import quorumbook.labs.Lab;
+import quorumbook.labs.LabQuestions;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Given;
@@ -97,7 +97,7 @@ public final class ProgressTracker {
         });
     }
 
-    public void predicted(LessonId id, Lab lab, Given given, String question, String answer) {
+    public void predicted(LessonId id, LabQuestions lab, Given given, String question, String answer) {
         change(id, entry -> {
             entry.started = true;
             entry.predictions.put(question, new SharedAnswer(lab, given, question, answer));

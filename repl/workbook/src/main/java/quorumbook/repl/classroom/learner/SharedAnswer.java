@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import quorumbook.labs.Lab;
+import quorumbook.labs.LabQuestions;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.repl.classroom.protocol.Limits;
 import quorumbook.repl.classroom.protocol.SafeText;
 
 /** A prediction that was locked in, and the form in which the class sees it. */
-record SharedAnswer(Lab lab, Given given, String question, String answer) {
+record SharedAnswer(LabQuestions lab, Given given, String question, String answer) {
     static final String FREE_TEXT = "(free text)";
     private static final String PROBE = "qzxjv";
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import quorumbook.labs.ExtendedCheck;
-import quorumbook.labs.Lab;
+import quorumbook.labs.LabChecks;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.kit.Message;
@@ -99,8 +99,8 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
             throws Exception {
         OpenLesson lesson = workbook.lesson();
         boolean repeats = CheckCommand.repeatsLastReport(lesson.session(), words);
-        Lab lab = lesson.session().exercise();
-        lesson.session().attempt().bench().requestExtendedCheck(asksForExtended(words));
+        LabChecks lab = lesson.session().exercise();
+        lesson.session().attempt().runner().requestExtendedCheck(asksForExtended(words));
         Reply reply = new CheckCommand().run(lesson.session(), words);
         Report report = lesson.session().latestReport().orElseThrow();
         Page page = reply.page()

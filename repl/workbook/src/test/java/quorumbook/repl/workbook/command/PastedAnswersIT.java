@@ -74,7 +74,7 @@ class PastedAnswersIT extends AtThePrompt {
 
     private void assertSolved(PromptConversation prompt) throws InterruptedException {
         // The test checks sooner than a person could, so callbacks of the answer may still be running.
-        workbook.session().attempt().bench().expectLateWork();
+        workbook.session().attempt().runner().expectLateWork();
         assertThat(prompt.submit("/check")).as(screen.text()).isEqualTo(Turn.DONE);
     }
 }

@@ -1,0 +1,67 @@
+package quorumbook.labs;
+
+import java.util.Map;
+import java.util.Optional;
+import quorumbook.labs.cluster.EditableSettings;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.observe.Members;
+import quorumbook.labs.observe.Observation;
+import quorumbook.labs.observe.Settling;
+
+/** How a {@link Lab} adapts the learner's commands, so that they act in a hand-in as they did at the prompt. */
+public interface LabCommands {
+    /**
+     * What {@code /config} may change in this exercise, at the prompt and in a submission. Return
+     * {@link EditableSettings#ZOOKEEPER}, {@link EditableSettings#KAFKA} or {@link EditableSettings#NONE}, with any further
+     * keys.
+     */
+    default EditableSettings editableSettings() {
+        return EditableSettings.NONE;
+    }
+
+    /**
+     * Copies the learner's configuration to the server before they start it. Override it if the learner writes the server's files.
+     *
+     * @throws quorumbook.labs.cluster.ClusterException if the server may not be started with that configuration
+     */
+    default void supply(Bench bench, NodeId server) {}
+
+    /**
+     * The files that the learner has written outside the cluster, and that a hand-in must contain. The key is a file's name below
+     * the given value {@code folder}, and the value is its text.
+     */
+    default Map<String, String> files(Bench bench) {
+        return Map.of();
+    }
+
+    /**
+     * The only server that the {@code zk} command uses until {@code zk connect}. By default it chooses any, so name one if that
+     * choice could give a submission another result than its author saw.
+     */
+    default Optional<NodeId> zkCommandServer() {
+        return Optional.empty();
+    }
+
+    /** Whether no election is under way. Override it if the servers can have different lists of members. It must not wait. */
+    default boolean hasSettled(Bench bench, Members members, Observation seen) {
+        return Settling.isOver(members, seen);
+    }
+
+    /**
+     * Whether the learner may go on, once {@code /await} has seen the servers settle. {@code /await} waits up to 20 s more for
+     * it.
+     */
+    default boolean isAtRest(Bench bench) throws Exception {
+        return true;
+    }
+
+    /**
+     * For an exercise that judges whether the learner has waited: records the state of the servers, and tells whether
+     * {@code /await} has nothing left to wait for. It is called before each saved command, and after each Kafka tool or Java
+     * input. If it returns true, a hand-in has {@code /await} before that line, so one observation decides both the verdict and
+     * the replay. Let the judge read what this records.
+     */
+    default boolean observeRest(Bench bench) throws InterruptedException {
+        return false;
+    }
+}

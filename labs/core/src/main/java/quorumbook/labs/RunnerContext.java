@@ -1,0 +1,76 @@
+package quorumbook.labs;
+
+import java.util.Optional;
+import quorumbook.labs.cell.Shelf;
+import quorumbook.labs.cluster.Progress;
+import quorumbook.labs.program.Programs;
+
+/** What the prompt or a grader supplies to the trials of one attempt. Exercises do not use it. */
+public final class RunnerContext {
+    private volatile Programs programs = Programs.NONE;
+    private volatile Optional<Shelf> shelf = Optional.empty();
+    private volatile Progress progress = Progress.silent();
+    private volatile SearchListener searchListener = SearchListener.NONE;
+    private volatile boolean lateWork;
+    private volatile boolean extended;
+
+    RunnerContext() {}
+
+    /** For the kit, which has the bench but not its {@link Attempt}. */
+    public static RunnerContext of(Bench bench) {
+        return bench.runner;
+    }
+
+    /** Sets what runs the learner's program. */
+    public void setPrograms(Programs programs) {
+        this.programs = programs;
+    }
+
+    Programs programs() {
+        return programs;
+    }
+
+    /** Sets the folder that a submission in the sandbox writes to. */
+    public void setShelf(Shelf shelf) {
+        this.shelf = Optional.of(shelf);
+    }
+
+    Optional<Shelf> shelf() {
+        return shelf;
+    }
+
+    /** Sets the listener that is told each phase of a trial. */
+    public void setProgress(Progress progress) {
+        this.progress = progress;
+    }
+
+    Progress progress() {
+        return progress;
+    }
+
+    public void setSearchListener(SearchListener searchListener) {
+        this.searchListener = searchListener;
+    }
+
+    public SearchListener searchListener() {
+        return searchListener;
+    }
+
+    /** Whether the next trials continue with the {@link ExtendedCheck}. */
+    public void requestExtendedCheck(boolean requested) {
+        extended = requested;
+    }
+
+    boolean isExtendedCheckRequested() {
+        return extended;
+    }
+
+    /** Says that the only check follows the submission's last line at once, so its callbacks and threads may still be running. */
+    public void expectLateWork() {
+        lateWork = true;
+    }
+
+    public boolean hasLateWork() {
+        return lateWork;
+    }
+}
