@@ -58,7 +58,7 @@ public final class Bench implements AutoCloseable {
         this.journal = new Journal(given, clock);
     }
 
-    /** A bench for one case of a fault search. It has a history of its own, and uses this bench's clients. */
+    /** The kit calls this for each case of a fault search. The new bench has a history of its own, and uses this bench's clients. */
     public Bench forCase(BooleanSupplier isCancelled) {
         Bench child = new Bench(cluster, given, clock);
         child.runner.setPrograms(programs());
@@ -79,7 +79,7 @@ public final class Bench implements AutoCloseable {
         return clock;
     }
 
-    /** When the attempt began: what the servers did before was for another. */
+    /** When the attempt began. Servers are reused, so their earlier log lines belong to another attempt. */
     public Instant begun() {
         return begun;
     }
@@ -89,7 +89,7 @@ public final class Bench implements AutoCloseable {
         return runner.programs();
     }
 
-    /** Begins to wait for something of the learner's program. */
+    /** Creates a timer for waiting on the learner's program. Its timeouts grow while the machine is starved of CPU. */
     public Patience patience() {
         return Patience.begin(programs()::cpu).cancelledWhen(cancelled);
     }
@@ -104,7 +104,7 @@ public final class Bench implements AutoCloseable {
         return runner.isExtendedCheckRequested();
     }
 
-    /** Shows the learner what a long trial is doing, such as {@code "round 2"}. */
+    /** Shows the learner what a long trial is doing, such as {@code "round 2"}. Checks read only the phases of {@code Trial}. */
     public void phase(String words) {
         runner.progress().phase(words);
     }
@@ -146,7 +146,7 @@ public final class Bench implements AutoCloseable {
         }
     }
 
-    /** Adds to what has happened. */
+    /** Adds an event to the history. In a script, use the typed {@code Trial.note}. */
     public void note(Event event) {
         journal.add(event);
     }
@@ -161,7 +161,7 @@ public final class Bench implements AutoCloseable {
         return journal.history();
     }
 
-    /** The history so far and, behind it, what a trial has seen now: the next trial will not see these again. */
+    /** The history so far, followed by these events. They are not stored, so the next trial does not get them. */
     public History historyWith(List<? extends Event> seen) {
         List<Event> all = new ArrayList<>(history().events());
         all.addAll(seen);
@@ -224,7 +224,7 @@ public final class Bench implements AutoCloseable {
         }
     }
 
-    /** Our own Kafka admin client, opened on first use; its calls end within 10 s. */
+    /** Our own Kafka admin client, opened on first use; its calls end within 10 s. Do not close it. */
     public synchronized Admin admin() {
         if (clientOwner.isPresent()) {
             return clientOwner.get().admin();
@@ -250,7 +250,7 @@ public final class Bench implements AutoCloseable {
         return next;
     }
 
-    /** Closes our clients; the cluster stays. */
+    /** The runner calls this when the attempt ends. It closes our clients; the cluster stays. */
     @Override
     public synchronized void close() {
         stopBackground();

@@ -17,7 +17,7 @@ public interface Lab extends LabChecks, LabQuestions, LabRequirements, LabComman
     /** The servers that the exercise runs on. */
     ClusterSpec cluster();
 
-    /** The servers for an attempt with these values. Override it if the values decide where the servers are. */
+    /** The servers for an attempt with these values. Override it if their ports or folders are among the values. */
     default ClusterSpec cluster(Given given) {
         return cluster();
     }
@@ -51,6 +51,6 @@ public interface Lab extends LabChecks, LabQuestions, LabRequirements, LabComman
     @Override
     List<Check> checks();
 
-    /** Deletes what a submission's attempt has left outside the cluster. A learner at the prompt keeps their work. */
+    /** Deletes a submission's files outside the cluster, such as its {@code zoo.cfg}. A learner at the prompt keeps their work. */
     default void clear(Bench bench) throws IOException {}
 }

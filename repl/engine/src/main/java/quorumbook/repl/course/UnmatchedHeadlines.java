@@ -45,7 +45,7 @@ public final class UnmatchedHeadlines {
             return new UnmatchedHeadlines()
                     .find(sources).stream()
                             .map(each ->
-                                    "%s:%d: no expectation has the wording \"%s\", so its sentence is never shown. Copy the text from the call of expect, await or expected."
+                                    "%s:%d: warning: no expectation has the wording \"%s\", so its sentence is never shown. Copy the text from the call of expect, await, expected or actual."
                                             .formatted(each.source(), each.line(), each.expectation()))
                             .toList();
         } catch (IOException | URISyntaxException e) {

@@ -21,7 +21,7 @@ import quorumbook.repl.input.ParsedInput;
  * <ol>
  *   <li>A variable is a field if the task's methods use it, if it starts background work or sets up a field for them, or if it is private.
  *   <li>Otherwise it is a trial line if it calls those methods, only sends a request, or stands below a statement.
- *   <li>The rest are fields, except for one that only keeps the result of a call and has nothing to do with the program.
+ *   <li>Any other variable is a field, unless it stores a call's result, has no modifier, and is used by no method.
  * </ol>
  *
  * Whatever uses the variable of a trial line stays outside the class too.
