@@ -208,7 +208,8 @@ class SightsIT {
     }
 
     private static ReplicaSight replica(int broker, long logEnd, long highWatermark) {
-        return new ReplicaSight(broker, true, OptionalLong.of(logEnd), OptionalLong.of(highWatermark));
+        return new ReplicaSight(
+                broker, true, OptionalLong.of(logEnd), OptionalLong.of(highWatermark), OptionalLong.of(0));
     }
 
     private static void send(Cluster cluster, String acks) throws Exception {
