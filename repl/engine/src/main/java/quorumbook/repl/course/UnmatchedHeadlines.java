@@ -30,9 +30,12 @@ import quorumbook.repl.input.JavaParsing;
 
 /**
  * Finds the sentences of {@code onFailure} and {@code promise} that no learner would read. A sentence is selected by the exact wording
- * of an expectation, so that wording must occur elsewhere in the exercise's code, or in the kit.
+ * of an expectation, so that wording must occur elsewhere in the exercise's code, or in the kit. Only literals are compared,
+ * because a constant that both places share cannot differ.
  */
 public final class UnmatchedHeadlines {
+    private static final List<String> FOLDERS_WITH_EXPECTATIONS = List.of("kit", "search", "search/inject", "worker");
+
     private record Declaration(Path source, long line, String expectation) {}
 
     private final List<Declaration> declarations = new ArrayList<>();
@@ -106,18 +109,20 @@ public final class UnmatchedHeadlines {
                 .getLocation()
                 .toURI());
         if (Files.isDirectory(location)) {
-            return filesBelow(location);
+            return classFilesBelow(location);
         }
         try (FileSystem jar = FileSystems.newFileSystem(location)) {
-            return filesBelow(jar.getPath("/"));
+            return classFilesBelow(jar.getPath("/"));
         }
     }
 
-    private static String filesBelow(Path root) throws IOException {
+    private static String classFilesBelow(Path root) throws IOException {
         StringBuilder bytes = new StringBuilder();
-        try (Stream<Path> files = Files.walk(root)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                bytes.append(Files.readString(file, ISO_8859_1));
+        for (String folder : FOLDERS_WITH_EXPECTATIONS) {
+            try (Stream<Path> files = Files.list(root.resolve("quorumbook/labs/" + folder))) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    bytes.append(Files.readString(file, ISO_8859_1));
+                }
             }
         }
         return bytes.toString();

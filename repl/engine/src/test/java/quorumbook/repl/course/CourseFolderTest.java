@@ -89,9 +89,10 @@ class CourseFolderTest {
                         run.expect(isOne, "one ticket " + "is drawn", "there are {0}");
                         check.onFailure("one ticket is drawn", "Matches the line above.");
                         check.onFailure("one ticket is drwan", "Is mistyped."); // "one ticket is drwan"
-                        check.onFailure("the check \\"{0}\\" must pass first", "Matches a text of the kit.");
-                        project.promise("retry", "must pass first", "Is only a part of that text.");
+                        check.onFailure("the JVM keeps running", "Matches a text of the kit.");
+                        project.promise("retry", "JVM keeps running", "Is only a part of that text.");
                         check.onFailure("Covers all failures.");
+                        check.onFailure("session-opened", "Is a text of ours, but no expectation.");
                     }
                 }
                 """);
@@ -101,7 +102,8 @@ class CourseFolderTest {
         assertThat(UnmatchedHeadlines.warnings(List.of(source)))
                 .satisfiesExactly(
                         first -> assertThat(first).contains("Shop.java:5:", "drwan"),
-                        second -> assertThat(second).contains("Shop.java:7:"));
+                        second -> assertThat(second).contains("Shop.java:7:"),
+                        third -> assertThat(third).contains("Shop.java:9:"));
     }
 
     @Test
