@@ -1,6 +1,7 @@
 package quorumbook.agent.client;
 
 import java.net.InetSocketAddress;
+import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.Marker;
@@ -16,7 +17,7 @@ import quorumbook.agent.worker.Workers;
  *
  * <p>Both client libraries log their addresses in the client's constructor, before they connect. Neither has another
  * hook that sees every client, so this is where {@link AddressGuard} refuses one, where {@code QuickReconnect} is
- * installed, and where {@link KafkaSettings} are noted.
+ * installed, and where {@link KafkaSettings} are noted. Curator's log is the hook for {@link EnsembleTracking}.
  */
 final class AgentLogger extends LegacyAbstractLogger {
     private static final long serialVersionUID = 1L;
@@ -28,6 +29,7 @@ final class AgentLogger extends LegacyAbstractLogger {
         LEARNER,
         ZOOKEEPER_CLIENT,
         ZOOKEEPER_CONNECTION,
+        ENSEMBLE_TRACKER,
         KAFKA_CONFIG,
         OTHER_LIBRARY
     }
@@ -52,6 +54,7 @@ final class AgentLogger extends LegacyAbstractLogger {
         Source source = switch (name) {
             case "org.apache.zookeeper.ZooKeeper" -> Source.ZOOKEEPER_CLIENT;
             case "org.apache.zookeeper.ClientCnxn" -> Source.ZOOKEEPER_CONNECTION;
+            case "org.apache.curator.framework.imps.EnsembleTracker" -> Source.ENSEMBLE_TRACKER;
             default -> isKafkaConfig ? Source.KAFKA_CONFIG : Source.OTHER_LIBRARY;
         };
         return new AgentLogger(name, source);
@@ -85,6 +88,10 @@ final class AgentLogger extends LegacyAbstractLogger {
             AddressGuard.refuseKafkaConfiguration(message);
             if (WorkerLogs.isCapturing()) {
                 KafkaSettings.logged(message);
+            }
+        } else if (source == Source.ENSEMBLE_TRACKER) {
+            if (arguments != null && arguments[0] instanceof Properties config) {
+                EnsembleTracking.hideInternalAddresses(config);
             }
         } else if (message.startsWith(CONNECTING)) {
             AddressGuard.refuseConnectString(

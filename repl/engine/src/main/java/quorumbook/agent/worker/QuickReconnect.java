@@ -6,9 +6,7 @@ import java.util.Collection;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.zookeeper.ClientCnxn;
-import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.client.HostProvider;
-import org.apache.zookeeper.client.StaticHostProvider;
 
 /**
  * Lets a {@link WorkerInstance}'s ZooKeeper client reconnect after 100 ms, as it may in an ensemble. With one server it sleeps for one to
@@ -37,10 +35,8 @@ final class QuickReconnect implements HostProvider {
             ClientCnxn client =
                     (ClientCnxn) field(sendThread.getClass(), "this$0").get(sendThread);
             Field provider = field(ClientCnxn.class, "hostProvider");
-            if (!(provider.get(client) instanceof QuickReconnect)) {
-                // Curator puts an ensemble's real addresses into the client's own list, which bypasses the proxy.
-                HostProvider proxies = new StaticHostProvider(
-                        new ConnectStringParser(owner.environment().connectString()).getServerAddresses());
+            HostProvider proxies = (HostProvider) provider.get(client);
+            if (!(proxies instanceof QuickReconnect)) {
                 provider.set(client, new QuickReconnect(proxies, field(sendThread.getClass(), "isFirstConnect")));
                 DelayedReturn delay = DelayedReturn.install(client, owner.delayRequested());
                 owner.log().requests().install(client, delay::queued);

@@ -35,9 +35,11 @@ public record LiveCluster(Path state, Run run, Cluster cluster) implements AutoC
     public static List<Path> learnersJars() {
         return Stream.of(System.getProperty("java.class.path").split(java.io.File.pathSeparator))
                 .map(Path::of)
-                .filter(path -> path.getFileName()
-                        .toString()
-                        .matches("(zookeeper|kafka-clients|slf4j|audience|netty-(common|handler)|lz4|snappy).*jar"))
+                .filter(
+                        path -> path.getFileName()
+                                .toString()
+                                .matches(
+                                        "(zookeeper|kafka-clients|slf4j|audience|netty-(common|handler)|lz4|snappy|curator|guava).*jar"))
                 .toList();
     }
 
