@@ -6,7 +6,9 @@ import java.util.Collection;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.zookeeper.ClientCnxn;
+import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.client.HostProvider;
+import org.apache.zookeeper.client.StaticHostProvider;
 
 /**
  * Lets a {@link WorkerInstance}'s ZooKeeper client reconnect after 100 ms, as it may in an ensemble. With one server it sleeps for one to
@@ -35,8 +37,10 @@ final class QuickReconnect implements HostProvider {
             ClientCnxn client =
                     (ClientCnxn) field(sendThread.getClass(), "this$0").get(sendThread);
             Field provider = field(ClientCnxn.class, "hostProvider");
-            HostProvider proxies = (HostProvider) provider.get(client);
-            if (!(proxies instanceof QuickReconnect)) {
+            if (!(provider.get(client) instanceof QuickReconnect)) {
+                // A program's updateServerList changes the client's own list, which would bypass the proxy.
+                HostProvider proxies = new StaticHostProvider(
+                        new ConnectStringParser(owner.environment().connectString()).getServerAddresses());
                 provider.set(client, new QuickReconnect(proxies, field(sendThread.getClass(), "isFirstConnect")));
                 DelayedReturn delay = DelayedReturn.install(client, owner.delayRequested());
                 owner.log().requests().install(client, delay::queued);
