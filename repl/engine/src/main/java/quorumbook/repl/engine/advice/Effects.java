@@ -20,9 +20,9 @@ import quorumbook.repl.input.ParsedMembers;
 
 /** What a piece of Java declares, mentions and changes. It goes by names, because it has no types. */
 public final class Effects extends TreeScanner<@Nullable Void, @Nullable Void> {
-    /** The methods of the JDK's collections, builders and atomic variables that change their object. */
+    /** The methods of collections, builders, atomic variables, threads and clients that change their object. */
     private static final Pattern MUTATOR = Pattern.compile(
-            "(?:put|set|add|remove|compute|getAnd)\\w*|\\w+AndGet|clear|load|merge|offer|push|append|subscribe");
+            "(?:put|set|add|remove|compute|getAnd)\\w*|\\w+AndGet|clear|load|merge|offer|push|append|subscribe|assign|start|initTransactions");
 
     private final Set<String> locals = new HashSet<>();
     private final Set<String> mentioned = new HashSet<>();

@@ -25,6 +25,9 @@ class ProgramWarningsTest {
             4 | changes n       | int n;~void init() { n = 1; }~void run() { use(n); }~init();
             3 | changes s       | List s;~void fill(List to) { to.add(1); }~fill(s);~void run() { use(s); }
             2 | changes n       | class A { static int n; void run() { use(n); } }~A.n = 1;
+            2 | changes c       | var c = curator();~c.start();~void run() { use(c); }
+            2 | changes c       | var c = consumer();~c.assign(all);~void run() { use(c); }
+            2 | changes p       | var p = producer();~p.initTransactions();~void run() { use(p); }
             1 | again in line 3 | void run(int a) {}~zk ls /~int run(final int b) { return 1; }
             2 | again in line 3 | class A {~void run() {} }~void run() {}
             3 | hides           | package p; class A { static Z zk;~void run() { zk.a(); }~static void main(String[] a) { zk = open(); } }
@@ -44,6 +47,8 @@ class ProgramWarningsTest {
                 "int n;~void run() { n++; }~run();~System.out.println(n);",
                 "int n;~n = 1;~void run(int n) { use(n); }",
                 "int[] n = {0};~static { n[0] = 1; }~{ n[0]++; }~void run() { use(n); }",
+                "var c = curator();~{ c.start(); }~void run() { use(c); }",
+                "void run() {}~var t = new Thread(() -> run());~t.start();",
                 "void run(int a) {}~void run(long a) {}",
                 "class A { void run() {} }~void run() { new A().run(); }",
                 "class A { C c; void open() { c = new C(); } void run() { open(); c.a(); } void main() { open(); } }",
