@@ -177,13 +177,13 @@ public final class ProgramWarnings {
         return changed.stream()
                 .filter(variables::contains)
                 .findFirst()
-                .map(
-                        name -> warning(
-                                statement,
-                                statement.tree,
-                                Texts.of("the check does not run this statement, which changes {0}", name),
-                                Texts.of(
-                                        "Put it in braces to make it an initializer block, or move it into a method that the check calls.")));
+                .map(name -> warning(
+                        statement,
+                        statement.tree,
+                        Texts.of("the check does not run this statement, which changes {0}", name),
+                        Texts.of(
+                                "Set up {0} in its declaration instead. For example, call a method there that creates, prepares and returns the object.",
+                                name)));
     }
 
     private Stream<CompileProblem> changedInMain(Code method, Predicate<String> isOnlySetByMain) {
