@@ -13,6 +13,7 @@ import quorumbook.labs.history.History;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.engine.advice.ProgramWarnings;
+import quorumbook.repl.engine.program.LeftOutCode;
 import quorumbook.repl.engine.program.TrialLine;
 import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.intake.Intake;
@@ -102,8 +103,11 @@ public record StoredAttempts(Store store, Book book, Map<String, String> refusal
                 .lab(LessonId.of(result.exercise()))
                 .filter(any -> !book.translator().isEnglish())
                 .stream()
-                .flatMap(lab -> Stream.concat(
-                        ProgramWarnings.notes(submission, lab).stream(), TrialLine.possibleNotes(submission)))
+                .flatMap(lab -> Stream.of(
+                                ProgramWarnings.notes(submission, lab).stream(),
+                                TrialLine.possibleNotes(submission),
+                                LeftOutCode.possibleNotes(submission))
+                        .flatMap(notes -> notes))
                 .filter(note::equals)
                 .findFirst()
                 .orElseGet(() -> LimitNotes.translatable(note, submission, Limits.of(receipt)));

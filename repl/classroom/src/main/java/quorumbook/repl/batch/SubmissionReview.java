@@ -11,10 +11,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import quorumbook.labs.Lab;
 import quorumbook.labs.history.Sentence;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.engine.advice.ProgramWarnings;
+import quorumbook.repl.engine.program.LeftOutCode;
 import quorumbook.repl.file.AnswerNote;
 import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.report.SubmissionMark;
@@ -40,6 +43,7 @@ final class SubmissionReview {
             if (!texts.isEmpty()) {
                 texts.forEach((result, text) -> compareWithPrompt(result, text, attempts.book()));
                 findIncomplete(exercise, texts, attempts);
+                findLeftOutCode(attempts.book().lab(exercise).orElseThrow(), texts);
                 SamePrograms programs = SamePrograms.of(attempts.book(), exercise, texts.values());
                 findCopies(exercise, texts, programs);
                 PointsReview points = new PointsReview(exercise, attempts, rubric, programs);
@@ -79,6 +83,14 @@ final class SubmissionReview {
                     "{0}: the work of {1} was not written by /submit, and lacks predictions or helpers. Ask for the file that /submit writes, which may earn more.",
                     exercise, learners));
         }
+    }
+
+    private void findLeftOutCode(Lab lab, Map<AttemptResult, String> texts) {
+        texts.forEach((result, text) -> {
+            if (LeftOutCode.isAmong(result.limits()) || ProgramWarnings.hasSetUpInMain(text, lab)) {
+                mark(result, SubmissionMark.LEFT_OUT);
+            }
+        });
     }
 
     private void findCopies(LessonId exercise, Map<AttemptResult, String> texts, SamePrograms programs) {

@@ -27,7 +27,6 @@ import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.cli.terminal.StandardInput;
 import quorumbook.repl.course.Book;
-import quorumbook.repl.engine.advice.ProgramWarnings;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.grading.run.Disagreement;
@@ -173,6 +172,8 @@ final class CheckCli implements Callable<Integer> {
             screen.stream(Screen.Stream.ERR, examined.transcript());
             examined.limits().forEach(limit -> screen.stream(Screen.Stream.ERR, Message.of("{0}\n", limit)));
 
+            examined.warnings(submission, book.lab(id).orElseThrow())
+                    .forEach(note -> screen.stream(Screen.Stream.ERR, Message.of("{0}\n", note)));
             screen.show(Measurements.of(book.lab(id).orElseThrow(), examined.report()));
             screen.show(Verdicts.result(examined.report()));
             Stream.concat(
@@ -186,8 +187,7 @@ final class CheckCli implements Callable<Integer> {
                     .translatedText()
                     .lines()
                     .forEach(line -> screen.stream(Screen.Stream.ERR, line + "\n"));
-            ProgramWarnings.notes(submission, book.lab(id).orElseThrow())
-                    .forEach(note -> screen.stream(Screen.Stream.ERR, Message.of("{0}\n", note)));
+
             screen.show(Page.of(Span.faint(Message.of("seed {0}", drawn))));
             writeFiles(examined.report(), submission, screen);
             if (examined.report().isSolved() && isTestOfIde()) {

@@ -22,6 +22,7 @@ public enum Notice {
             "These variables have lost their values, because the code behind them was replaced: {0}. Declare them again."),
     UNUSED_FIELD_FAILED(
             "Warning: the task does not use {0}, so your program goes on although that initializer has thrown {1}"),
+    SET_UP_FAILED("Warning: your program goes on although its set-up in line {0} has thrown {1}"),
     THREADS_LEFT("These threads could not be stopped: {0}. /java restart ends them."),
     CLIENTS_CLOSED("The clients that the stopped code created end with it."),
     CLIENT_NOT_CLOSED("A client of the stopped code could not be closed. /java restart ends it.");

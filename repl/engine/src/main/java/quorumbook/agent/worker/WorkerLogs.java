@@ -112,14 +112,23 @@ public final class WorkerLogs {
 
     /** A program's class calls this when the initializer of a field that the task does not use has thrown. */
     public static void warnOfUnusedField(String name, Throwable thrown) {
+        warn(Notice.UNUSED_FIELD_FAILED, name, thrown);
+    }
+
+    /** A program's class calls this when the statement in that line has thrown. */
+    public static void warnOfFailedSetUp(String line, Throwable thrown) {
+        warn(Notice.SET_UP_FAILED, line, thrown);
+    }
+
+    private static void warn(Notice notice, String subject, Throwable thrown) {
         if (thrown instanceof InterruptedException) {
             throw ProgramInstances.<RuntimeException>rethrow(thrown);
         }
         String cause = GeneratedNames.removedFrom(thrown.toString());
         if (capturing) {
-            System.err.println(Notice.UNUSED_FIELD_FAILED.inEnglish(name, cause));
+            System.err.println(notice.inEnglish(subject, cause));
         } else {
-            Notice.UNUSED_FIELD_FAILED.send(name, cause);
+            notice.send(subject, cause);
         }
     }
 

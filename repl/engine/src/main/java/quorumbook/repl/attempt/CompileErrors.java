@@ -42,7 +42,7 @@ public final class CompileErrors {
         return page;
     }
 
-    /** The first few, because they share a screen with a failure. One without a file is about a typed line. */
+    /** The first few, because they share a screen with a failure. */
     public static Page warnings(List<CompileProblem> warnings) {
         return warnings.stream().limit(MAX_WARNINGS).map(CompileErrors::one).reduce(Page.empty(), Page::then);
     }

@@ -151,7 +151,9 @@ public record ParsedInput(String text, List<Declaration> declarations, Set<Strin
 
     /** With the semicolon that the prompt does not insist on. */
     public String terminated() {
-        return (isVariable() || isImport()) && !JavaOutline.of(text).code().endsWith(";")
+        String code = JavaOutline.of(text).code();
+        boolean isPlainStatement = !isDeclaration() && Language.of(text) == Language.JAVA && !code.endsWith("}");
+        return (isVariable() || isImport() || isPlainStatement) && !code.endsWith(";")
                 ? InputReader.withSemicolon(text)
                 : text;
     }

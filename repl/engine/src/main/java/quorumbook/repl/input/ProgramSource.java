@@ -18,7 +18,12 @@ public final class ProgramSource {
     private final List<ParsedInput> declarations;
 
     /** An input in the lines from {@code start} to before {@code end}, counted from 0. */
-    public record Placed(ParsedInput input, int start, int end) {}
+    public record Placed(ParsedInput input, int start, int end) {
+        /** @param line counted from 1 */
+        public boolean hasLine(int line) {
+            return start < line && line <= end;
+        }
+    }
 
     public ProgramSource(String text, InputReader reader) {
         this.text = text;
@@ -67,7 +72,7 @@ public final class ProgramSource {
     /** @param line counted from 1 */
     public Optional<ParsedInput> inputAt(int line) {
         return placed.stream()
-                .filter(each -> each.start < line && line <= each.end)
+                .filter(each -> each.hasLine(line))
                 .map(Placed::input)
                 .findFirst();
     }
@@ -101,6 +106,13 @@ public final class ProgramSource {
         return of(result);
     }
 
+    /** With these lines directly below that input. */
+    public ProgramSource insertBelow(Placed upper, List<String> added) {
+        List<String> result = new ArrayList<>(lines);
+        result.addAll(upper.end, added);
+        return of(result);
+    }
+
     /** Moves an input, with the comments above it, before an earlier one. */
     public ProgramSource moveAbove(Placed moved, Placed earlier) {
         Placed withComments = new Placed(moved.input, startOfComments(moved), moved.end);
@@ -125,10 +137,10 @@ public final class ProgramSource {
     }
 
     /** Applies a change to each input. An input that becomes empty leaves blank lines, so that line numbers stay. */
-    public ProgramSource map(Function<ParsedInput, String> change) {
+    public ProgramSource map(Function<Placed, String> change) {
         List<String> result = new ArrayList<>(lines);
         for (Placed each : placed) {
-            String changed = change.apply(each.input);
+            String changed = change.apply(each);
             if (!changed.equals(each.input.text())) {
                 Iterator<String> next = changed.lines().iterator();
                 result.subList(each.start, each.end).replaceAll(old -> next.hasNext() ? next.next() : "");

@@ -40,7 +40,7 @@ public final class LessonHandIn {
                         lesson.session(),
                         lesson.reading().examples(),
                         HandInLines.of(lesson.session().typed()))
-                .text(code, header()));
+                .text(code, header(), lesson.edits().orElseThrow().typedAndLeftOut(code)));
     }
 
     private String submission(List<String> inputs) {

@@ -21,15 +21,13 @@ import quorumbook.repl.input.ParsedMembers;
 /** What a piece of Java declares, mentions and changes. It goes by names, because it has no types. */
 public final class Effects extends TreeScanner<@Nullable Void, @Nullable Void> {
     /** The methods of collections, builders, atomic variables, threads and clients that change their object. */
-    private static final Pattern MUTATOR = Pattern.compile(
-            "(?:put|set|add|remove|compute|getAnd)\\w*|\\w+AndGet|clear|load|merge|offer|push|append|subscribe|assign|start|initTransactions");
+    public static final Pattern MUTATOR = Pattern.compile(
+            "(?:put|set|add|remove|replace|retain|compute|offer|poll|getAnd)\\w*|\\w+And[GS]et|clear|load|merge|push|pop|append|complete|subscribe|assign|start|initTransactions");
 
     private final Set<String> locals = new HashSet<>();
     private final Set<String> mentioned = new HashSet<>();
     private final Map<String, Tree> changed = new LinkedHashMap<>();
     private final Set<String> assigned = new HashSet<>();
-    private final Set<String> changedLocals = new HashSet<>();
-    private final Map<String, MethodInvocationTree> calls = new LinkedHashMap<>();
 
     Effects(Tree code) {
         scan(code, null);
@@ -56,15 +54,6 @@ public final class Effects extends TreeScanner<@Nullable Void, @Nullable Void> {
         return assigned.contains(variable);
     }
 
-    boolean changes(VariableTree parameter) {
-        return changedLocals.contains(parameter.getName().toString());
-    }
-
-    /** The first call of each method. */
-    Map<String, MethodInvocationTree> calls() {
-        return calls;
-    }
-
     @Override
     public @Nullable Void scan(@Nullable Tree tree, @Nullable Void unused) {
         Optional.ofNullable(tree)
@@ -80,7 +69,6 @@ public final class Effects extends TreeScanner<@Nullable Void, @Nullable Void> {
     }
 
     private void noteCall(MethodInvocationTree call) {
-        calls.putIfAbsent(lastName(call.getMethodSelect()), call);
         if (call.getMethodSelect() instanceof MemberSelectTree method
                 && MUTATOR.matcher(method.getIdentifier()).matches()) {
             boolean changesArgument = lastName(method.getExpression()).equals("Collections")
@@ -92,9 +80,7 @@ public final class Effects extends TreeScanner<@Nullable Void, @Nullable Void> {
     private void noteChange(Tree target, Tree change) {
         if (target instanceof ArrayAccessTree element) {
             noteChange(element.getExpression(), change);
-        } else if (isLocal(target)) {
-            changedLocals.add(lastName(target));
-        } else {
+        } else if (!isLocal(target)) {
             changed.putIfAbsent(lastName(target), change);
             if (!(change instanceof MethodInvocationTree)) {
                 assigned.add(lastName(target));

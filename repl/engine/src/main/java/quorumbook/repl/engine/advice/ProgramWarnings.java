@@ -1,21 +1,18 @@
 package quorumbook.repl.engine.advice;
 
-import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.ClassTree;
-import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.labs.Lab;
 import quorumbook.labs.kit.RequiredMethods;
@@ -26,11 +23,10 @@ import quorumbook.repl.input.Declaration;
 import quorumbook.repl.input.Dependencies;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.JavaSources;
-import quorumbook.repl.input.Language;
 import quorumbook.repl.input.ParsedMembers;
 import quorumbook.repl.input.ProgramSource;
 
-/** Finds code that compiles, but that a check does not run although its author probably expects that. It only parses. */
+/** Finds a method that compiles, but that a check does not run although its author probably expects that. It only parses. */
 public final class ProgramWarnings {
     /** A grader reads a stranger's text here, and the time grows faster than the text. */
     private static final int MAX_LINES = 1500;
@@ -41,10 +37,9 @@ public final class ProgramWarnings {
     private final String text;
     private final List<String> required;
     private final List<Code> members = new ArrayList<>();
-    private final List<Code> statements = new ArrayList<>();
 
     /**
-     * A statement, or a member of the program or of one of its top-level classes.
+     * A member of the program or of one of its top-level classes.
      *
      * @param owner that class; empty outside of classes
      * @param lineOf for a part of the tree, its line's index in the text
@@ -69,7 +64,8 @@ public final class ProgramWarnings {
         this.required = required;
         new ProgramSource(text, InputReader.WITHOUT_JSHELL)
                 .placed().stream()
-                        .filter(each -> Language.of(each.input().text()) == Language.JAVA)
+                        .filter(each ->
+                                each.input().isDeclaration() || each.input().isInitializerBlock())
                         .forEach(this::add);
     }
 
@@ -80,19 +76,42 @@ public final class ProgramWarnings {
 
     /** The first few as sentences, for a grader's feedback. The lines of a source file are its own. */
     public static List<String> notes(String submission, Lab lab) {
-        String first = JavaSources.of(submission)
-                .map(sources -> sources.files().get(0).text())
-                .orElse(submission);
-        return of(first, lab).stream()
+        return of(firstFile(submission), lab).stream()
                 .limit(MAX_NOTES)
                 .map(each -> Texts.of("Warning. {0}", each.withLineAndAdvice()))
                 .toList();
     }
 
+    /** Whether {@code main}, which no check runs, sets up a variable that the checked code uses. */
+    public static boolean hasSetUpInMain(String submission, Lab lab) {
+        return lab.programs() > 0
+                && submission.contains("main")
+                && !find(firstFile(submission), RequiredMethods.of(lab), ProgramWarnings::setUpInMain)
+                        .isEmpty();
+    }
+
+    private static String firstFile(String submission) {
+        return JavaSources.of(submission)
+                .map(sources -> sources.files().get(0).text())
+                .orElse(submission);
+    }
+
     /** @param required the names of the methods that the check calls */
     static List<CompileProblem> of(String text, List<String> required) {
+        return find(text, required, code -> Stream.concat(code.setUpInMain(), code.replacedMethods()));
+    }
+
+    private static List<CompileProblem> find(
+            String text, List<String> required, Function<ProgramWarnings, Stream<CompileProblem>> search) {
         try {
-            return text.lines().count() > MAX_LINES ? List.of() : new ProgramWarnings(text, required).find();
+            return Stream.of(text)
+                    .filter(any -> text.lines().count() <= MAX_LINES)
+                    .map(any -> new ProgramWarnings(text, required))
+                    .filter(code -> code.members.size() <= MAX_PARTS)
+                    .flatMap(search)
+                    .sorted(Comparator.comparingInt(CompileProblem::from))
+                    .distinct()
+                    .toList();
         } catch (StackOverflowError nestedTooDeep) {
             // The compiler reports that.
             return List.of();
@@ -100,9 +119,7 @@ public final class ProgramWarnings {
     }
 
     private void add(ProgramSource.Placed placed) {
-        boolean isDeclaration = placed.input().isDeclaration() || placed.input().isInitializerBlock();
-        String java = ParsedMembers.blankHeader(placed.input().text());
-        String source = isDeclaration ? java : "{" + java + "\n;}";
+        String source = ParsedMembers.blankHeader(placed.input().text());
         ParsedMembers parsed = ParsedMembers.ofSnippets(source);
         ToIntFunction<Tree> lineOf = tree -> placed.start()
                 + CompileProblem.at(source, parsed.start(tree), 0, "", false).line()
@@ -113,24 +130,15 @@ public final class ProgramWarnings {
                         .forEach(each -> members.add(
                                 new Code(each, type.getSimpleName().toString(), new Effects(each), lineOf)));
             } else {
-                for (Tree each :
-                        tree instanceof BlockTree block && !isDeclaration ? block.getStatements() : List.of(tree)) {
-                    boolean isMember = isDeclaration || each instanceof VariableTree;
-                    (isMember ? members : statements).add(new Code(each, "", new Effects(each), lineOf));
-                }
+                members.add(new Code(tree, "", new Effects(tree), lineOf));
             }
         }
     }
 
-    private List<CompileProblem> find() {
-        if (members.size() + statements.size() > MAX_PARTS) {
-            return List.of();
-        }
+    private Stream<CompileProblem> setUpInMain() {
         Set<Code> fromMain = reachedFrom(each -> each.isMethod() && each.name().equals("main"));
         Set<Code> checked = reachedFrom(each ->
                 !each.isMethod() || (required.isEmpty() ? !fromMain.contains(each) : required.contains(each.name())));
-        List<Code> unchecked =
-                members.stream().filter(each -> !checked.contains(each)).toList();
         // A library may call a method of a class, such as a watcher's, that no code names.
         Predicate<Code> mayRun = each -> checked.contains(each) || (!each.owner.isEmpty() && !fromMain.contains(each));
         Set<String> variables = members.stream()
@@ -140,50 +148,18 @@ public final class ProgramWarnings {
                 .collect(Collectors.toSet());
         Predicate<String> isOnlySetByMain =
                 name -> variables.contains(name) && checked.stream().noneMatch(each -> each.effects.assigns(name));
-        return Stream.of(
-                        statements.stream().flatMap(each -> changedOutside(each, variables, unchecked).stream()),
-                        fromMain.stream()
-                                .filter(unchecked::contains)
-                                .flatMap(each -> changedInMain(each, isOnlySetByMain)),
-                        members.stream().filter(Code::isMethod).flatMap(each -> declaredAgain(each).stream()))
-                .flatMap(each -> each)
-                .sorted(Comparator.comparingInt(CompileProblem::from))
-                .distinct()
-                .toList();
+        return fromMain.stream()
+                .filter(each -> !checked.contains(each))
+                .flatMap(each -> changedInMain(each, isOnlySetByMain));
+    }
+
+    private Stream<CompileProblem> replacedMethods() {
+        return members.stream().filter(Code::isMethod).flatMap(each -> declaredAgain(each).stream());
     }
 
     private Set<Code> reachedFrom(Predicate<Code> isRoot) {
         return Dependencies.reachedFrom(
                 members.stream().filter(isRoot).toList(), members, (user, each) -> user.effects.mentions(each.name()));
-    }
-
-    /** @param unchecked the methods that the check does not call, to which the statement may leave the change */
-    private Optional<CompileProblem> changedOutside(Code statement, Set<String> variables, List<Code> unchecked) {
-        Set<String> changed = new LinkedHashSet<>(statement.effects.changed().keySet());
-        for (Code each : unchecked) {
-            MethodInvocationTree call = statement.effects.calls().get(each.name());
-            if (call != null && each.tree instanceof MethodTree method) {
-                changed.addAll(each.effects.changed().keySet());
-                IntStream.range(
-                                0,
-                                Math.min(
-                                        call.getArguments().size(),
-                                        method.getParameters().size()))
-                        .filter(at ->
-                                each.effects.changes(method.getParameters().get(at)))
-                        .forEach(at -> changed.add(call.getArguments().get(at).toString()));
-            }
-        }
-        return changed.stream()
-                .filter(variables::contains)
-                .findFirst()
-                .map(name -> warning(
-                        statement,
-                        statement.tree,
-                        Texts.of("the check does not run this statement, which changes {0}", name),
-                        Texts.of(
-                                "Set up {0} in its declaration instead. For example, call a method there that creates, prepares and returns the object.",
-                                name)));
     }
 
     private Stream<CompileProblem> changedInMain(Code method, Predicate<String> isOnlySetByMain) {

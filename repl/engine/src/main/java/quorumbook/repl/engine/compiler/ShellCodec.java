@@ -47,6 +47,7 @@ final class ShellCodec {
             to.writeInt(each.line());
             Wire.writeList(to, each.variables(), Wire::writeText);
             to.writeBoolean(each.runsWithStatements());
+            to.writeBoolean(each.changesProgram());
         });
     }
 
@@ -56,7 +57,10 @@ final class ShellCodec {
                 Wire.readList(
                         in,
                         from -> new TrialLine(
-                                from.readInt(), Wire.readList(from, Wire::readText), from.readBoolean())));
+                                from.readInt(),
+                                Wire.readList(from, Wire::readText),
+                                from.readBoolean(),
+                                from.readBoolean())));
     }
 
     static void snippetLine(DataOutput out, SnippetLine line) throws IOException {

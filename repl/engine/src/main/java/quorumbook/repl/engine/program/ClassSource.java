@@ -42,6 +42,7 @@ final class ClassSource extends SimpleJavaFileObject {
      *
      * @param ownImports those of the learner, in which an error is reported like any other
      * @param madeStatic the members that get that modifier
+     * @param setUp the lines after whose exceptions the program goes on, as it does in JShell
      * @param earlyReferences the names that must be qualified, each with the field that it means
      * @param initializersMayThrow whether the initializers of instance fields may throw checked exceptions
      */
@@ -51,6 +52,7 @@ final class ClassSource extends SimpleJavaFileObject {
             List<Part> ownImports,
             List<Part> members,
             Set<Part> madeStatic,
+            Set<Part> setUp,
             Map<Origin, Part> earlyReferences,
             boolean initializersMayThrow) {}
 
@@ -81,7 +83,9 @@ final class ClassSource extends SimpleJavaFileObject {
     static ClassSource of(Layout layout, Map<String, String> types, Set<Part> guarded) {
         ClassSource source = new ClassSource(layout, types);
         for (Part part : layout.members()) {
-            NavigableMap<Integer, Edit> edits = staticModifiers(layout, part);
+            boolean isStatement =
+                    part.isStatement() || (part.isBlock() && layout.setUp().contains(part));
+            NavigableMap<Integer, Edit> edits = isStatement ? new TreeMap<>() : staticModifiers(layout, part);
             layout.earlyReferences().forEach((name, field) -> {
                 if (name.part().equals(part)) {
                     boolean isStatic = field.isStatic() || layout.madeStatic().contains(field);
@@ -97,10 +101,24 @@ final class ClassSource extends SimpleJavaFileObject {
             part.variables()
                     .filter(field -> guarded.contains(part) && field.getInitializer() != null)
                     .forEach(field -> source.guard(part, field, edits));
-            source.addPart(part, edits);
+            if (isStatement) {
+                source.addStatement(layout, part, edits);
+            } else {
+                source.addPart(part, edits);
+            }
         }
         source.generate("}");
         return source;
+    }
+
+    private void addStatement(Layout layout, Part part, NavigableMap<Integer, Edit> edits) {
+        if (part.isRecreation()) {
+            edits.put(0, new Edit(Recreation.endOfType(part.text()), ""));
+        }
+        generate(layout.madeStatic().contains(part) ? "static { try { " : "{ try { ");
+        addPart(part, edits);
+        generate("} catch (java.lang.Exception | java.lang.AssertionError $e) { %s.warnOfFailedSetUp(\"%s\", $e); } }\n"
+                .formatted(WorkerLogs.class.getName(), part.line().orElse(0) + 1));
     }
 
     /** A switch is the only expression that can hold a try statement, and the field may be final. */
@@ -119,7 +137,8 @@ final class ClassSource extends SimpleJavaFileObject {
     static ClassSource forInference(Layout layout) {
         ClassSource source = new ClassSource(layout, Map.of());
         StringBuilder locals = new StringBuilder();
-        for (Part part : layout.members()) {
+        for (Part part :
+                layout.members().stream().filter(each -> !each.isStatement()).toList()) {
             NavigableMap<Integer, Edit> edits = new TreeMap<>();
             for (VariableTree field :
                     part.variables().filter(part::isDeclaredWithVar).toList()) {

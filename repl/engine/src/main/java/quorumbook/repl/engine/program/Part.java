@@ -5,6 +5,8 @@ import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
+import java.util.HashSet;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -19,9 +21,15 @@ public final class Part {
     private final OptionalInt line;
     private final ParsedMembers parsed;
     private final String code;
+    private final boolean isRecreation;
 
     /** @param line the index of its first line in the program's file; empty for a helper */
     Part(ParsedInput input, OptionalInt line) {
+        this(input, line, false);
+    }
+
+    private Part(ParsedInput input, OptionalInt line, boolean isRecreation) {
+        this.isRecreation = isRecreation;
         this.input = input;
         this.line = line;
         this.parsed = ParsedMembers.ofSnippets(input.text());
@@ -68,13 +76,29 @@ public final class Part {
         return canBeInAClass() && parsed.members().stream().allMatch(BlockTree.class::isInstance);
     }
 
+    /** Whether it is no member, so that a class can have it only inside a block. */
+    public boolean isStatement() {
+        return isRecreation || !(canBeInAClass() || input.isDeclaration());
+    }
+
+    boolean isRecreation() {
+        return isRecreation;
+    }
+
+    /** A {@link Recreation} as the statement that it becomes. */
+    Part asAssignment() {
+        Set<String> uses = new HashSet<>(input.uses());
+        uses.addAll(input.names());
+        return new Part(new ParsedInput(text(), List.of(), uses), line, true);
+    }
+
     /** Whether it runs when the class is initialized. */
     boolean isInitializer() {
         return input.isVariable() || isBlock();
     }
 
     boolean isStatic() {
-        return parsed.members().stream().allMatch(Part::isStatic);
+        return !isStatement() && parsed.members().stream().allMatch(Part::isStatic);
     }
 
     /** Records, enums and interfaces are static without saying so. */
@@ -97,7 +121,11 @@ public final class Part {
     }
 
     Stream<VariableTree> variables() {
-        return parsed.members().stream().filter(VariableTree.class::isInstance).map(VariableTree.class::cast);
+        return isStatement()
+                ? Stream.empty()
+                : parsed.members().stream()
+                        .filter(VariableTree.class::isInstance)
+                        .map(VariableTree.class::cast);
     }
 
     boolean isDeclaredWithVar(VariableTree variable) {

@@ -15,4 +15,9 @@ public record ProgramDraft(String fileName, String text, List<String> taskMethod
     public ProgramDraft {
         taskMethods = List.copyOf(taskMethods);
     }
+
+    /** Whether a check may call a method of that name. */
+    boolean mayBeChecked(String method) {
+        return taskMethods.isEmpty() || taskMethods.contains(method);
+    }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.io.Unexpected;
@@ -55,7 +56,7 @@ public final class ProgramJavac {
         this.simpleName = simpleName;
         this.compiler = compiler;
         this.ownImports = new ArrayList<>(parts.imports());
-        this.members = new ArrayList<>(parts.members(Set.of()));
+        this.members = new ArrayList<>(parts.members(TrialLines.Decision.NONE));
         Stream.concat(Predefined.importsFor(parts.draft().cluster()).stream(), sourceImports.stream())
                 .filter(each -> ownImports.stream().noneMatch(own -> importsSameName(own, each)))
                 .forEach(imports::add);
@@ -68,17 +69,29 @@ public final class ProgramJavac {
     }
 
     public static boolean hasMembers(ProgramParts parts) {
-        return !parts.members(Set.of()).isEmpty();
+        return !parts.members(TrialLines.Decision.NONE).isEmpty();
     }
 
     /** Complete after {@link #compile}. */
-    public Set<Part> trialLines() {
-        return decision.trialLines();
+    public List<TrialLine> trialLines() {
+        return parts.describe(decision);
+    }
+
+    /** With the initializer blocks. Complete after {@link #compile}. */
+    public List<SetUpLine> setUpLines() {
+        return parts.members(decision).stream()
+                .filter(each ->
+                        !each.isHelper() && (each.isBlock() || decision.setUp().containsKey(each)))
+                .map(each -> new SetUpLine(
+                        each.line().getAsInt() + 1,
+                        each.text(),
+                        decision.setUp().getOrDefault(each, Set.of())))
+                .toList();
     }
 
     /** The names of the variables that are no trial lines. Complete after {@link #compile}. */
     public List<String> fields() {
-        return parts.members(trialLines()).stream()
+        return parts.members(decision).stream()
                 .flatMap(Part::variables)
                 .map(each -> each.getName().toString())
                 .toList();
@@ -87,7 +100,9 @@ public final class ProgramJavac {
     public Outcome compile() {
         try {
             decision = TrialLines.among(parts, this::resolve);
-            members.retainAll(parts.members(trialLines()));
+            members.clear();
+            members.addAll(parts.members(decision));
+            isAllStatic = members.stream().anyMatch(this::setsUpStaticState) && canAllBeStatic();
             exclude(parts.unparsable());
             for (int round = 0; round < MAX_ROUNDS && !members.isEmpty(); round++) {
                 Optional<Outcome> outcome = tryOnce();
@@ -103,9 +118,24 @@ public final class ProgramJavac {
         }
     }
 
+    /** Such a line must run between the static fields, and also if nothing ever needs the program's instance. */
+    private boolean setsUpStaticState(Part line) {
+        Set<String> names = decision.setUp().getOrDefault(line, Set.of());
+        return members.stream()
+                .filter(each -> !each.input().isMethod()
+                        && !Collections.disjoint(each.input().names(), names))
+                .anyMatch(each -> each.isStatic() || !each.input().isVariable());
+    }
+
+    private boolean canAllBeStatic() {
+        return members.stream().noneMatch(each -> each.input().usesThis());
+    }
+
     private ResolvedCode resolve() {
-        ResolvedCode code = new ResolvedCode(allDeclarations(), compiler, members.get(0));
-        return addImports(code.errors()) ? new ResolvedCode(allDeclarations(), compiler, members.get(0)) : code;
+        Supplier<ResolvedCode> resolving =
+                () -> new ResolvedCode(sourceOf(parts.withStatements()), compiler, members.get(0), parts.draft());
+        ResolvedCode code = resolving.get();
+        return addImports(code.errors()) ? resolving.get() : code;
     }
 
     private boolean addImports(List<PartError> found) {
@@ -159,9 +189,7 @@ public final class ProgramJavac {
             return true;
         }
         // A record or a static method may use the other members only if they are static too.
-        if (!isAllStatic
-                && found.stream().anyMatch(PartError::needsAnInstance)
-                && members.stream().noneMatch(each -> each.input().usesThis())) {
+        if (!isAllStatic && found.stream().anyMatch(PartError::needsAnInstance) && canAllBeStatic()) {
             isAllStatic = true;
             return true;
         }
@@ -245,18 +273,22 @@ public final class ProgramJavac {
                 List.copyOf(ownImports),
                 List.copyOf(included),
                 madeStatic,
+                decision.setUp().keySet(),
                 Map.copyOf(earlyReferences),
                 initializersMayThrow);
     }
 
     /** Static code may call a helper, and a serialized object should hold nothing but its own fields. */
-    private static boolean needsNoInstance(Part part, List<Part> included) {
+    private boolean needsNoInstance(Part part, List<Part> included) {
         return isBetterStatic(part)
                 && Dependencies.reachedFrom(List.of(part), included, Part::needs).stream()
                         .allMatch(each -> each.isStatic() || isBetterStatic(each));
     }
 
-    private static boolean isBetterStatic(Part part) {
+    private boolean isBetterStatic(Part part) {
+        if (decision.setUp().containsKey(part)) {
+            return setsUpStaticState(part) && !part.input().usesThis();
+        }
         ParsedInput input = part.input();
         boolean isSerializableType = !input.isMethod() && input.uses().contains("Serializable");
         return input.isDeclaration()
@@ -288,11 +320,11 @@ public final class ProgramJavac {
 
     /** All declarations as the members of a class, for completion. They need not compile. */
     public String classBody() {
-        return allDeclarations().body();
+        return sourceOf(parts.declarations()).body();
     }
 
-    private ClassSource allDeclarations() {
-        ClassSource.Layout layout = layout(parts.declarations());
+    private ClassSource sourceOf(List<Part> included) {
+        ClassSource.Layout layout = layout(included);
         return ClassSource.of(layout, InferredTypes.of(layout, compiler).byField(), Set.of());
     }
 }

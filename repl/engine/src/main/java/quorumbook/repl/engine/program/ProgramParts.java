@@ -2,6 +2,7 @@ package quorumbook.repl.engine.program;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -14,6 +15,7 @@ import quorumbook.repl.input.JavaSources;
 import quorumbook.repl.input.JavaWords;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.input.ParsedInput;
+import quorumbook.repl.input.ParsedMembers;
 import quorumbook.repl.input.ProgramSource;
 import quorumbook.repl.input.ShellAssignment;
 import quorumbook.repl.input.SubmittedProgram;
@@ -36,6 +38,12 @@ public final class ProgramParts {
 
     /** With the earlier versions of variables, which run too. */
     private final List<Part> statements = new ArrayList<>();
+
+    /** The statements that a block can have. A bare expression such as {@code n + 1} is none. */
+    private final Set<Part> inBlocks = new HashSet<>();
+
+    /** All of its Java, the helpers first. */
+    private final List<Part> inOrder = new ArrayList<>();
 
     private final int firstStatementLine;
 
@@ -67,7 +75,7 @@ public final class ProgramParts {
             sourceFiles.add(input.text());
         } else {
             ShellAssignment.of(input.text()).ifPresent(each -> outside.add(each.name()));
-            split(new Part(input, line)).forEach(this::add);
+            split(new Part(input, line)).forEach(each -> add(isRecreation(each) ? each.asAssignment() : each));
         }
     }
 
@@ -93,17 +101,27 @@ public final class ProgramParts {
         return parts;
     }
 
+    private boolean isRecreation(Part part) {
+        return part.input().isVariable()
+                && Recreation.isOne(
+                        part.input(), inOrder.stream().map(Part::input).toList());
+    }
+
     private void add(Part part) {
         ParsedInput input = part.input();
+        inOrder.add(part);
         if (input.isImport()) {
             imports.removeIf(each -> input.redefines(each.input()));
             imports.add(part);
-        } else if (part.canBeInAClass() || input.isDeclaration()) {
+        } else if (!part.isStatement()) {
             removeVersionsBefore(input, declarations);
             removeVersionsBefore(input, unparsable);
             (part.canBeInAClass() ? declarations : unparsable).add(part);
         } else {
             statements.add(part);
+            if (!ParsedMembers.of("{" + part.text() + "\n;}").hasErrors()) {
+                inBlocks.add(part);
+            }
         }
         if (!input.isDeclaration() || isBelowAStatement(part)) {
             declarations.stream().filter(part::needs).forEach(tried::add);
@@ -140,7 +158,8 @@ public final class ProgramParts {
                     .map(each -> ParsedInput.of("static " + each))
                     .filter(each -> own.stream().anyMatch(each::overloads)
                             && own.stream().noneMatch(each::redefines))
-                    .forEach(each -> declarations.add(new Part(each, OptionalInt.empty())));
+                    .map(each -> new Part(each, OptionalInt.empty()))
+                    .forEach(this::add);
         }
     }
 
@@ -162,10 +181,24 @@ public final class ProgramParts {
         return List.copyOf(declarations);
     }
 
-    /** The declarations without trial lines, and without the helpers that only statements use. */
-    List<Part> members(Set<Part> trialLines) {
-        List<Part> rest =
-                declarations.stream().filter(each -> !trialLines.contains(each)).toList();
+    List<Part> inOrder() {
+        return List.copyOf(inOrder);
+    }
+
+    /** The declarations, and between them the statements that could be set-up. */
+    List<Part> withStatements() {
+        return inOrder.stream()
+                .filter(each -> declarations.contains(each) || inBlocks.contains(each))
+                .toList();
+    }
+
+    /** The declarations and their set-up, without trial lines, and without the helpers that only other statements use. */
+    List<Part> members(TrialLines.Decision decision) {
+        List<Part> rest = withStatements().stream()
+                .filter(each -> each.isStatement()
+                        ? decision.setUp().containsKey(each)
+                        : !decision.trialLines().contains(each))
+                .toList();
         Set<Part> used = Dependencies.reachedFrom(
                 rest.stream().filter(each -> !each.isHelper()).toList(), rest, Part::needs);
         return rest.stream()
@@ -198,18 +231,24 @@ public final class ProgramParts {
         return List.copyOf(replaced);
     }
 
-    /** These parts and the statements, in the order of the file. */
-    public List<TrialLine> describe(Set<Part> trialLines) {
+    /** The trial lines, and the statements that are no set-up, in the order of the file. */
+    List<TrialLine> describe(TrialLines.Decision decision) {
         Set<Part> loaded = Dependencies.reachedFrom(
                 declarations.stream().filter(each -> !each.isInitializer()).toList(), declarations, Part::needs);
-        return Stream.concat(trialLines.stream(), statements.stream())
-                .filter(each -> !each.isHelper())
+        return Stream.concat(decision.trialLines().stream(), statements.stream())
+                .filter(each -> !each.isHelper() && !decision.setUp().containsKey(each))
                 .map(each -> new TrialLine(
                         each.line().getAsInt() + 1,
                         each.input().isVariable() ? List.copyOf(each.input().names()) : List.of(),
-                        !each.input().isDeclaration() || (isBelowAStatement(each) && !loaded.contains(each))))
+                        !each.input().isDeclaration() || (isBelowAStatement(each) && !loaded.contains(each)),
+                        decision.leftOut().contains(each)))
                 .sorted(Comparator.comparingInt(TrialLine::line))
                 .toList();
+    }
+
+    /** For a program without members. */
+    public List<TrialLine> describe() {
+        return describe(TrialLines.Decision.NONE);
     }
 
     /** In JShell, such a part sees the variable's earlier version, which may have another type. */

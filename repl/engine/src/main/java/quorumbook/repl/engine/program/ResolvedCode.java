@@ -2,6 +2,7 @@ package quorumbook.repl.engine.program;
 
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.ForLoopTree;
 import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MemberReferenceTree;
@@ -51,6 +52,7 @@ final class ResolvedCode {
         /** Has a value of a client's type. Standard input counts too, because a worker has none. */
         USES_CLIENT("in"),
         REPORTS("report"),
+        /** A watcher that is registered with a client counts too, because the client's thread runs it. */
         STARTS_THREAD(
                 "start",
                 "startVirtualThread",
@@ -60,12 +62,15 @@ final class ResolvedCode {
                 "scheduleAtFixedRate",
                 "scheduleWithFixedDelay",
                 "runAsync",
-                "supplyAsync"),
-        REPEATS("scheduleAtFixedRate", "scheduleWithFixedDelay"),
+                "supplyAsync",
+                "register"),
+        REPEATS("scheduleAtFixedRate", "scheduleWithFixedDelay", "register"),
         WAITS("get", "join", "await", "awaitTermination", "sleep"),
         /** Calls a functional interface, or passes one to a library that may call it. */
         RUNS_CALLBACK,
         CALLS,
+        /** Has a loop that counts nothing, and so may go on for as long as the program runs. */
+        LOOPS,
         /** Declares a variable for an object that can change, other than a client or an executor. */
         HOLDS_OBJECT;
 
@@ -77,12 +82,19 @@ final class ResolvedCode {
                 "java.util.Timer",
                 "java.util.concurrent.Executor",
                 "java.util.concurrent.Future",
-                "java.util.concurrent.CountDownLatch");
+                "java.util.concurrent.CountDownLatch",
+                "org.apache.zookeeper.ZooKeeper");
 
         private final Set<String> members;
 
         Effect(String... members) {
             this.members = Set.of(members);
+        }
+
+        boolean isCausedBy(Element used, Types types) {
+            return members.contains(used.getSimpleName().toString())
+                    && used.getEnclosingElement() instanceof TypeElement owner
+                    && isAmong(owner.asType(), OWNERS, types);
         }
     }
 
@@ -107,9 +119,10 @@ final class ResolvedCode {
 
     private final Map<Part, Facts> whole = new HashMap<>();
     private final Map<Part, Facts> immediate = new HashMap<>();
+    private final Map<Part, LineEffects> effects = new HashMap<>();
     private final List<PartError> errors;
 
-    ResolvedCode(ClassSource source, SourceCompiler compiler, Part first) {
+    ResolvedCode(ClassSource source, SourceCompiler compiler, Part first, ProgramDraft draft) {
         DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
         JavacTask task = compiler.task(List.of(source), diagnostics);
         CompilationUnitTree unit = JavaParsing.parse(task);
@@ -123,7 +136,13 @@ final class ResolvedCode {
         for (Tree member : ((ClassTree) program.getLeaf()).getMembers()) {
             long start = Trees.instance(task).getSourcePositions().getStartPosition(unit, member);
             source.lineAt(unit.getLineMap().getLineNumber(start))
-                    .ifPresent(line -> new Scanner(task, line.part()).scan(member, program));
+                    .map(ClassSource.PartLine::part)
+                    .ifPresent(part -> {
+                        new Scanner(task, part).scan(member, program);
+                        if (!(member instanceof MethodTree)) {
+                            new EffectScanner(task, draft::mayBeChecked, effects(part)).scan(member, program);
+                        }
+                    });
         }
         this.errors = diagnostics.getDiagnostics().stream()
                 .filter(each -> each.getKind() == Diagnostic.Kind.ERROR)
@@ -148,8 +167,31 @@ final class ResolvedCode {
         return immediate.computeIfAbsent(part, any -> new Facts());
     }
 
+    LineEffects effects(Part line) {
+        return effects.computeIfAbsent(line, any -> new LineEffects());
+    }
+
     List<PartError> errors() {
         return errors;
+    }
+
+    /** The member of the program that is this element, or the type that declares it. Empty for local variables and libraries. */
+    static Optional<String> memberAround(Element element) {
+        if (!(element.getEnclosingElement() instanceof TypeElement owner)) {
+            return Optional.empty();
+        }
+        return GeneratedNames.isProgram(owner.getQualifiedName().toString())
+                ? Optional.of(element.getSimpleName() + (element.getKind() == ElementKind.METHOD ? "(" : ""))
+                : memberAround(owner);
+    }
+
+    /** Whether it is one of these types, or a subtype. */
+    static boolean isAmong(@Nullable TypeMirror type, Set<String> names, Types types) {
+        return type != null
+                && type.getKind() == TypeKind.DECLARED
+                && (names.contains(types.asElement(type).toString())
+                        || types.directSupertypes(types.erasure(type)).stream()
+                                .anyMatch(each -> isAmong(each, names, types)));
     }
 
     private final class Scanner extends TreeScanner<@Nullable Void, TreePath> {
@@ -187,6 +229,7 @@ final class ResolvedCode {
                 }
                 case IDENTIFIER, MEMBER_SELECT -> noteUse(path, element);
                 case VARIABLE -> noteVariable(element);
+                case WHILE_LOOP, DO_WHILE_LOOP, FOR_LOOP -> noteLoop(tree);
                 case STRING_LITERAL -> whole(part).strings().add(String.valueOf(((LiteralTree) tree).getValue()));
                 default -> {}
             }
@@ -195,12 +238,18 @@ final class ResolvedCode {
             return null;
         }
 
+        private void noteLoop(Tree loop) {
+            if (!(loop instanceof ForLoopTree counting) || counting.getCondition() == null) {
+                add(Effect.LOOPS);
+            }
+        }
+
         private void noteVariable(@Nullable Element variable) {
             if (variable != null && variable.getKind().isField()) {
                 TypeMirror type = variable.asType();
-                boolean isValue =
-                        type.getKind().isPrimitive() || isAmong(type, Set.of("java.lang.String", "java.time.Duration"));
-                if (!isValue && !isAmong(type, Predefined.CLIENT_TYPES) && !isAmong(type, EXECUTORS)) {
+                boolean isValue = type.getKind().isPrimitive()
+                        || isAmong(type, Set.of("java.lang.String", "java.time.Duration"), types);
+                if (!isValue && !isAmong(type, Predefined.CLIENT_TYPES, types) && !isAmong(type, EXECUTORS, types)) {
                     add(Effect.HOLDS_OBJECT);
                 }
             }
@@ -217,15 +266,13 @@ final class ResolvedCode {
                 member.ifPresent(each.used()::add);
                 member.filter(any -> isAssigned).ifPresent(each.assigned()::add);
             }
-            if (!(element instanceof TypeElement) && isAmong(trees.getTypeMirror(path), Predefined.CLIENT_TYPES)) {
+            if (!(element instanceof TypeElement)
+                    && isAmong(trees.getTypeMirror(path), Predefined.CLIENT_TYPES, types)) {
                 add(Effect.USES_CLIENT);
             }
-            if (element.getEnclosingElement() instanceof TypeElement owner && isAmong(owner.asType(), Effect.OWNERS)) {
-                Stream.of(Effect.values())
-                        .filter(each ->
-                                each.members.contains(element.getSimpleName().toString()))
-                        .forEach(this::add);
-            }
+            Stream.of(Effect.values())
+                    .filter(each -> each.isCausedBy(element, types))
+                    .forEach(this::add);
             if (element instanceof ExecutableElement method) {
                 boolean callsCallback =
                         method.getEnclosingElement() instanceof TypeElement owner && isCallback(owner.asType());
@@ -237,28 +284,9 @@ final class ResolvedCode {
             }
         }
 
-        /** The member of the program that is this element, or the type that declares it. Empty for local variables and libraries. */
-        private Optional<String> memberAround(Element element) {
-            if (!(element.getEnclosingElement() instanceof TypeElement owner)) {
-                return Optional.empty();
-            }
-            return GeneratedNames.isProgram(owner.getQualifiedName().toString())
-                    ? Optional.of(element.getSimpleName() + (element.getKind() == ElementKind.METHOD ? "(" : ""))
-                    : memberAround(owner);
-        }
-
         private boolean isCallback(TypeMirror type) {
             return type.getKind() == TypeKind.DECLARED
                     && elements.isFunctionalInterface((TypeElement) types.asElement(type));
-        }
-
-        /** Whether it is one of these types, or a subtype. */
-        private boolean isAmong(@Nullable TypeMirror type, Set<String> names) {
-            return type != null
-                    && type.getKind() == TypeKind.DECLARED
-                    && (names.contains(types.asElement(type).toString())
-                            || types.directSupertypes(types.erasure(type)).stream()
-                                    .anyMatch(each -> isAmong(each, names)));
         }
 
         private void add(Effect effect) {

@@ -13,8 +13,9 @@ import quorumbook.repl.input.ProgramSource;
  * @param line its first line, counted from 1
  * @param variables the names of those that it declares
  * @param runsWithStatements whether it runs in its place among the file's statements, and not when the program is loaded
+ * @param changesProgram whether it changes a variable that the task's methods use
  */
-public record TrialLine(int line, List<String> variables, boolean runsWithStatements) {
+public record TrialLine(int line, List<String> variables, boolean runsWithStatements, boolean changesProgram) {
     private static final int MAX_NAMED = 3;
 
     public TrialLine {
@@ -23,6 +24,9 @@ public record TrialLine(int line, List<String> variables, boolean runsWithStatem
 
     /** A warning that marks this line of the program's text. */
     public CompileProblem markIn(String text) {
+        if (changesProgram) {
+            return LeftOutCode.mark(text, line);
+        }
         if (variables.isEmpty()) {
             return CompileProblem.warningAtLine(
                     text, line - 1, Texts.of("this code runs only at the prompt, and not in the check"));
@@ -36,7 +40,7 @@ public record TrialLine(int line, List<String> variables, boolean runsWithStatem
     /** What a failed check says about the first variables among these lines. */
     public static List<String> notes(List<TrialLine> lines) {
         return lines.stream()
-                .filter(each -> !each.variables.isEmpty())
+                .filter(each -> !each.variables.isEmpty() && !each.changesProgram)
                 .limit(MAX_NAMED)
                 .map(TrialLine::note)
                 .toList();
@@ -50,6 +54,7 @@ public record TrialLine(int line, List<String> variables, boolean runsWithStatem
                         .map(each -> new TrialLine(
                                         each.start() + 1,
                                         List.copyOf(each.input().names()),
+                                        false,
                                         false)
                                 .note());
     }

@@ -2,7 +2,9 @@ package quorumbook.repl.engine.program;
 
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
@@ -24,7 +26,7 @@ import quorumbook.repl.input.ParsedInput;
  *   <li>Any other variable is a field, unless it stores a call's result, has no modifier, and is used by no method.
  * </ol>
  *
- * Whatever uses the variable of a trial line stays outside the class too.
+ * {@link SetUp} decides the same for statements. Whatever uses the variable of a trial line stays outside the class too.
  */
 public final class TrialLines {
     /** A local variable cannot have these. */
@@ -52,14 +54,18 @@ public final class TrialLines {
         this.usedByMethods = reachedFrom(select(each -> !each.input().isVariable()));
     }
 
-    /** @param unusedFields those that the task does not rely on, and whose initializers may therefore fail */
-    record Decision(Set<Part> trialLines, Set<Part> unusedFields) {
-        static final Decision NONE = new Decision(Set.of(), Set.of());
+    /**
+     * @param unusedFields those that the task does not rely on, and whose initializers may therefore fail
+     * @param setUp the lines that are members because they set up the variables of these names
+     * @param leftOut the statements and trial lines that change what the task uses
+     */
+    record Decision(Set<Part> trialLines, Set<Part> unusedFields, Map<Part, Set<String>> setUp, List<Part> leftOut) {
+        static final Decision NONE = new Decision(Set.of(), Set.of(), Map.of(), List.of());
     }
 
     /** @param code runs javac, so it is asked only if there is something to decide */
     static Decision among(ProgramParts parts, Supplier<ResolvedCode> code) {
-        return parts.declarations().stream().anyMatch(Part::isInitializer)
+        return parts.withStatements().stream().anyMatch(each -> each.isInitializer() || each.isStatement())
                 ? new TrialLines(parts, code.get()).find()
                 : Decision.NONE;
     }
@@ -82,13 +88,26 @@ public final class TrialLines {
         Set<Part> mustSucceed = reachedFrom(select(each -> usedByTask.contains(each)
                 || (servesTask(each)
                         && (each.isBlock() || startsBackgroundWork(each) || sendsRequest(each, codeRunBy(each))))));
+        Set<Part> inUse = new HashSet<>(usedByMethods);
+        inUse.removeAll(trialLinesBeside(members));
+        inUse.addAll(members);
+        SetUp statements = new SetUp(parts, code, members, this::sharedWithBackground);
+        Map<Part, Set<String>> setUp = statements.of(inUse);
+        Set<Part> trialLines = trialLinesBeside(reachedFrom(
+                Stream.concat(members.stream(), setUp.keySet().stream()).toList()));
         return new Decision(
-                Dependencies.withUsers(
-                        select(each -> each.isInitializer() && !members.contains(each) && onlyTries(each)),
-                        all,
-                        this::uses),
+                trialLines,
                 Set.copyOf(select(
-                        each -> each.input().isVariable() && !mustSucceed.contains(each) && !mayBeAConstant(each))));
+                        each -> each.input().isVariable() && !mustSucceed.contains(each) && !mayBeAConstant(each))),
+                setUp,
+                statements.leftOut(setUp).stream()
+                        .filter(each -> each.isStatement() || trialLines.contains(each))
+                        .toList());
+    }
+
+    private Set<Part> trialLinesBeside(Set<Part> members) {
+        return Dependencies.withUsers(
+                select(each -> each.isInitializer() && !members.contains(each) && onlyTries(each)), all, this::uses);
     }
 
     private boolean mayBeAConstant(Part field) {
@@ -109,11 +128,24 @@ public final class TrialLines {
         if (!has(starting, Effect.STARTS_THREAD) || callsTask(starting)) {
             return false;
         }
-        boolean repeats = has(starting, Effect.REPEATS);
-        List<Facts> work = facts(line, code::whole, each -> !task.contains(each) && (repeats || !needsArguments(each)));
+        List<Facts> work = backgroundWork(line, has(starting, Effect.REPEATS));
         boolean waitsForResult = has(callsTask(work) ? starting : List.of(code.immediate(line)), Effect.WAITS);
         boolean sharesData = fieldsOfTask(work).anyMatch(this::canChange);
         return !waitsForResult && (sharesData || (has(work, Effect.REPORTS) && !callsTask(work)));
+    }
+
+    private List<Facts> backgroundWork(Part line, boolean repeats) {
+        return facts(line, code::whole, each -> !task.contains(each) && (repeats || !needsArguments(each)));
+    }
+
+    /** For a line that starts a thread. A thread that calls the task's methods just once only tries them. */
+    private List<Part> sharedWithBackground(Part line) {
+        boolean repeats = code.whole(line).effects().contains(Effect.REPEATS);
+        List<Facts> work = backgroundWork(line, repeats);
+        boolean triesTask = callsTask(work) && !repeats && !has(work, Effect.LOOPS);
+        return triesTask
+                ? List.of()
+                : fieldsOfTask(work).filter(this::canChange).toList();
     }
 
     /** A line that calls such a helper of the task with its own arguments tries that helper. */

@@ -11,6 +11,7 @@ import quorumbook.agent.protocol.ReplyType;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.Predefined;
 import quorumbook.repl.engine.program.ProgramDraft;
+import quorumbook.repl.engine.program.SetUpLine;
 import quorumbook.repl.engine.program.TrialLine;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.result.Result;
@@ -190,6 +191,10 @@ final class DryShell implements AutoCloseable {
 
     List<TrialLine> trialLines() {
         return shell.learnerCode().program().trialLines();
+    }
+
+    List<SetUpLine> setUpLines() {
+        return shell.learnerCode().program().setUpLines();
     }
 
     /** If the program runs as snippets, the errors for which javac has refused its class. */

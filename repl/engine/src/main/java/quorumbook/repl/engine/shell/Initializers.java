@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import jdk.jshell.Snippet;
 import jdk.jshell.Snippet.Status;
 import jdk.jshell.Snippet.SubKind;
 import jdk.jshell.SnippetEvent;
@@ -29,9 +30,23 @@ final class Initializers {
 
     private final List<Kept> kept = new ArrayList<>();
 
-    private record Kept(VarSnippet variable, byte[] invocation) {}
+    /** The program's set-up that has not been evaluated yet. */
+    private final List<String> expectedSetUp = new ArrayList<>();
 
-    /** Keeps an evaluation's invocations for the variables that it declared. Both are in the same order. */
+    private record Kept(Snippet snippet, byte[] invocation) {
+        boolean isSetUp() {
+            return snippet.subKind() != SubKind.VAR_DECLARATION_WITH_INITIALIZER_SUBKIND;
+        }
+    }
+
+    /** Forgets the set-up of the program's earlier version. */
+    void expectSetUp(List<String> statements) {
+        kept.removeIf(Kept::isSetUp);
+        expectedSetUp.clear();
+        expectedSetUp.addAll(statements);
+    }
+
+    /** Keeps an evaluation's invocations for its variables and its set-up. Both are in the same order. */
     void keep(List<SnippetEvent> events, List<byte[]> invoked) {
         List<SnippetEvent> own =
                 events.stream().filter(each -> each.causeSnippet() == null).toList();
@@ -40,11 +55,12 @@ final class Initializers {
         }
         for (int i = 0; i < own.size(); i++) {
             SnippetEvent event = own.get(i);
+            Kept next = new Kept(event.snippet(), invoked.get(i));
+            String source = LearnerCode.written(event.snippet().source());
             if (event.status() == Status.VALID
                     && event.exception() == null
-                    && event.snippet().subKind() == SubKind.VAR_DECLARATION_WITH_INITIALIZER_SUBKIND
-                    && event.snippet() instanceof VarSnippet variable) {
-                kept.add(new Kept(variable, invoked.get(i)));
+                    && (!next.isSetUp() || expectedSetUp.remove(source))) {
+                kept.add(next);
             }
         }
     }
@@ -71,14 +87,14 @@ final class Initializers {
     }
 
     /**
-     * The commands that initialize the selected variables again.
+     * The commands that initialize the selected variables again, with the set-up between them.
      *
      * @param recompile compiles a statement; JShell leaves a callback bound to the versions of the methods that it first saw
      */
     List<byte[]> of(Predicate<VarSnippet> selected, Function<String, Optional<CapturedCommands>> recompile) {
         return kept.stream()
-                .filter(each -> selected.test(each.variable()))
-                .flatMap(each -> CallbackVariable.of(each.variable().source())
+                .filter(each -> each.isSetUp() || selected.test((VarSnippet) each.snippet()))
+                .flatMap(each -> CallbackVariable.of(each.snippet().source())
                         .map(CallbackVariable::assignment)
                         .flatMap(recompile)
                         .map(fresh -> Stream.concat(fresh.loads().stream(), fresh.invocations().stream()))

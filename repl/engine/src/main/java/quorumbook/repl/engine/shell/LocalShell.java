@@ -25,6 +25,7 @@ import quorumbook.repl.engine.javadoc.JavadocLookup;
 import quorumbook.repl.engine.program.DeclaredProgram;
 import quorumbook.repl.engine.program.ProgramDraft;
 import quorumbook.repl.engine.program.ProgramParts;
+import quorumbook.repl.engine.program.SetUpLine;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.engine.source.LibraryFiles;
@@ -159,6 +160,8 @@ final class LocalShell implements Shell {
     @Override
     public DeclaredProgram declareProgram(ProgramDraft draft) {
         DeclaredProgram result = program.declare(partsOf(draft));
+        initializers.expectSetUp(
+                program.setUpLines().stream().map(SetUpLine::text).toList());
         result.members()
                 .forEach(each -> Declaration.in(each)
                         .forEach(declared -> learnerCode.waiting().remove(declared.name())));

@@ -21,6 +21,7 @@ import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.advice.Advice;
 import quorumbook.repl.engine.javadoc.JavadocEntry;
 import quorumbook.repl.engine.program.ProgramDraft;
+import quorumbook.repl.engine.program.SetUpLine;
 import quorumbook.repl.engine.program.TrialLine;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.input.InputReader;
@@ -69,9 +70,17 @@ public final class ProgramCompiler {
 
     /** The Java of the text that no worker runs. */
     public List<TrialLine> trialLines(String text, List<String> helpers) {
+        return afterLoading(text, helpers, DryShell::trialLines);
+    }
+
+    public List<SetUpLine> setUpLines(String text, List<String> helpers) {
+        return afterLoading(text, helpers, DryShell::setUpLines);
+    }
+
+    private <T> List<T> afterLoading(String text, List<String> helpers, Function<DryShell, List<T>> question) {
         return factory.submit(cluster, shell -> {
                     load(shell, ProgramText.of(text, shell.reader()), helpers);
-                    return shell.trialLines();
+                    return question.apply(shell);
                 })
                 .join();
     }

@@ -76,8 +76,7 @@ final class ProgramMembers {
                 .forEach(each -> LearnerCode.drop(shell, each));
         members.entrySet()
                 .removeIf(old -> !old.getValue().className().equals(owner.name())
-                        && (old.getKey().isInitializerBlock()
-                                || declared.stream().anyMatch(old.getKey()::replaces)));
+                        && (!old.getKey().isDeclaration() || declared.stream().anyMatch(old.getKey()::replaces)));
         parts.forEach(each -> members.put(each.input(), new Origin(owner.name(), each.isHelper())));
         hasChanged = true;
     }

@@ -21,6 +21,7 @@ import quorumbook.repl.engine.program.ProgramClass;
 import quorumbook.repl.engine.program.ProgramJavac;
 import quorumbook.repl.engine.program.ProgramParts;
 import quorumbook.repl.engine.program.PromptFacade;
+import quorumbook.repl.engine.program.SetUpLine;
 import quorumbook.repl.engine.program.TrialLine;
 import quorumbook.repl.engine.program.TypedMember;
 import quorumbook.repl.engine.result.Result;
@@ -49,6 +50,7 @@ final class ShellProgram {
     private ProgramJavac.Outcome latest = ProgramJavac.Outcome.NO_CLASS;
     private List<String> fieldNames = List.of();
     private List<TrialLine> trialLines = List.of();
+    private List<SetUpLine> setUpLines = List.of();
     private Version version = Version.NONE;
     private int versions;
 
@@ -101,7 +103,8 @@ final class ShellProgram {
                 Optional.of(parts).filter(ProgramJavac::hasMembers).map(this::javac);
         latest = javac.map(ProgramJavac::compile).orElse(ProgramJavac.Outcome.NO_CLASS);
         fieldNames = javac.map(ProgramJavac::fields).orElse(List.of());
-        trialLines = parts.describe(javac.map(ProgramJavac::trialLines).orElse(Set.of()));
+        trialLines = javac.map(ProgramJavac::trialLines).orElseGet(parts::describe);
+        setUpLines = javac.map(ProgramJavac::setUpLines).orElse(List.of());
         latest.compiled().ifPresent(this::install);
         Stream<ParsedInput> own = parts.ownDeclarations().stream()
                 .filter(each -> !each.isVariable() || fieldNames.containsAll(each.names()));
@@ -112,6 +115,10 @@ final class ShellProgram {
 
     List<TrialLine> trialLines() {
         return trialLines;
+    }
+
+    List<SetUpLine> setUpLines() {
+        return setUpLines;
     }
 
     ProgramJavac javac(ProgramParts parts) {
@@ -168,12 +175,12 @@ final class ShellProgram {
         return find(snippet).isPresent();
     }
 
-    /** A variable that is entered a second time is a new variable, whose initializer runs. */
+    /** A variable that is entered a second time is a new variable, whose initializer runs, and a statement runs again. */
     private Optional<Part> find(String snippet) {
         return currentMembers()
                 .filter(each -> each.is(snippet))
                 .filter(each -> pending.contains(each)
-                        || (members.contains(each) && !each.input().isVariable()))
+                        || (members.contains(each) && !each.input().isVariable() && !each.isStatement()))
                 .findFirst()
                 .or(() -> pending.stream().filter(each -> each.is(snippet)).findAny());
     }
@@ -298,6 +305,7 @@ final class ShellProgram {
         latest = ProgramJavac.Outcome.NO_CLASS;
         fieldNames = List.of();
         trialLines = List.of();
+        setUpLines = List.of();
         pending.clear();
     }
 

@@ -18,16 +18,6 @@ class ProgramWarningsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            2 | changes s       | var s = new Properties()~s.put("a", "b")~void run() { use(s); }
-            1 | changes s       | var s = new Properties(); s.put("a", "b");~void run() { use(s); }
-            3 | changes n       | int n;~void run() { use(n); }~if (true) { n += 2; }
-            2 | changes n | int[] n = {0};~n[0] = 1;~void run() { use(n); }
-            4 | changes n       | int n;~void init() { n = 1; }~void run() { use(n); }~init();
-            3 | changes s       | List s;~void fill(List to) { to.add(1); }~fill(s);~void run() { use(s); }
-            2 | changes n       | class A { static int n; void run() { use(n); } }~A.n = 1;
-            2 | changes c       | var c = curator();~c.start();~void run() { use(c); }
-            2 | changes c       | var c = consumer();~c.assign(all);~void run() { use(c); }
-            2 | changes p       | var p = producer();~p.initTransactions();~void run() { use(p); }
             1 | again in line 3 | void run(int a) {}~zk ls /~int run(final int b) { return 1; }
             2 | again in line 3 | class A {~void run() {} }~void run() {}
             3 | hides           | package p; class A { static Z zk;~void run() { zk.a(); }~static void main(String[] a) { zk = open(); } }
@@ -44,11 +34,6 @@ class ProgramWarningsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "int n;~void run() { n++; }~run();~System.out.println(n);",
-                "int n;~n = 1;~void run(int n) { use(n); }",
-                "int[] n = {0};~static { n[0] = 1; }~{ n[0]++; }~void run() { use(n); }",
-                "var c = curator();~{ c.start(); }~void run() { use(c); }",
-                "void run() {}~var t = new Thread(() -> run());~t.start();",
                 "void run(int a) {}~void run(long a) {}",
                 "class A { void run() {} }~void run() { new A().run(); }",
                 "class A { C c; void open() { c = new C(); } void run() { open(); c.a(); } void main() { open(); } }",

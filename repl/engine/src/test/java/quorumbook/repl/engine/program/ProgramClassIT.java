@@ -311,4 +311,28 @@ final class ProgramClassIT {
                 "int f(java.util.Date d) { return 10; }~int f(java.sql.Date d) { return 2; }~int run() { return f(new java.util.Date()) + f(new java.sql.Date(0)); }");
         assertClassReturns("0", "// no need to import~int~count;~int run() { return count; }");
     }
+
+    @Test
+    @Tag("newer-jdk")
+    void setUpRunsBetweenTheFieldsAndTheProgramGoesOnIfItThrows() throws Exception {
+        assertClassReturns(
+                "12", "int n;~n = 1~int ten = 10 * n;~n = Integer.parseInt(\"x\");~n++;~int run() { return ten + n; }");
+        try (Program worker = session.finishedWorker("run()")) {
+            assertThat(worker.printed()).contains("set-up in line 4 has thrown java.lang.NumberFormatException");
+        }
+        assertThat(session.type("n++;\nrun()")).endsWith("==> 13");
+        assertClassReturns(
+                "1", "static int n;~n = 1;~static int copy = n;~int run() { return this.hashCode() * 0 + copy; }");
+    }
+
+    @Test
+    void aProgramThatRunsAsSnippetsHasItsSetUpToo() throws Exception {
+        for (int version = 1; version <= 2; version++) {
+            load(
+                    "final int n;~n = %d;~var all = new ArrayList<Integer>()~all.add(n)~int run() { return 10 * n + all.size(); }~all.add(n)"
+                            .formatted(version));
+            assertThat(session.members()).isEmpty();
+            assertThat(session.resultOf("run()")).isEqualTo(version + "1");
+        }
+    }
 }

@@ -18,8 +18,8 @@ import quorumbook.repl.engine.worker.LearnerPrograms;
 import quorumbook.repl.engine.worker.WorkerJvmPool;
 import quorumbook.repl.input.InputReader;
 
-/** Runs programs as a grader does, without servers. Their task is the method {@code run}. */
-final class ProgramSession implements AutoCloseable {
+/** Runs programs as a grader does, without servers. Unless another is named, their task is the method {@code run}. */
+public final class ProgramSession implements AutoCloseable {
     private final LearnerSettings settings = LearnerSettings.of(LiveCluster.learnersJars());
     private final Heard heard = new Heard();
     private final LearnerJava java = LearnerJava.open(settings, heard);
@@ -27,17 +27,20 @@ final class ProgramSession implements AutoCloseable {
     private final LearnerPrograms programs = new LearnerPrograms(pool, () -> java);
     private final InputReader reader = new InputReader(text -> java.completeness(text) == Completeness.INCOMPLETE);
     private final SharedJvm shared;
-    private List<String> members = List.of();
+    private DeclaredProgram declared = DeclaredProgram.NONE;
 
-    ProgramSession() throws Exception {
+    public ProgramSession() throws Exception {
         shared = programs.of(Map.of(), Clock.systemUTC()).share();
     }
 
     /** Returns what the prompt shows for the program's inputs. */
     String load(String text) {
+        return load(text, List.of("run"));
+    }
+
+    public String load(String text, List<String> taskMethods) {
         programs.files().add("mine.jsh", text);
-        members = java.declareProgram(new ProgramDraft("mine.jsh", text, List.of("run"), Connections.none()))
-                .members();
+        declared = java.declareProgram(new ProgramDraft("mine.jsh", text, taskMethods, Connections.none()));
         return type(text);
     }
 
@@ -49,7 +52,11 @@ final class ProgramSession implements AutoCloseable {
 
     /** Those of the class that was loaded last; none if the program runs as snippets. */
     List<String> members() {
-        return members;
+        return declared.members();
+    }
+
+    public List<TrialLine> trialLines() {
+        return declared.trialLines();
     }
 
     LearnerJava java() {
@@ -68,7 +75,7 @@ final class ProgramSession implements AutoCloseable {
     }
 
     /** The value that a new worker returns. If it does not return, how it has ended. */
-    String resultOf(String call) throws Exception {
+    public String resultOf(String call) throws Exception {
         try (Program worker = finishedWorker(call)) {
             Program.End end = worker.end().orElseThrow();
             return end instanceof Program.End.Returned returned ? returned.value() : end.toString();

@@ -17,6 +17,7 @@ public enum SubmissionMark {
             "it lacks the first line that /submit writes, and was judged with other names and values than the learner saw"),
     UNEQUAL_POINTS("unequal points", "another learner has the same work, but got different points"),
     NOT_COMPILED("compile error", "the program is written, but the grader cannot compile or call a part of it"),
+    LEFT_OUT("code left out", "the check has not run code that changes a variable of the program"),
     ONE_CAUSE("one cause", "its checks all fail for the same reason, so one slip may have cost them all"),
     FEW_POINTS("few points", "it has the learner's own work, but earned less than a third of the points");
 
@@ -39,7 +40,7 @@ public enum SubmissionMark {
     /** Whether a person who reads the submission may well give it other points. */
     public boolean questionsThePoints() {
         return switch (this) {
-            case LOST_PASS, OTHER_VERDICT, UNEQUAL_POINTS, NOT_COMPILED, ONE_CAUSE, FEW_POINTS -> true;
+            case LOST_PASS, OTHER_VERDICT, UNEQUAL_POINTS, NOT_COMPILED, LEFT_OUT, ONE_CAUSE, FEW_POINTS -> true;
             case SAME_AS_ANOTHER, PUBLISHED, ANSWER_OPENED, INCOMPLETE, NO_DRAW -> false;
         };
     }

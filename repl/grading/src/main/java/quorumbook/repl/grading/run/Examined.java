@@ -4,7 +4,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.stream.Stream;
+import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
+import quorumbook.repl.engine.advice.ProgramWarnings;
+import quorumbook.repl.engine.program.LeftOutCode;
 import quorumbook.repl.engine.program.TrialLine;
 
 /**
@@ -30,6 +34,14 @@ public record Examined(
     public Examined {
         limits = List.copyOf(limits);
         serverLogs = Map.copyOf(serverLogs);
+    }
+
+    /** About the code of that submission which the check has not run. Each verdict begins with them, even a pass. */
+    public List<String> warnings(String submission, Lab lab) {
+        return Stream.concat(
+                        LeftOutCode.notes(submission, trialLines, List.of()).stream(),
+                        ProgramWarnings.notes(submission, lab).stream())
+                .toList();
     }
 
     Examined with(Spent all) {

@@ -25,7 +25,6 @@ import quorumbook.labs.legacy.StoredHistories;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
-import quorumbook.repl.engine.advice.ProgramWarnings;
 import quorumbook.repl.engine.program.TrialLine;
 import quorumbook.repl.grading.intake.Handed;
 import quorumbook.repl.grading.result.AttemptResult;
@@ -92,10 +91,11 @@ public final class Results {
         } else {
             trouble = Optional.of("another exercise was judged (" + report.lab() + "); please report this");
         }
-        List<String> notes = new ArrayList<>(examined.limits());
+        List<String> notes = new ArrayList<>(examined.warnings(paper.text(), lab(paper)));
+        notes.addAll(examined.limits());
         Disagreement.firstFailure(paper.text(), examined).ifPresent(notes::add);
         if (report.outcome() != Verdict.Outcome.PASS) {
-            notes.addAll(ProgramWarnings.notes(paper.text(), lab(paper)));
+
             notes.addAll(TrialLine.notes(examined.trialLines()));
         }
         return result(paper, trouble, notes, checks, examined.transcript(), examined.took(), again);

@@ -47,7 +47,9 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
         }
         if (workbook.openProgram().isEmpty() || CheckCommand.repeatsLastReport(workbook.session(), words)) {
             return withOffer(
-                    workbook, checkAndSave(workbook, words, workbook.lesson().handIn()::work));
+                    workbook,
+                    checkAndSave(
+                            workbook, words, Page.empty(), workbook.lesson().handIn()::work));
         }
         SavedProgram program = SavedProgram.withUsedVariables(workbook);
         Page unsaved = workbook.openProgram().orElseThrow().unsavedNote();
@@ -65,8 +67,11 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
         }
         // The file may be saved again during the check, and only the checked text has passed.
         Reply reply = checkAndSave(
-                workbook, words, () -> Optional.of(workbook.lesson().handIn().submission(program.source())));
-        Page page = reply.page().then(program.warnings()).then(unsaved);
+                workbook,
+                words,
+                program.warnings(),
+                () -> Optional.of(workbook.lesson().handIn().submission(program.source())));
+        Page page = reply.page().then(program.notesOnFailure()).then(unsaved);
 
         return withOffer(workbook, new Reply(page, reply.turn(), reply.scripts()));
     }
@@ -95,13 +100,13 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
                                 : "/compare shows other solutions, and /quiz asks a few questions on this lesson."))));
     }
 
-    private static Reply checkAndSave(Workbook workbook, Words words, Callable<Optional<String>> checkedWork)
-            throws Exception {
+    private static Reply checkAndSave(
+            Workbook workbook, Words words, Page warnings, Callable<Optional<String>> checkedWork) throws Exception {
         OpenLesson lesson = workbook.lesson();
         boolean repeats = CheckCommand.repeatsLastReport(lesson.session(), words);
         LabChecks lab = lesson.session().exercise();
         lesson.session().attempt().runner().requestExtendedCheck(asksForExtended(words));
-        Reply reply = new CheckCommand().run(lesson.session(), words);
+        Reply reply = CheckCommand.check(lesson.session(), words, warnings);
         Report report = lesson.session().latestReport().orElseThrow();
         Page page = reply.page()
                 .then(asksForExtended(words) ? Verdicts.whyNotExtended(lab, report) : Page.empty())

@@ -34,18 +34,21 @@ final class SavedProgram {
         this.source = program.saved();
     }
 
-    /** An editor may have added the first use of a typed variable. */
     static SavedProgram withUsedVariables(Workbook workbook) {
-        workbook.lesson().edits().orElseThrow().addUsedVariables();
+        workbook.lesson().edits().orElseThrow().afterEditor();
         return new SavedProgram(workbook);
     }
 
     Page warnings() {
+        return edits.notices().warnings(source);
+    }
+
+    Page notesOnFailure() {
         boolean hasFailed = lesson.session()
                 .latestReport()
                 .filter(report -> report.outcome() != Verdict.Outcome.PASS)
                 .isPresent();
-        return edits.notices().warnings(source).then(hasFailed ? edits.notices().trialVariables(source) : Page.empty());
+        return hasFailed ? edits.notices().trialVariables(source) : Page.empty();
     }
 
     /** Returns false if there is a program, and its errors were shown. */
@@ -93,7 +96,10 @@ final class SavedProgram {
                 .show(Page.of(Span.good(Texts.of(
                         "{0} is saved and compiles. /check tests it.",
                         program.file().name()))));
-        return run(actions(true), "", () -> lesson.session().screen().show(warnings()));
+        return run(
+                actions(true),
+                "",
+                () -> lesson.session().screen().show(warnings().then(notesOnFailure())));
     }
 
     /**

@@ -27,6 +27,7 @@ import quorumbook.repl.engine.shell.ProgramCompiler;
 import quorumbook.repl.engine.snippet.OpenedFiles;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.input.InputReader;
+import quorumbook.repl.input.Language;
 import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ProgramSource;
 import quorumbook.repl.input.SubmittedProgram;
@@ -125,16 +126,21 @@ public final class LearnerProgram {
 
     public ProgramLayout layout(ProgramSource program) {
         if (latestLayout == null || !latestLayout.source().text().equals(program.text())) {
-            // Without these, there is nothing to ask the compiler.
-            boolean hasInitializers =
-                    program.inputs().stream().anyMatch(each -> each.isVariable() || each.isInitializerBlock());
-            latestLayout = new ProgramLayout(
-                    program,
-                    hasInitializers
-                            ? compiler().trialLines(program.text(), ParsedInput.texts(helpersOf(program.inputs())))
-                            : List.of());
+            boolean needsCompiler = program.inputs().stream()
+                    .anyMatch(each ->
+                            each.isVariable() || (!each.isDeclaration() && Language.of(each.text()) == Language.JAVA));
+            latestLayout = needsCompiler ? compiledLayout(program) : new ProgramLayout(program, List.of(), List.of());
         }
         return latestLayout;
+    }
+
+    /** Unlike {@link #layout}, this is not cached. */
+    ProgramLayout compiledLayout(ProgramSource program) {
+        List<String> usable = ParsedInput.texts(helpersOf(program.inputs()));
+        return new ProgramLayout(
+                program,
+                compiler().trialLines(program.text(), usable),
+                compiler().setUpLines(program.text(), usable));
     }
 
     /** A file that cannot be read counts, because Quorumbook has not written it. */
@@ -275,12 +281,6 @@ public final class LearnerProgram {
             }
         }
         return marks;
-    }
-
-    List<ParsedInput> withWarnings(ProgramSource program) {
-        return warnings(program.text()).stream()
-                .flatMap(each -> program.inputAt(each.line()).stream())
-                .toList();
     }
 
     public ProgramCompiler compiler() {

@@ -58,17 +58,36 @@ public final class OtherFiles {
         return version;
     }
 
-    /** Commands and statements run once, and are left out. One that gets a warning stays, so that the learner can move it. */
+    /** Commands and experiments run once, and are left out. */
     private ProgramSource copyOf(ProgramSource opened) {
-        List<ParsedInput> warned = program.withWarnings(opened);
-        // After a syntax error, what looks like a statement may be part of a method.
-        boolean keepsAllJava = isBroken(opened);
-        List<ParsedInput> declarations = program.layout(opened).declarations();
-        Predicate<ParsedInput> stays = each -> declarations.contains(each)
-                || each.isInitializerBlock()
-                || warned.contains(each)
-                || (keepsAllJava && Language.of(each.text()) == Language.JAVA);
-        return opened.map(each -> stays.test(each) ? each.text() : "");
+        ProgramLayout layout = program.layout(opened);
+        // After a syntax error, what looks like a statement may be part of a method. A statement that the check leaves
+        // out stays, so that the learner can move it, and without the calls around it, it could become set-up.
+        boolean keepsAllJava = isBroken(opened) || opened.placed().stream().anyMatch(layout::isLeftOut);
+        Predicate<ProgramSource.Placed> stays = each -> layout.isLoaded(each)
+                || each.input().isInitializerBlock()
+                || (keepsAllJava && Language.of(each.input().text()) == Language.JAVA);
+        return opened.map(each -> stays.test(each) ? each.input().text() : "");
+    }
+
+    /** The program that a pasted text becomes, if it has set-up, and replaces all of the saved program's methods and types. */
+    Optional<ProgramSource> copyOfScript(ProgramSource pasted) {
+        boolean mayBeAScript = pasted.declarations().stream().anyMatch(program::hasRequiredName)
+                && !pasted.inputs().equals(pasted.declarations());
+        return Optional.of(pasted)
+                .filter(any -> mayBeAScript && program.readable().isPresent())
+                .filter(any -> replacesOwnCode(pasted)
+                        && program.layout(pasted).hasSetUpFrom(1)
+                        && isWholeProgram(pasted, List.of()))
+                .map(this::copyOf);
+    }
+
+    private boolean replacesOwnCode(ProgramSource pasted) {
+        return program.saved().declarations().stream()
+                .filter(each -> !each.isVariable()
+                        && !each.isImport()
+                        && !program.starter().declarations().contains(each))
+                .allMatch(each -> pasted.declarations().stream().anyMatch(each::redefines));
     }
 
     private boolean isBroken(ProgramSource opened) {

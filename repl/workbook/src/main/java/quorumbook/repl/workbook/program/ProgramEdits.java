@@ -33,6 +33,7 @@ public final class ProgramEdits {
     private final Examples examples;
     private final ProgramWriter writer;
     private final ProgramNotices notices;
+    private final TypedScript script;
 
     /** The file's statements and commands that this attempt has run. */
     private final Set<ParsedInput> run = new HashSet<>();
@@ -40,13 +41,16 @@ public final class ProgramEdits {
     /** Of the text that the current inputs come from. */
     private TypedMembers typedMembers;
 
+    private boolean hasBegunJava;
+
     public ProgramEdits(LearnerProgram program, AttemptSession session, Examples examples) {
         this.program = program;
         this.lesson = program.starter().lesson();
         this.session = session;
         this.examples = examples;
-        this.writer = new ProgramWriter(program.file(), program::saved, session.screen());
-        this.notices = new ProgramNotices(program);
+        this.writer = new ProgramWriter(program.file(), program::saved, program::layout, session.screen());
+        this.script = new TypedScript(program);
+        this.notices = new ProgramNotices(program, script);
         this.typedMembers = new TypedMembers(program, examples, "");
     }
 
@@ -54,7 +58,13 @@ public final class ProgramEdits {
         return notices;
     }
 
+    /** See {@link TypedScript#leftOut}. */
+    public List<String> typedAndLeftOut(ProgramSource saved) {
+        return script.leftOut(saved);
+    }
+
     public void beginText(String text) {
+        hasBegunJava = false;
         typedMembers = new TypedMembers(program, examples, Starter.withoutTask(text));
         program.loader().endOpening();
     }
@@ -79,7 +89,8 @@ public final class ProgramEdits {
     public List<String> restorable(List<String> inputs) {
         ProgramSource saved = program.readable().orElseGet(() -> program.parse(""));
         return inputs.stream()
-                .filter(each -> !belongsTo(saved, program.loader().parse(each)))
+                .filter(each -> !belongsTo(saved, program.loader().parse(each))
+                        && !program.layout(saved).isSetUp(program.loader().parse(each)))
                 .toList();
     }
 
@@ -106,6 +117,10 @@ public final class ProgramEdits {
     /** Loads the saved program if the input uses it. Returns false if the input must not run, because the program has errors. */
     public boolean beforeJava(String source) throws InterruptedException {
         ParsedInput input = ParsedInput.of(source);
+        if (!hasBegunJava) {
+            hasBegunJava = true;
+            takeOverPastedScript();
+        }
         if (program.loader().isOpening() || isTypedMember(input)) {
             return true;
         }
@@ -119,16 +134,26 @@ public final class ProgramEdits {
                 .toList();
         // A declaration may be the repair of the errors, and an import with a star may not be needed at all.
         boolean runsDespiteErrors = belongsTo(saved, input) || used.stream().allMatch(ParsedInput::isImport);
-        // Only the loaded class can tell whether a block of the file is one of its initializers or a statement.
-        boolean needsProgram = !used.isEmpty() || (input.isInitializerBlock() && run.contains(input));
-        if (!needsProgram || (runsDespiteErrors && !program.compileErrors(saved).isEmpty())) {
+        if (used.isEmpty()
+                || (runsDespiteErrors && !program.compileErrors(saved).isEmpty())) {
             return true;
         }
         boolean isLoaded = program.load(session, saved);
-        if (isLoaded && !input.isInitializerBlock()) {
+        if (isLoaded) {
             program.loader().noteUsed();
         }
         return isLoaded;
+    }
+
+    /** A whole script is treated like an opened file, so that its statements keep their places. */
+    private void takeOverPastedScript() throws InterruptedException {
+        ProgramSource pasted = new ProgramSource(typedMembers.text(), program.reader());
+        Optional<ProgramSource> copy =
+                program.otherFiles().copyOfScript(pasted).filter(any -> !examples.contain(pasted.text()));
+        if (copy.isPresent()) {
+            beginOpening(
+                    program.parse(program.starter().withTask(copy.get().text().strip() + "\n")));
+        }
     }
 
     public void afterJava(String source, Evaluation evaluation) {
@@ -143,6 +168,11 @@ public final class ProgramEdits {
             snippetsOf(input, evaluation).forEach(this::afterTyped);
         } else if (evaluation.succeeded()) {
             program.loader().noteReplaced(lesson, input);
+            script.forget(input.names());
+            // The learner's own set-up may have the same line as an example.
+            if (!input.isDeclaration() && !run.contains(input) && script.isUsedBy(input)) {
+                afterTyped(input, true);
+            }
         }
         program.loader()
                 .storeHelpers(lesson, source, program.helpersOf(program.saved().inputs()));
@@ -151,9 +181,7 @@ public final class ProgramEdits {
     /** After the last member of a text, the program is loaded, so that completion and {@code /list} know it. */
     private void afterTypedMember(ParsedInput member, boolean isAccepted) {
         if (isAccepted) {
-            notices.noteTyped(member);
-            declare(member);
-            addUsedVariables();
+            accept(member, true);
         } else {
             showNotWritten();
         }
@@ -181,16 +209,26 @@ public final class ProgramEdits {
     private void afterTyped(ParsedInput input, boolean isAccepted) {
         boolean isForFile = belongsTo(program.saved(), input);
         if (isAccepted) {
-            notices.noteTyped(input);
-            if (isForFile) {
-                declare(input);
-            } else {
-                program.loader().noteReplaced(lesson, input);
-            }
-            addUsedVariables();
+            accept(input, isForFile);
         } else if (isForFile) {
             program.loader().noteRejected(lesson, input);
             showNotWritten();
+        }
+    }
+
+    private void accept(ParsedInput input, boolean isForFile) {
+        boolean isWrittenNow = input.isVariable() ? script.addVariable(input, isForFile) : isForFile;
+        if (isWrittenNow) {
+            declare(input);
+        } else {
+            program.loader().noteReplaced(lesson, input);
+        }
+        if (!input.isDeclaration() && !isForFile && !program.loader().isOpening()) {
+            script.addStatement(input);
+        }
+        addUsedVariables();
+        if (program.hasRequiredName(input)) {
+            script.noteTask();
         }
     }
 
@@ -210,8 +248,21 @@ public final class ProgramEdits {
         notices.noteChanged();
     }
 
-    /** A typed variable joins the file when the program uses it. */
-    public void addUsedVariables() {
+    /** An editor may have added the first use of a typed variable. */
+    public void afterEditor() {
+        script.noteTask();
+        addUsedVariables();
+    }
+
+    /** A typed variable joins the file when the program uses it, and brings its set-up. */
+    private void addUsedVariables() {
+        List<TypedScript.Addition> additions = script.additions();
+        if (additions.stream().anyMatch(each -> !each.setsUp().isEmpty())) {
+            writer.addSetUp(additions, typed -> ProgramSource.commentsAbove(typed, typedMembers.text()));
+            additions.forEach(each -> program.loader().noteTyped(lesson, each.input()));
+            program.loader().noteUnused();
+            notices.noteChanged();
+        }
         program.helpersOf(program.layout(program.saved()).declarations()).stream()
                 .filter(each -> each.isVariable() && wasTyped(each))
                 .forEach(this::declare);
@@ -253,6 +304,7 @@ public final class ProgramEdits {
                     ProgramWriter.labels(named.stream())));
         }
         writer.remove(each -> each.isCalled(name));
+        script.forget(Set.of(name));
         if (!named.isEmpty()) {
 
             notices.noteChanged();
@@ -266,6 +318,7 @@ public final class ProgramEdits {
      */
     public void beforeOpening(Path file, String text) throws InterruptedException {
         beginText(text);
+        hasBegunJava = true;
         OtherFiles.Version opened = program.otherFiles().open(file, text);
         if (opened.copy().isEmpty()) {
             // What was deleted from that file must not be checked.
@@ -275,7 +328,11 @@ public final class ProgramEdits {
             writer.remove(each -> deleted.stream().anyMatch(input -> input.replaces(each)));
             return;
         }
-        ProgramSource copy = opened.copy().get();
+        beginOpening(opened.copy().get());
+    }
+
+    private void beginOpening(ProgramSource copy) throws InterruptedException {
+        script.noteTask();
         session.awaitReady();
         writer.replaceAll(copy);
         run.addAll(program.layout(copy).actions());

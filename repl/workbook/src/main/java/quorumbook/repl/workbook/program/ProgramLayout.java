@@ -1,9 +1,12 @@
 package quorumbook.repl.workbook.program;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import quorumbook.repl.engine.program.SetUpLine;
 import quorumbook.repl.engine.program.TrialLine;
 import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ProgramSource;
@@ -11,22 +14,63 @@ import quorumbook.repl.input.ProgramSource;
 /**
  * A program's inputs, by when they run.
  *
- * @param trialLines as the compiler has decided
+ * <p>The compiler has decided which are trial lines, and which are set-up.
  */
-public record ProgramLayout(ProgramSource source, List<TrialLine> trialLines) {
-    /** Those that loading the program defines. */
+public record ProgramLayout(ProgramSource source, List<TrialLine> trialLines, List<SetUpLine> setUpLines) {
+    /** Those that loading the program defines, with their set-up. */
     List<ParsedInput> declarations() {
-        return source.placed().stream()
-                .filter(each -> each.input().isDeclaration() && !runsWithStatements(each))
-                .map(ProgramSource.Placed::input)
-                .toList();
+        return select(this::isLoaded);
     }
 
     /** The other inputs, which run in their order. */
     public List<ParsedInput> actions() {
-        return source.inputs().stream()
-                .filter(Predicate.not(declarations()::contains))
+        return select(each -> !isLoaded(each));
+    }
+
+    private List<ParsedInput> select(Predicate<ProgramSource.Placed> wanted) {
+        return source.placed().stream()
+                .filter(wanted)
+                .map(ProgramSource.Placed::input)
                 .toList();
+    }
+
+    boolean isLoaded(ProgramSource.Placed input) {
+        return setUpIn(input).findAny().isPresent() || (input.input().isDeclaration() && !runsWithStatements(input));
+    }
+
+    /** Whether it changes a variable of the task, although no worker runs it. */
+    boolean isLeftOut(ProgramSource.Placed input) {
+        return trialLinesIn(input).anyMatch(TrialLine::changesProgram);
+    }
+
+    /** The names of the variables that it sets up. */
+    Set<String> setUpBy(ProgramSource.Placed input) {
+        return setUpIn(input).flatMap(each -> each.variables().stream()).collect(Collectors.toSet());
+    }
+
+    /** The statements that set up one of these variables. */
+    List<ProgramSource.Placed> setUpOf(Set<String> variables) {
+        return source.placed().stream()
+                .filter(each -> !each.input().isDeclaration() && !Collections.disjoint(setUpBy(each), variables))
+                .toList();
+    }
+
+    /** Whether it has set-up in that line or below. An initializer block does not count. */
+    boolean hasSetUpFrom(long line) {
+        return setUpLines.stream()
+                .anyMatch(each -> each.line() >= line && !each.variables().isEmpty());
+    }
+
+    /** Whether the file has that statement or block, and loading the program runs it. */
+    boolean isSetUp(ParsedInput input) {
+        return !input.isDeclaration()
+                && declarations().stream()
+                        .anyMatch(each ->
+                                !each.isDeclaration() && each.terminated().equals(input.terminated()));
+    }
+
+    private Stream<SetUpLine> setUpIn(ProgramSource.Placed input) {
+        return setUpLines.stream().filter(each -> input.hasLine(each.line()));
     }
 
     /** Whether the program has this variable or block, and workers run it. */
@@ -45,6 +89,6 @@ public record ProgramLayout(ProgramSource source, List<TrialLine> trialLines) {
     }
 
     private Stream<TrialLine> trialLinesIn(ProgramSource.Placed input) {
-        return trialLines.stream().filter(each -> input.start() < each.line() && each.line() <= input.end());
+        return trialLines.stream().filter(each -> input.hasLine(each.line()));
     }
 }

@@ -112,6 +112,11 @@ final class ProgramLoader {
         return loaded.filter(version::isSameAs).isPresent() && inSession().containsAll(fromFile(lesson));
     }
 
+    /** What was typed has become set-up, so loading the program again loses nothing of it. */
+    void noteUnused() {
+        wasUsed = false;
+    }
+
     void noteUsed() {
         wasUsed = true;
     }
@@ -148,7 +153,7 @@ final class ProgramLoader {
         List<ParsedInput> present = inSession();
         List<Evaluation> failed = new ArrayList<>();
         for (String each : SealedOrder.parentsFirst(ParsedInput.texts(declarations))) {
-            if (members.contains(each) || !isAmong(present, parse(each))) {
+            if (members.contains(each) || !parse(each).isDeclaration() || !isAmong(present, parse(each))) {
                 Optional.of(java.define(each))
                         .filter(evaluation -> !evaluation.succeeded())
                         .ifPresent(failed::add);
@@ -236,7 +241,8 @@ final class ProgramLoader {
 
     /** These declarations are in the file, so the session's versions of them are no helpers. */
     private void noteDefined(LessonId lesson, List<ParsedInput> declarations) {
-        Predicate<ParsedInput> isAmong = each -> declarations.stream().anyMatch(each::redefines);
+        // A line may have a variable together with its set-up, and then counts as no declaration.
+Predicate<ParsedInput> isAmong = each -> declarations.stream().anyMatch(input -> input.isDeclaration() ? each.redefines(input) : LessonDefinitions.isWrittenIn(input.text(), each.text()));
         fromFile(lesson).removeIf(isAmong);
         inSession().stream().filter(isAmong).forEach(fromFile(lesson)::add);
         // The session also remembers a declaration that did not compile, until its name is dropped.

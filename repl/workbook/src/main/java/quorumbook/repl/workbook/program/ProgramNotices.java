@@ -1,17 +1,15 @@
 package quorumbook.repl.workbook.program;
 
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.CompileErrors;
+import quorumbook.repl.engine.program.LeftOutCode;
 import quorumbook.repl.engine.program.TrialLine;
 import quorumbook.repl.engine.result.CompileProblem;
-import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ProgramSource;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -20,16 +18,15 @@ import quorumbook.repl.page.Span;
 public final class ProgramNotices {
     private final LearnerProgram program;
 
-    /** The statements that were typed since the variables that they use were declared. */
-    private final Set<ParsedInput> statements = new LinkedHashSet<>();
+    private final TypedScript script;
 
     /** The lines of code whose warnings were shown. */
     private final Set<String> warnedLines = new HashSet<>();
 
     private boolean hasChanged;
-    private boolean hasUsedProgram;
 
-    ProgramNotices(LearnerProgram program) {
+    ProgramNotices(LearnerProgram program, TypedScript script) {
+        this.script = script;
         this.program = program;
     }
 
@@ -37,22 +34,14 @@ public final class ProgramNotices {
         hasChanged = true;
     }
 
-    void noteTyped(ParsedInput input) {
-        if (input.isVariable()) {
-            statements.removeIf(each -> each.needs(input));
-        } else if (!input.isDeclaration()) {
-            statements.add(input);
-            hasUsedProgram |= program.saved().declarations().stream().anyMatch(input::needs);
-        }
-    }
-
     /** What is new since the last call. */
     Page afterTyping() {
-        Optional<ProgramSource> saved = hasChanged || hasUsedProgram ? program.readable() : Optional.empty();
+        Optional<ProgramSource> saved =
+                program.readable().filter(each -> hasChanged || !warnedLines.containsAll(script.leftOut(each)));
         List<CompileProblem> errors =
                 saved.filter(any -> hasChanged).map(program::compileErrors).orElse(List.of());
         hasChanged = false;
-        hasUsedProgram = false;
+
         if (errors.isEmpty()) {
             return saved.map(this::newWarnings).orElse(Page.empty());
         }
@@ -63,31 +52,32 @@ public final class ProgramNotices {
 
     /** A failure may be due to a variable that the learner takes for a field. */
     public Page trialVariables(ProgramSource saved) {
-        return TrialLine.notes(program.layout(saved).trialLines()).stream()
-                .map(note -> Page.of(Span.warning(note)))
-                .reduce(Page.empty(), Page::then);
+        return page(TrialLine.notes(program.layout(saved).trialLines()));
     }
 
-    /** All warnings about the file, also those that were shown before. A typed statement has had its warning. */
+    /** All warnings about the program, also those that were shown before. */
     public Page warnings(ProgramSource saved) {
         warnedLines.clear();
-        statements.clear();
+
         return newWarnings(saved);
     }
 
     private Page newWarnings(ProgramSource saved) {
-        // A statement that the file has was moved into a method, or gets its warning there.
-        statements.removeIf(each -> LessonDefinitions.isWrittenIn(saved.text(), each.text()));
-        String typed = statements.stream()
-                .filter(each -> saved.declarations().stream().anyMatch(each::needs))
-                .map(each -> "\n" + each.text() + "\n;")
-                .collect(Collectors.joining());
+        List<TrialLine> inFile = program.layout(saved).trialLines().stream()
+                .filter(each -> each.changesProgram()
+                        && warnedLines.add(each.markIn(saved.text()).lineText()))
+                .toList();
+        List<String> typed =
+                script.leftOut(saved).stream().filter(warnedLines::add).toList();
         List<CompileProblem> warnings = Stream.concat(
-                        program.warnings(saved.text() + typed).stream(), program.snippetWarnings(saved.text()).stream())
+                        program.warnings(saved.text()).stream(), program.snippetWarnings(saved.text()).stream())
                 .filter(each -> !warnedLines.contains(each.lineText()))
-                .map(each -> each.from() < saved.text().length() ? each : each.in(""))
                 .toList();
         warnings.forEach(each -> warnedLines.add(each.lineText()));
-        return CompileErrors.warnings(warnings);
+        return page(LeftOutCode.notes(saved.text(), inFile, typed)).then(CompileErrors.warnings(warnings));
+    }
+
+    private static Page page(List<String> notes) {
+        return notes.stream().map(note -> Page.of(Span.warning(note))).reduce(Page.empty(), Page::then);
     }
 }

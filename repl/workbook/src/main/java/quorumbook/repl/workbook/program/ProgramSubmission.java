@@ -6,11 +6,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.RequiredMethods;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.engine.Predefined;
+import quorumbook.repl.engine.program.LeftOutCode;
 import quorumbook.repl.engine.program.TrialLines;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.Language;
@@ -32,16 +34,15 @@ public record ProgramSubmission(
     private static final Pattern ONLY_READS =
             Pattern.compile("zk\\s+(?:ls|get|stat|getAcl)\\b|kafka-.*--(?:describe|list)\\b");
 
-    /** @param header two lines; they replace the file's first two if those are free, and otherwise go to the end */
-    public String text(ProgramSource code, String header) {
+    /**
+     * @param header two lines; they replace the file's first two if those are free, and otherwise go to the end
+     * @param leftOut see {@link TypedScript#leftOut}
+     */
+    public String text(ProgramSource code, String header, List<String> leftOut) {
         List<ParsedInput> typed = typed(code);
         List<ParsedInput> helpers = program.helpersOf(
                 Stream.concat(code.inputs().stream(), typed.stream()).toList());
-        // A statement that only sets a variable stays in its line, where the grader's warning finds it.
-        List<ParsedInput> warned = program.withWarnings(code).stream()
-                .filter(each ->
-                        inputs.contains(each.text()) && !typed.contains(each) && !usesCluster(List.of(each), code))
-                .toList();
+        ProgramLayout layout = program.layout(code);
         List<String> everything = Stream.of(code.inputs(), helpers, typed)
                 .flatMap(List::stream)
                 .map(ParsedInput::text)
@@ -49,15 +50,10 @@ public record ProgramSubmission(
         // A hand-in that was opened again has an outdated header.
         String body = Submission.withoutHeader(
                 program.starter().lesson().toString(),
-                code.map(each -> written(
-                                each,
-                                program.layout(code).actions().contains(each)
-                                        && !warned.contains(each)
-                                        && !isInitializer(each, code),
-                                everything))
-                        .text());
+                code.map(each -> written(each, layout, everything)).text());
+        String marks = leftOut.stream().map(each -> "\n" + asLeftOut(each)).collect(Collectors.joining());
         String all = new SubmittedProgram(
-                        body,
+                        body + marks,
                         InputReader.write(general(helpers, everything)),
                         InputReader.write(general(typed, everything)))
                 .text();
@@ -65,14 +61,23 @@ public record ProgramSubmission(
         return all.startsWith(free) ? header + all.substring(free.length()) : all + "\n" + header;
     }
 
-    /** Such a block stays in its place. An earlier version of it is not handed in. */
+    /** Set-up stays in its place. An earlier version of a static block is not handed in. */
     private boolean isInitializer(ParsedInput input, ProgramSource code) {
-        return input.isInitializerBlock()
-                && (program.layout(code).hasMember(input) || TrialLines.isAlwaysAMember(input));
+        return program.layout(code).isSetUp(input) || TrialLines.isAlwaysAMember(input);
+    }
+
+    /** The grader could take the statement for set-up, because the calls around it become comments. */
+    private static String asLeftOut(String statement) {
+        return LeftOutCode.MARK + statement.replace("\n", "\n// ");
     }
 
     /** An action that has run becomes a comment. It is among the typed inputs, in the order in which it ran. */
-    private String written(ParsedInput input, boolean isAction, List<String> everything) {
+    private String written(ProgramSource.Placed placed, ProgramLayout layout, List<String> everything) {
+        ParsedInput input = placed.input();
+        boolean isAction = !layout.isLoaded(placed);
+        if (isAction && layout.isLeftOut(placed)) {
+            return asLeftOut(input.text());
+        }
         boolean hasRun = session.typed().all().stream()
                 .anyMatch(typed ->
                         typed.text().equals(input.text()) || typed.text().startsWith(input.text() + " //"));

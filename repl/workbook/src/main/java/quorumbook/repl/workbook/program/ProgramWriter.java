@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -19,41 +21,78 @@ import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 
 /** Every change that the prompt makes to a program's file. Each is announced in one line, with the command that takes it back. */
-record ProgramWriter(ProgramFile file, Supplier<ProgramSource> saved, Screen screen) {
+record ProgramWriter(
+        ProgramFile file, Supplier<ProgramSource> saved, Function<ProgramSource, ProgramLayout> layout, Screen screen) {
+    /** Adds typed statements and the variables between them as one change. */
+    void addSetUp(List<TypedScript.Addition> additions, Function<ParsedInput, List<String>> comments) {
+        String variables = additions.stream()
+                .flatMap(each -> Stream.concat(
+                        each.input().names().stream(), each.setsUp().stream().sorted()))
+                .distinct()
+                .collect(Collectors.joining(", "));
+        write(
+                before -> SourceEdits.withSetUp(layout.apply(before), additions, comments),
+                before ->
+                        Texts.of("Added the set-up of {0} to {1}. To undo: {2}", variables, file.name(), undo(before)));
+    }
+
     /** @param superseded see {@link SourceEdits#with} */
     ProgramSource declare(ParsedInput typed, List<String> comments, Predicate<ParsedInput> superseded) {
         Predicate<ParsedInput> isReplaced = superseded.or(typed::redefines);
 
-        return write(before -> SourceEdits.with(before, typed, comments, superseded), before -> {
-            if (!typed.isDeclaration()) {
-                return Texts.of("Wrote the initializer block to {0}. To undo: {1}", file.name(), undo(before));
-            }
-            if (before.inputs().stream().anyMatch(isReplaced)) {
-                String replaced = names(
-                        before,
-                        before.inputs().stream()
-                                .filter(isReplaced)
-                                .flatMap(each -> each.declarations().stream()
-                                        .filter(old -> superseded.test(each) || typed.replaces(old))));
-                return Texts.of("Replaced {0} in {1}. To undo: {2}", replaced, file.name(), undo(before));
-            }
-            String namesakes =
-                    labels(declared(before).filter(each -> typed.names().contains(each.name())));
-            return namesakes.isEmpty()
-                    ? Texts.of(
-                            "Added {0} to {1}. To undo: {2}",
-                            names(before, typed.declarations().stream()),
-                            file.name(),
-                            "/drop " + String.join(" ", typed.names()))
-                    : Texts.of(
-                            "Added {0} to {1}, which still has {2} too. To undo: {3}",
-                            labels(typed.declarations().stream()), file.name(), namesakes, undo(before));
-        });
+        return write(
+                before -> SourceEdits.with(
+                        replacesVariable(before, typed) ? SourceEdits.preparedFor(layout.apply(before), typed) : before,
+                        typed,
+                        comments,
+                        superseded),
+                before -> {
+                    if (replacesVariable(before, typed)
+                            && !layout.apply(before).setUpOf(typed.names()).isEmpty()) {
+                        return Texts.of(
+                                "Replaced {0} in {1}, and removed its earlier set-up. To undo: {2}",
+                                labels(typed.declarations().stream()), file.name(), undo(before));
+                    }
+                    if (!typed.isDeclaration()) {
+                        return Texts.of("Wrote the initializer block to {0}. To undo: {1}", file.name(), undo(before));
+                    }
+                    if (before.inputs().stream().anyMatch(isReplaced)) {
+                        String replaced = names(
+                                before,
+                                before.inputs().stream()
+                                        .filter(isReplaced)
+                                        .flatMap(each -> each.declarations().stream()
+                                                .filter(old -> superseded.test(each) || typed.replaces(old))));
+                        return Texts.of("Replaced {0} in {1}. To undo: {2}", replaced, file.name(), undo(before));
+                    }
+                    String namesakes =
+                            labels(declared(before).filter(each -> typed.names().contains(each.name())));
+                    return namesakes.isEmpty()
+                            ? Texts.of(
+                                    "Added {0} to {1}. To undo: {2}",
+                                    names(before, typed.declarations().stream()),
+                                    file.name(),
+                                    "/drop " + String.join(" ", typed.names()))
+                            : Texts.of(
+                                    "Added {0} to {1}, which still has {2} too. To undo: {3}",
+                                    labels(typed.declarations().stream()), file.name(), namesakes, undo(before));
+                });
     }
 
+    private static boolean replacesVariable(ProgramSource program, ParsedInput typed) {
+        return typed.isVariable() && program.declarations().stream().anyMatch(typed::redefines);
+    }
+
+    /** A variable takes its set-up with it. */
     void remove(Predicate<Declaration> removed) {
         write(
-                before -> SourceEdits.without(before, removed),
+                before -> {
+                    Set<String> names = declared(before)
+                            .filter(removed)
+                            .map(Declaration::name)
+                            .collect(Collectors.toSet());
+                    return SourceEdits.without(SourceEdits.withoutSetUpOf(layout.apply(before), names), removed);
+                },
                 before -> Texts.of(
                         "Removed {0} from {1}. To undo: {2}",
                         names(before, declared(before).filter(removed)), file.name(), undo(before)));

@@ -1,12 +1,18 @@
 package quorumbook.repl.workbook.program;
 
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import quorumbook.repl.input.Declaration;
 import quorumbook.repl.input.JavaSources;
+import quorumbook.repl.input.Language;
 import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ProgramSource;
 import quorumbook.repl.input.ProgramSource.Placed;
@@ -42,6 +48,62 @@ public final class SourceEdits {
         return inOrder(result.replace(old.get(0), String.join("\n", lines)), typed);
     }
 
+    /** The program with these typed variables and statements. */
+    static ProgramSource withSetUp(
+            ProgramLayout layout, List<TypedScript.Addition> additions, Function<ParsedInput, List<String>> comments) {
+        ProgramSource program = layout.source();
+        Map<String, Set<String>> setUp = new HashMap<>();
+        program.placed().forEach(each -> setUp.putIfAbsent(each.input().text(), layout.setUpBy(each)));
+        for (TypedScript.Addition each : additions) {
+            ParsedInput typed = each.input();
+            program = typed.isVariable()
+                    ? with(program, typed, comments.apply(typed), any -> false)
+                    : withStatement(program, each, lines(comments.apply(typed).stream(), typed.terminated()), setUp);
+            setUp.put(typed.terminated(), each.setsUp());
+        }
+        return program;
+    }
+
+    /**
+     * A statement goes below the variables that it uses, their other set-up, and what was made from them before it.
+     *
+     * @param setUp by the text of an input, the variables that it sets up
+     */
+    private static ProgramSource withStatement(
+            ProgramSource program, TypedScript.Addition statement, List<String> lines, Map<String, Set<String>> setUp) {
+        Set<String> used = new HashSet<>(statement.setsUp());
+        ParsedInput.neededBy(List.of(statement.input()), program.declarations())
+                .forEach(each -> used.addAll(each.namesInUses()));
+        Predicate<ParsedInput> isUsed = each -> each.isVariable() && !Collections.disjoint(each.names(), used);
+        Predicate<ParsedInput> isEarlierSetUp =
+                each -> !Collections.disjoint(setUp.getOrDefault(each.text(), Set.of()), used);
+        Predicate<ParsedInput> hasSeenOldValue = each -> !TypedMembers.isMethodOrType(each)
+                && statement.typedBefore().test(each)
+                && !Collections.disjoint(each.uses(), statement.setsUp());
+        return matching(program, isUsed.or(isEarlierSetUp).or(hasSeenOldValue))
+                .reduce((upper, lower) -> lower)
+                .map(last -> program.insertBelow(last, lines))
+                .orElseGet(() -> program.insert(usualPlace(program, statement.input()), lines));
+    }
+
+    /** The program without the statements that set up these variables. */
+    static ProgramSource withoutSetUpOf(ProgramLayout layout, Set<String> variables) {
+        List<Placed> statements = layout.setUpOf(variables);
+        ProgramSource result = layout.source();
+        for (int index = statements.size() - 1; index >= 0; index--) {
+            result = result.replace(statements.get(index), "");
+        }
+        return result;
+    }
+
+    /** A variable that is typed again loses its set-up, as in JShell. It also loses its place if what it uses is set up further down. */
+    static ProgramSource preparedFor(ProgramLayout layout, ParsedInput variable) {
+        boolean isTooHigh = matching(layout.source(), variable::redefines)
+                .anyMatch(old -> layout.setUpOf(variable.uses()).stream().anyMatch(each -> each.start() > old.start()));
+        ProgramSource program = withoutSetUpOf(layout, variable.names());
+        return isTooHigh ? without(program, variable::replaces) : program;
+    }
+
     public static ProgramSource without(ProgramSource program, Predicate<Declaration> removed) {
         return matching(program, each -> each.declarations().stream().anyMatch(removed))
                 .findFirst()
@@ -67,7 +129,7 @@ public final class SourceEdits {
                         .strip();
     }
 
-    /** Imports go to the top. Fields and initializer blocks go below the earlier ones, but above what runs with them. The rest goes last. */
+    /** Imports go to the top. Fields and their set-up go below the earlier ones, but above what runs with them. The rest goes last. */
     private static int usualPlace(ProgramSource program, ParsedInput typed) {
         if (typed.isImport() && !program.placed().isEmpty()) {
             return program.placed().stream()
@@ -77,35 +139,33 @@ public final class SourceEdits {
                     .orElse(program.startOfComments(program.placed().get(0)));
         }
         List<ParsedInput> above = program.aboveStatements();
-        Predicate<ParsedInput> isMember =
-                each -> each.isVariable() ? above.contains(each) : each.isDeclaration() || each.isInitializerBlock();
-        int end = matching(program, isMember).mapToInt(Placed::end).max().orElse((int)
-                program.text().lines().count());
-        if (!isInitializer(typed)) {
-            return end;
+        Predicate<ParsedInput> isField = each -> each.isVariable() ? above.contains(each) : each.isInitializerBlock();
+        int endOfText = (int) program.text().lines().count();
+        if (typed.isDeclaration() && !typed.isVariable()) {
+            // A method must not come between a variable and its set-up.
+            boolean hasStatements = !above.equals(program.inputs());
+            return matching(
+                            program,
+                            each -> TypedMembers.isMethodOrType(each)
+                                    || (!hasStatements && Language.of(each.text()) == Language.JAVA))
+                    .mapToInt(Placed::end)
+                    .max()
+                    .orElse(endOfText);
         }
-        int firstMember = matching(program, isMember.and(each -> !each.isImport()))
+        int firstMethod = matching(program, TypedMembers::isMethodOrType)
                 .map(program::startOfComments)
                 .findFirst()
-                .orElse(end);
-        // A statement may prepare a variable that the typed code uses.
-        boolean usesPreparedVariable = program.declarations().stream()
+                .orElse(endOfText);
+        List<ParsedInput> used = program.declarations().stream()
                 .filter(each -> each.isVariable() && typed.needs(each))
-                .anyMatch(variable ->
-                        program.inputs().stream().anyMatch(each -> !isMember.test(each) && each.needs(variable)));
-        int usual = usesPreparedVariable
-                ? (int) program.text().lines().count()
-                : matching(program, isMember.and(SourceEdits::isInitializer))
-                        .mapToInt(Placed::end)
-                        .max()
-                        .orElse(firstMember);
-        return matching(program, each -> each.needs(typed) && (isInitializer(each) || !isMember.test(each)))
+                .toList();
+        Predicate<ParsedInput> mayPrepare =
+                each -> !each.isDeclaration() && used.stream().anyMatch(each::needs);
+        int usual =
+                matching(program, isField.or(mayPrepare)).mapToInt(Placed::end).reduce(firstMethod, Math::max);
+        return matching(program, each -> each.needs(typed) && !TypedMembers.isMethodOrType(each))
                 .mapToInt(program::startOfComments)
                 .reduce(usual, Math::min);
-    }
-
-    private static boolean isInitializer(ParsedInput input) {
-        return input.isVariable() || input.isInitializerBlock();
     }
 
     /**

@@ -72,7 +72,15 @@ final class TypedMembers {
         }
         return isMethodOrType(input)
                 || TrialLines.isAlwaysAMember(input)
-                || (inputs().stream().anyMatch(TypedMembers::isMethodOrType) && layout().hasMember(input));
+                || (inputs().stream().anyMatch(TypedMembers::isMethodOrType)
+                        && layout().hasMember(input)
+                        && !isScript());
+    }
+
+    /** The variables of a script must exist when its statements run, so JShell gets them. See {@link TypedScript}. */
+    private boolean isScript() {
+        return layout().hasSetUpFrom(
+                        layout().source().text().lines().count() - text.lines().count() + 1);
     }
 
     /** That of the program with the whole text below its declarations. */
@@ -85,7 +93,7 @@ final class TypedMembers {
         return layout;
     }
 
-    private static boolean isMethodOrType(ParsedInput input) {
+    static boolean isMethodOrType(ParsedInput input) {
         return input.isDeclaration() && !input.isVariable() && !input.isImport();
     }
 

@@ -21,7 +21,6 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
-import quorumbook.repl.engine.advice.ProgramWarnings;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.input.SubmittedProgram;
 import quorumbook.repl.page.Conversation.Turn;
@@ -327,20 +326,17 @@ class ProgramIT extends AtThePrompt {
 
     @Test
     void aStatementThatTheCheckDoesNotRunIsNamedWhereverItIsSeen() throws Exception {
-        String warning = "the check does not run this statement";
-        Files.writeString(file, "int any;\nany = -1;\n" + PUT.replace("-1", "any") + READ);
+        String warning = "The check does not run this code";
+        Files.writeString(file, "int any;\nany = -1;\n" + PUT.replace("-1", "any") + READ + "any = 5;\n");
         Files.writeString(SavedText.recoveryFile(file), "// unsaved");
+        assertThat(type("/open java-client.jsh")).containsOnlyOnce(warning).contains("Line 17: any = 5;");
+        assertThat(type("any=7")).contains(warning, "At the prompt: any=7").doesNotContain("Line 17");
 
-        assertThat(type("/open java-client.jsh")).contains("java-client.jsh:2: " + warning);
-        assertThat(type("any=7")).contains(warning, "any=7");
         assertThat(type("/check"))
-                .containsSubsequence("BadVersion", "java-client.jsh:2: " + warning, "was not saved")
-                .doesNotContain("any=7");
-        assertThat(ProgramWarnings.notes(
-                        workbook.lesson().submission(), workbook.session().lab()))
-                .singleElement()
-                .asString()
-                .contains("Line 2: " + warning);
+                .containsOnlyOnce(warning)
+                .containsSubsequence(warning, "Line 17", "any=7", "directly below", "Solved", "was not saved");
+        assertThat(workbook.lesson().submission())
+                .contains("\nany = -1;\n", "// left out: any = 5;", "// left out: any=7", "// /check: passed");
 
         restart();
         assertThat(workbook.navigator().resume().plainText())
@@ -377,5 +373,17 @@ class ProgramIT extends AtThePrompt {
     private void await(String text) throws InterruptedException {
         Eventually.holds(Duration.ofMinutes(2), () -> screen.text().contains(text));
         assertThat(screen.text()).contains(text);
+    }
+
+    @Test
+    void aVariableThatIsTypedAgainOrDroppedTakesItsSetUpWithIt() throws IOException {
+        Files.writeString(file, "int any;\nany = 5;\n" + PUT.replace("-1", "any") + READ);
+
+        assertThat(type("int any")).contains("removed its earlier set-up");
+        assertThat(type("any--")).contains("Added the set-up of any");
+        assertThat(file).content().startsWith("int any;\nany--;\nvoid put");
+        assertThat(type("/check")).contains("Solved").doesNotContain("does not run");
+        type("/drop any");
+        assertThat(file).content().startsWith("void put");
     }
 }

@@ -111,7 +111,8 @@ class RandomEditsTest {
     private void edit(ProgramFile file, ParsedInput subject, Consumer<ProgramWriter> edit) throws IOException {
         ProgramSource before = saved(file);
         int shown = screen.text().length();
-        edit.accept(new ProgramWriter(file, () -> saved(file), screen));
+        edit.accept(new ProgramWriter(
+                file, () -> saved(file), source -> new ProgramLayout(source, List.of(), List.of()), screen));
         ProgramSource after = saved(file);
         String line = screen.text().substring(shown).strip();
 

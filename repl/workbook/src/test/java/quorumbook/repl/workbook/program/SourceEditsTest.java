@@ -180,7 +180,8 @@ class SourceEditsTest {
         ProgramSource program =
                 new ProgramSource("kafka-topics --create\n  --partitions 3\nint n;\n", InputReader.FOR_VALID_JAVA);
 
-        assertThat(program.map(each -> each.isDeclaration() ? each.text() : "// " + each.text())
+        assertThat(program.map(each -> (each.input().isDeclaration() ? "" : "// ")
+                                + each.input().text())
                         .text())
                 .isEqualTo("// kafka-topics --create --partitions 3\n\nint n;\n");
     }

@@ -1,0 +1,278 @@
+package quorumbook.repl.engine.program;
+
+import com.sun.source.tree.ArrayAccessTree;
+import com.sun.source.tree.BlockTree;
+import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.EnhancedForLoopTree;
+import com.sun.source.tree.ExpressionTree;
+import com.sun.source.tree.IdentifierTree;
+import com.sun.source.tree.LambdaExpressionTree;
+import com.sun.source.tree.MemberReferenceTree;
+import com.sun.source.tree.MemberSelectTree;
+import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.ParenthesizedTree;
+import com.sun.source.tree.ReturnTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.tree.TypeCastTree;
+import com.sun.source.tree.VariableTree;
+import com.sun.source.util.JavacTask;
+import com.sun.source.util.TreePath;
+import com.sun.source.util.TreeScanner;
+import com.sun.source.util.Trees;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.TypeKind;
+import javax.lang.model.util.Types;
+import org.jspecify.annotations.Nullable;
+import quorumbook.agent.protocol.GeneratedNames;
+import quorumbook.repl.engine.Predefined;
+import quorumbook.repl.engine.advice.Effects;
+import quorumbook.repl.engine.program.ResolvedCode.Effect;
+import quorumbook.repl.input.Assignments;
+
+/** Finds the {@link LineEffects} of a member of the program's class. */
+final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
+    /** The methods of a client or of a Curator recipe that only prepare it. */
+    private static final Pattern PREPARES_CLIENT = Pattern.compile(
+            "start|blockUntilConnected|register|addAuthInfo|initTransactions|(?:un)?subscribe|assign|seek\\w*|setAutoCommit|setTransactionIsolation");
+
+    private static final Pattern CLIENT_LIBRARY =
+            Pattern.compile("(?:org\\.apache\\.(?:zookeeper|curator)|java\\.sql)\\..*");
+    private static final Pattern UNDOES = Pattern.compile("take\\w*|acquire\\w*|interrupt|cancel");
+    private static final Pattern CLOSES = Pattern.compile("close\\w*|shutdown\\w*|stop|wakeup");
+
+    /** Any other method without a result is called for what it changes. */
+    private static final Pattern ONLY_READS = Pattern.compile(
+            "forEach\\w*|ifPresent\\w*|await\\w*|wait|sleep|print\\w*|list|store|trace|debug|info|warn|error");
+
+    /** These have called their callback when they return. */
+    private static final Pattern RUNS_CALLBACK =
+            Pattern.compile("forEach\\w*|ifPresent\\w*|map\\w*|flatMap|peek|filter|compute\\w*");
+
+    private static final Pattern LISTS_ARGUMENTS = Pattern.compile("of|asList");
+
+    private final Trees trees;
+    private final Types types;
+    private final Predicate<String> isTaskMethod;
+    private final LineEffects effects;
+
+    /** The fields whose objects each variable may refer to. A class stands for its {@code this}. */
+    private final Map<Element, Set<String>> aliases = new HashMap<>();
+
+    private final Set<List<Object>> followedCalls = new HashSet<>();
+
+    EffectScanner(JavacTask task, Predicate<String> isTaskMethod, LineEffects effects) {
+        this.trees = Trees.instance(task);
+        this.types = task.getTypes();
+        this.isTaskMethod = isTaskMethod;
+        this.effects = effects;
+    }
+
+    @Override
+    public @Nullable Void scan(@Nullable Tree tree, TreePath parent) {
+        if (tree == null || tree instanceof ClassTree || isStoredCallback(tree, parent)) {
+            return null;
+        }
+        TreePath path = new TreePath(parent, tree);
+        Assignments.target(tree).ifPresent(target -> noteAssignment(new TreePath(path, target)));
+        if (tree instanceof MethodInvocationTree call) {
+            noteCall(path, call.getArguments());
+        } else if (tree instanceof MemberReferenceTree) {
+            noteCall(path, List.of());
+        }
+        return super.scan(tree, path);
+    }
+
+    private void noteAssignment(TreePath target) {
+        Element variable = trees.getElement(target);
+        if (variable != null && isFieldOfProgram(variable)) {
+            ResolvedCode.memberAround(variable).ifPresent(effects.changed::add);
+        } else if (!isLocalVariable(variable)) {
+            effects.changed.addAll(fieldsBehind(target));
+        }
+    }
+
+    private static boolean isFieldOfProgram(Element element) {
+        return element.getKind().isField()
+                && (isStatic(element) || GeneratedNames.isProgram(owner(element).toString()));
+    }
+
+    private boolean isStoredCallback(Tree tree, TreePath parent) {
+        boolean isCallback = tree instanceof LambdaExpressionTree || tree instanceof MemberReferenceTree;
+        return isCallback
+                && !(trees.getElement(parent) instanceof ExecutableElement method && is(method, RUNS_CALLBACK));
+    }
+
+    private static boolean isLocalVariable(@Nullable Element element) {
+        return element instanceof VariableElement && !element.getKind().isField();
+    }
+
+    private void noteCall(TreePath call, List<? extends ExpressionTree> arguments) {
+        if (!(trees.getElement(call) instanceof ExecutableElement method)) {
+            return;
+        }
+        Set<String> receiver = inner(call).map(this::fieldsBehind).orElse(Set.of());
+        List<Set<String>> passed = arguments.stream()
+                .map(each -> fieldsBehind(new TreePath(call, each)))
+                .toList();
+        boolean isOwn = trees.getTree(method) != null;
+        if (isOwn && isTaskMethod.test(method.getSimpleName().toString())) {
+            effects.callsTask = true;
+        } else if (is(method, CLOSES)) {
+            // Set-up may close a stream that it has opened itself.
+            effects.closes |= isOwn || !receiver.isEmpty();
+        } else if (isOwn) {
+            follow(method, receiver, passed);
+        } else {
+            noteLibraryCall(method, receiver, passed);
+        }
+    }
+
+    private void follow(ExecutableElement method, Set<String> receiver, List<Set<String>> passed) {
+        if (followedCalls.add(List.of(method, receiver, passed))) {
+            aliases.put(owner(method), receiver);
+            for (int index = 0;
+                    index < Math.min(passed.size(), method.getParameters().size());
+                    index++) {
+                aliases.put(method.getParameters().get(index), passed.get(index));
+            }
+            scan(trees.getTree(method).getBody(), trees.getPath(method));
+            if (effects.startsWork) {
+                effects.changed.addAll(receiver);
+            }
+        }
+    }
+
+    private void noteLibraryCall(ExecutableElement method, Set<String> receiver, List<Set<String>> passed) {
+        if (isRequest(method)) {
+            effects.sendsRequest = true;
+        } else if (is(method, UNDOES)) {
+            effects.undone.addAll(receiver);
+        } else if (Effect.STARTS_THREAD.isCausedBy(method, types)) {
+            effects.startsWork = true;
+            effects.started.addAll(receiver);
+            // A thread changes when it starts, but an executor stays as it is.
+            if (is(method, PREPARES_CLIENT)) {
+                effects.changed.addAll(receiver);
+            }
+        } else if (changesObject(method)) {
+            // A static method, such as Collections.addAll, changes its first argument.
+            effects.changed.addAll(isStatic(method) && !passed.isEmpty() ? passed.get(0) : receiver);
+        }
+    }
+
+    private boolean isRequest(ExecutableElement method) {
+        String owner = owner(method).toString();
+        boolean isOfClient = ResolvedCode.isAmong(owner(method).asType(), Predefined.CLIENT_TYPES, types);
+        // Kafka's requests declare no exception, and neither do ZooKeeper's asynchronous ones.
+        boolean reachesServer = (isOfClient && (owner.startsWith("org.apache.kafka.") || isVoid(method)))
+                || (CLIENT_LIBRARY.matcher(owner).matches()
+                        && !method.getThrownTypes().isEmpty());
+        return (reachesServer && !isStatic(method) && !is(method, PREPARES_CLIENT))
+                || Effect.REPORTS.isCausedBy(method, types);
+    }
+
+    private boolean changesObject(ExecutableElement method) {
+        boolean isOfBuilder = owner(method).toString().endsWith("Builder")
+                && types.isSameType(method.getReturnType(), owner(method).asType());
+        boolean isOfValue = owner(method).toString().matches("java\\.lang\\.String|java\\.math\\..*");
+        return isOfBuilder
+                || (is(method, Effects.MUTATOR) && !isOfValue)
+                || (isVoid(method) && !is(method, ONLY_READS));
+    }
+
+    /** The fields whose objects the expression is, or is a part of. */
+    private Set<String> fieldsBehind(TreePath expression) {
+        Element element = trees.getElement(expression);
+        Set<String> fields =
+                new HashSet<>(inner(expression).map(this::fieldsBehind).orElse(Set.of()));
+        if (element instanceof VariableElement || element instanceof ExecutableElement) {
+            if (expression.getLeaf() instanceof IdentifierTree && !isLocalVariable(element)) {
+                fields.addAll(aliases.getOrDefault(owner(element), Set.of()));
+            }
+            boolean isCalledName =
+                    element instanceof ExecutableElement && !(expression.getLeaf() instanceof MethodInvocationTree);
+            if (!isCalledName) {
+                fields.addAll(aliasesOf(element));
+            }
+        }
+        if (expression.getLeaf() instanceof MethodInvocationTree call
+                && element != null
+                && is(element, LISTS_ARGUMENTS)) {
+            call.getArguments().forEach(each -> fields.addAll(fieldsBehind(new TreePath(expression, each))));
+        }
+        return fields;
+    }
+
+    /** A variable may hold another one's object, and a method may return it. */
+    private Set<String> aliasesOf(Element element) {
+        Set<String> known = aliases.get(element);
+        if (known != null) {
+            return known;
+        }
+        Set<String> fields = new HashSet<>();
+        aliases.put(element, fields);
+        if (isFieldOfProgram(element)) {
+            ResolvedCode.memberAround(element).ifPresent(fields::add);
+        }
+        Optional.ofNullable(trees.getPath(element))
+                .flatMap(EffectScanner::inner)
+                .map(this::fieldsBehind)
+                .ifPresent(fields::addAll);
+        return fields;
+    }
+
+    /** The part of that code from which its value comes. */
+    private static Optional<TreePath> inner(TreePath path) {
+        Tree tree = path.getLeaf();
+        Tree inner = switch (tree.getKind()) {
+            case METHOD_INVOCATION -> ((MethodInvocationTree) tree).getMethodSelect();
+            case MEMBER_SELECT -> ((MemberSelectTree) tree).getExpression();
+            case MEMBER_REFERENCE -> ((MemberReferenceTree) tree).getQualifierExpression();
+            case ARRAY_ACCESS -> ((ArrayAccessTree) tree).getExpression();
+            case PARENTHESIZED -> ((ParenthesizedTree) tree).getExpression();
+            case TYPE_CAST -> ((TypeCastTree) tree).getExpression();
+            case VARIABLE ->
+                path.getParentPath().getLeaf() instanceof EnhancedForLoopTree loop
+                        ? loop.getExpression()
+                        : ((VariableTree) tree).getInitializer();
+            case METHOD -> ((MethodTree) tree).getBody();
+            case BLOCK ->
+                ((BlockTree) tree)
+                        .getStatements().stream()
+                                .reduce((upper, lower) -> lower)
+                                .orElse(null);
+            case RETURN -> ((ReturnTree) tree).getExpression();
+            default -> null;
+        };
+        return Optional.ofNullable(inner).map(each -> new TreePath(path, each));
+    }
+
+    private static Element owner(Element element) {
+        return Objects.requireNonNull(element.getEnclosingElement());
+    }
+
+    private static boolean is(Element method, Pattern names) {
+        return names.matcher(method.getSimpleName()).matches();
+    }
+
+    private static boolean isVoid(ExecutableElement method) {
+        return method.getReturnType().getKind() == TypeKind.VOID;
+    }
+
+    private static boolean isStatic(Element element) {
+        return element.getModifiers().contains(Modifier.STATIC);
+    }
+}

@@ -1,0 +1,213 @@
+package quorumbook.repl.engine.program;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import quorumbook.repl.engine.program.ResolvedCode.Effect;
+import quorumbook.repl.input.Dependencies;
+
+/**
+ * Finds the lines that set up a variable of the program, and those that change one but are left out. Set-up stands above one of the task's
+ * methods, or below its variable with no such method in between. A line that tries the program or the cluster is never set-up.
+ */
+final class SetUp {
+    private final ProgramParts parts;
+    private final ResolvedCode code;
+    private final Set<Part> ofTask;
+    private final Function<Part, List<Part>> sharedWithBackground;
+    private final List<Part> inOrder;
+    private final List<Part> candidates;
+
+    /**
+     * @param ofTask the members that the task relies on
+     * @param sharedWithBackground for a line that starts background work, the task's fields that this work uses
+     */
+    SetUp(ProgramParts parts, ResolvedCode code, Set<Part> ofTask, Function<Part, List<Part>> sharedWithBackground) {
+        this.parts = parts;
+        this.code = code;
+        this.ofTask = ofTask;
+        this.sharedWithBackground = sharedWithBackground;
+        this.inOrder = parts.inOrder();
+        this.candidates = parts.withStatements().stream()
+                .filter(each ->
+                        (each.isStatement() || each.isInitializer()) && !each.isHelper() && !ofTask.contains(each))
+                .toList();
+    }
+
+    /** The set-up of these members, and of the variables that this set-up uses. Each line comes with the names that it sets up. */
+    Map<Part, Set<String>> of(Collection<Part> members) {
+        Set<Part> needed = new HashSet<>(members);
+        Map<Part, Set<String>> found = new HashMap<>();
+        do {
+            for (Part line : candidates) {
+                if (isSetUp(line, needed)) {
+                    found.put(line, namesSetUpBy(line));
+                }
+            }
+        } while (needed.addAll(reachedFrom(found.keySet())));
+        return found;
+    }
+
+    /** The other lines that change what the task's methods use. */
+    List<Part> leftOut(Map<Part, Set<String>> setUp) {
+        Set<Part> needed = new HashSet<>(ofTask);
+        needed.addAll(reachedFrom(of(ofTask).keySet()));
+        return candidates.stream()
+                .filter(line -> !setUp.containsKey(line) && !triesHelper(line))
+                .filter(line -> !changedBy(line, needed).isEmpty()
+                        || !sharedBy(line).isEmpty()
+                        || setUp.values().stream()
+                                .anyMatch(names -> !Collections.disjoint(names, code.effects(line).undone)))
+                .toList();
+    }
+
+    private boolean isSetUp(Part line, Set<Part> needed) {
+        List<Part> changed = changedBy(line, needed);
+        LineEffects effects = code.effects(line);
+boolean onlyStartsWork = !sharedBy(line).isEmpty() && effects.started.containsAll(effects.changed);
+boolean isInPlace = changed.isEmpty() || onlyStartsWork
+                ? startsWorkInPlace(line)
+                : changed.stream().allMatch(variable -> isAboveTask(line) || isDirectlyBelow(line, variable));
+        return isInPlace
+                && compilesInClass(line)
+                && !isUndoneAboveTask(line)
+                && reachedFrom(List.of(line)).stream()
+                        .filter(candidates::contains)
+                        .noneMatch(this::isExperiment);
+    }
+
+    /** Below the methods, a thread without a loop only feeds or stops a call that the learner tries. */
+    private boolean startsWorkInPlace(Part line) {
+        if (sharedBy(line).isEmpty()) {
+            return false;
+        }
+        boolean keepsRunning = reachedFrom(List.of(line)).stream()
+                .anyMatch(each ->
+                        !Collections.disjoint(code.whole(each).effects(), Set.of(Effect.LOOPS, Effect.REPEATS)));
+        return isAboveTask(line)
+                || (keepsRunning
+                        && declaring(code.effects(line).started).anyMatch(thread -> isDirectlyBelow(line, thread)));
+    }
+
+    private List<Part> sharedBy(Part line) {
+        return code.effects(line).startsWork ? sharedWithBackground.apply(line) : List.of();
+    }
+
+    /** A line above a variable's declaration has changed an earlier version, which matters only if a field was made from that. */
+    private List<Part> changedBy(Part line, Set<Part> needed) {
+        return declaring(code.effects(line).changed)
+                .filter(needed::contains)
+                .filter(variable -> inOrder.indexOf(variable) < inOrder.indexOf(line)
+                        || between(line, variable)
+                                .anyMatch(
+                                        each -> needed.contains(each) && each.isInitializer() && each.needs(variable)))
+                .toList();
+    }
+
+    private Set<String> namesSetUpBy(Part line) {
+        Set<String> names = new HashSet<>(code.effects(line).changed);
+        names.addAll(code.effects(line).started);
+        if (names.isEmpty()) {
+            sharedBy(line).forEach(each -> names.addAll(each.input().names()));
+        }
+        return names;
+    }
+
+    /** What precedes a call of the task's methods is its test data, also between two of those methods. */
+    private boolean isAboveTask(Part line) {
+        return inOrder.stream()
+                .skip(inOrder.indexOf(line) + 1L)
+                .filter(this::declaresOrCallsTask)
+                .findFirst()
+                .filter(next -> !code.effects(next).callsTask)
+                .isPresent();
+    }
+
+    private boolean isDirectlyBelow(Part line, Part variable) {
+        Part latest = between(variable, line)
+                .filter(each -> each.isRecreation() && each.needs(variable))
+                .reduce(variable, (upper, lower) -> lower);
+        return between(latest, line).noneMatch(this::declaresOrCallsTask);
+    }
+
+    private boolean declaresOrCallsTask(Part part) {
+        return code.effects(part).callsTask
+                || (part.input().isDeclaration()
+                        && !part.input().isVariable()
+                        && !part.isHelper()
+                        && part.input().methods().stream().anyMatch(parts.draft()::mayBeChecked));
+    }
+
+    /** With both of them. */
+    private Stream<Part> between(Part upper, Part lower) {
+        return inOrder.stream().limit(inOrder.indexOf(lower) + 1L).skip(inOrder.indexOf(upper));
+    }
+
+    private boolean compilesInClass(Part line) {
+        return code.errors().stream()
+                .filter(error -> error.part().equals(line))
+                .allMatch(error -> error.isUncaughtException()
+                        || error.isEarlyReferenceInALambda()
+                        || error.breaksOnlyARuleOfClasses());
+    }
+
+    /** An element that is added and then taken must not stay in the workers' queues. */
+    private boolean isUndoneAboveTask(Part line) {
+        Set<String> names = namesSetUpBy(line);
+        return candidates.stream()
+                .skip(candidates.indexOf(line))
+                .anyMatch(each -> !Collections.disjoint(code.effects(each).undone, names) && isAboveTask(each));
+    }
+
+    private boolean isExperiment(Part line) {
+        LineEffects effects = code.effects(line);
+        boolean triesTaskInBackground = effects.startsWork
+                && sharedBy(line).isEmpty()
+                && reachedFrom(List.of(line)).stream().anyMatch(this::declaresOrCallsTask);
+        return effects.callsTask
+                || triesTaskInBackground
+                || effects.closes
+                || !effects.undone.isEmpty()
+                || (effects.sendsRequest && !givesOnlyValue(line));
+    }
+
+    /** Without this line, a field of the task would have no value at all. */
+    private boolean givesOnlyValue(Part line) {
+        Set<Part> run = reachedFrom(List.of(line));
+        return ofTask.stream()
+                .flatMap(Part::variables)
+                .filter(field -> field.getInitializer() == null)
+                .map(field -> field.getName().toString())
+                .filter(code.effects(line).changed::contains)
+                .anyMatch(name -> isAssignedBy(run, name) && !isAssignedBy(ofTask, name));
+    }
+
+    private boolean isAssignedBy(Set<Part> users, String field) {
+        return users.stream().anyMatch(each -> code.whole(each).assigned().contains(field));
+    }
+
+    /** The task's methods call that helper too, so the workers make the same change by themselves. */
+    private boolean triesHelper(Part line) {
+        return code.effects(line).sendsRequest
+                && ofTask.stream()
+                        .anyMatch(each ->
+                                each.input().isMethod() && code.immediate(line).uses(each));
+    }
+
+    private Stream<Part> declaring(Set<String> names) {
+        return parts.declarations().stream()
+                .filter(each -> !each.input().isMethod()
+                        && !Collections.disjoint(each.input().names(), names));
+    }
+
+    private Set<Part> reachedFrom(Collection<Part> roots) {
+        return Dependencies.reachedFrom(
+                roots, parts.declarations(), (user, each) -> code.whole(user).uses(each));
+    }
+}

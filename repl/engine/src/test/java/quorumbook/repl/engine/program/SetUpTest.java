@@ -1,0 +1,106 @@
+package quorumbook.repl.engine.program;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import quorumbook.repl.engine.Connections;
+import quorumbook.repl.engine.shell.ProgramCompiler;
+import quorumbook.repl.engine.snippet.LearnerSettings;
+import quorumbook.repl.runtime.ClassPaths;
+
+/** What becomes of the line that begins with {@code >}. A tilde stands for a line break, and TASK for the task's method. */
+final class SetUpTest {
+    private static final ProgramCompiler.Factory FACTORY = new ProgramCompiler.Factory(
+            () -> LearnerSettings.of(ClassPaths.learner()).spec().joinedClassPath());
+    private static final ProgramCompiler COMPILER =
+            FACTORY.of(new Connections("zookeeper", "kafka", Map.of()), List.of("run"), List.of("run"));
+
+    private static final String CURATOR =
+            "var x = org.apache.curator.framework.CuratorFrameworkFactory.newClient(\"\", null);~";
+    private static final String QUEUE = "var x = new LinkedBlockingQueue<Object>();~";
+
+    @AfterAll
+    static void close() {
+        FACTORY.close();
+    }
+
+    /** Empty if the workers run it. */
+    private static Optional<TrialLine> markedLine(String script) {
+        long line = script.substring(0, script.indexOf("~>")).split("~", -1).length + 1L;
+        String text = script.replace("~>", "~").replace('~', '\n').replace("TASK", "Object run() { return x; }");
+        assertThat(COMPILER.errors("", text, List.of())).isEmpty();
+        Optional<TrialLine> found = COMPILER.trialLines(text, List.of()).stream()
+                .filter(each -> each.line() == line)
+                .findFirst();
+        assertThat(COMPILER.setUpLines(text, List.of()).stream().anyMatch(each -> each.line() == line))
+                .isEqualTo(found.isEmpty());
+        return found;
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                CURATOR + ">x.start();~x.close();~TASK",
+                CURATOR + ">x.getConnectionStateListenable().addListener((client, state) -> report(\"state\"));~TASK",
+                "TASK~var x = producer();~>x.initTransactions();",
+                "var x = consumer(\"g\");~>x.subscribe(List.of(\"t\"))~TASK",
+                "var x = new Properties();~>try (var in = new StringReader(\"\")) { x.load(in); }~TASK",
+                "Watcher x;~>x = event -> run();~TASK",
+                "ZooKeeper x;~void open() throws Exception { x = new ZooKeeper(\"\", 1, null); x.exists(\"/\", false); }~>open();~TASK",
+                "class A { int n; void init() { n = 1; } void ask() throws Exception { zk.sync(\"/\"); } }~A x = new A();~>x.init();~TASK",
+                "class A { static int n; }~>A.n = 1;~int x = A.n;~TASK",
+                QUEUE + ">zk.register(x::add);~TASK",
+                QUEUE + "Queue<Object> queue() { return x; }~>queue().add(1);~TASK",
+                QUEUE + ">for (var each : List.of(x)) each.add(1);~TASK",
+                QUEUE + "x.add(1);~>boolean added = x.add(2);~TASK",
+                QUEUE + "TASK~var t = new Thread(() -> { while (true) x.poll(); });~>t.start();",
+                QUEUE
+                        + "TASK~var pool = Executors.newScheduledThreadPool(1);~>pool.scheduleAtFixedRate(x::clear, 1, 1, TimeUnit.SECONDS);"
+            })
+    void setUpRunsInEveryWorker(String script) {
+        assertThat(markedLine(script)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                CURATOR + ">x.create().forPath(\"/a\");~TASK",
+                CURATOR + ">x.close();~TASK",
+                "var x = new org.apache.curator.framework.recipes.locks.InterProcessMutex(null, \"/a\");~>x.acquire();~TASK",
+                "var x = producer();~>List.of(\"a\").forEach(each -> x.send(new ProducerRecord<>(\"t\", each)));~TASK",
+                "var x = producer();~>x.beginTransaction();~TASK",
+                "var x = new CountDownLatch(1);~>x.await();~TASK",
+                "var x = Executors.newCachedThreadPool();~>x.execute(() -> System.out.println());~TASK",
+                QUEUE + ">zk.getData(\"/a\", event -> x.add(event), null);~TASK",
+                QUEUE + ">x.take();~TASK",
+                QUEUE + "TASK~>x.forEach(System.out::println);",
+                QUEUE + "TASK~var t = new Thread(() -> x.add(run()));~>t.start();",
+                QUEUE + ">x.add(1);~" + QUEUE + "TASK",
+                "int x;~Object run() { return x++; }~>run();",
+                "Stat x;~void load() throws Exception { x = zk.exists(\"/\", false); }~>load();~void run() throws Exception { load(); }"
+            })
+    void anExperimentRunsInNoWorkerAndNeedsNoWarning(String script) {
+        assertThat(markedLine(script)).map(TrialLine::changesProgram).contains(false);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                CURATOR + "TASK~>x.start();",
+                CURATOR + ">{ x.start(); x.create().forPath(\"/a\"); }~TASK",
+                QUEUE + "TASK~>x.add(1);~run();~TASK",
+                QUEUE + ">x.add(1);~x.take();~TASK",
+                QUEUE + "x.add(1);~TASK~>x.take();",
+                QUEUE + "var made = zk.create(\"/a\", null, null, null);~>x.add(made);~TASK",
+                "TASK~" + QUEUE + "run();~>x.add(1);",
+                "boolean x;~TASK~var stopper = new Thread(() -> x = true);~>stopper.start();"
+            })
+    void anyOtherChangeIsNamed(String script) {
+        assertThat(markedLine(script)).map(TrialLine::changesProgram).contains(true);
+    }
+}

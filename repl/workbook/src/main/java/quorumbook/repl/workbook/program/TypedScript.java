@@ -1,0 +1,217 @@
+package quorumbook.repl.workbook.program;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import quorumbook.repl.engine.advice.Effects;
+import quorumbook.repl.engine.program.Recreation;
+import quorumbook.repl.input.Dependencies;
+import quorumbook.repl.input.InputReader;
+import quorumbook.repl.input.ParsedInput;
+import quorumbook.repl.input.ProgramSource;
+import quorumbook.repl.input.ProgramSource.Placed;
+
+/**
+ * The variables and statements that were typed in an attempt, in their order. It asks the compiler which of them are the program's set-up,
+ * so that the rule is the same as in the file.
+ */
+final class TypedScript {
+    private static final Pattern CALLBACK = Pattern.compile("->|::|\\bnew\\b[^;]*\\{");
+
+    private final LearnerProgram program;
+    private final List<Line> lines = new ArrayList<>();
+    private final Set<String> leftOut = new LinkedHashSet<>();
+
+    /** The text of the program whose variables the statements in {@link #leftOut} have changed. */
+    private String changedProgram = "";
+
+    private static final class Line {
+        private final ParsedInput input;
+        private final boolean isRecreation;
+        private boolean isInFile;
+
+        /** Whether no method of the task has been typed or called since. */
+        private boolean isRecent = true;
+
+        Line(ParsedInput input, boolean isRecreation) {
+            this.input = input;
+            this.isRecreation = isRecreation;
+        }
+
+        ParsedInput forFile() {
+            return isRecreation ? ParsedInput.of(input.text().substring(Recreation.endOfType(input.text()))) : input;
+        }
+    }
+
+    /**
+     * A variable or a statement that the file needs now.
+     *
+     * @param setsUp the names of the variables that it sets up
+     * @param typedBefore selects the inputs of the file that must not see its effect
+     */
+    record Addition(ParsedInput input, Set<String> setsUp, Predicate<ParsedInput> typedBefore) {}
+
+    TypedScript(LearnerProgram program) {
+        this.program = program;
+    }
+
+    /** Returns whether the caller is to write it to the file. A {@link Recreation} comes with the {@link #additions} instead. */
+    boolean addVariable(ParsedInput variable, boolean isForFile) {
+        List<ParsedInput> earlier = new ArrayList<>(program.saved().inputs());
+        lines.stream().filter(each -> !each.isInFile).forEach(each -> earlier.add(each.forFile()));
+        Line line = new Line(variable, Recreation.isOne(variable, earlier));
+        if (!line.isRecreation) {
+            forget(variable.names());
+            line.isInFile = isForFile;
+        }
+        if (callsTask(variable)) {
+            noteTask();
+        } else {
+            lines.add(line);
+        }
+        return line.isInFile;
+    }
+
+    /** These variables are gone, and with them what was done to them. */
+    void forget(Set<String> variables) {
+        lines.removeIf(each -> !Collections.disjoint(
+                variables, each.input.isVariable() ? each.input.names() : Effects.changedBy(each.input.text())));
+    }
+
+    /** Whether it uses a variable that the learner has typed. */
+    boolean isUsedBy(ParsedInput statement) {
+        return lines.stream().anyMatch(each -> statement.needs(each.input));
+    }
+
+    void addStatement(ParsedInput statement) {
+        if (callsTask(statement)) {
+            noteTask();
+            return;
+        }
+        Line line = new Line(statement, false);
+        lines.add(line);
+        List<Line> related = related();
+        if (related.contains(line)) {
+            ProgramLayout layout = layoutOf(savedFields(), savedMethods(), inputs(related));
+            List<Placed> placed = layout.source().placed();
+            if (layout.isLeftOut(placed.get(placed.size() - 1))) {
+                lines.remove(line);
+                leftOut.retainAll(leftOut(program.saved()));
+                leftOut.add(statement.text());
+                changedProgram = program.saved().text();
+            }
+        }
+    }
+
+    /** A lambda or an anonymous class may only store the call. */
+    private boolean callsTask(ParsedInput input) {
+        boolean hasCallback = CALLBACK.matcher(input.text()).find();
+        return !hasCallback
+                && program.requiredNames().stream()
+                        .anyMatch(name -> input.uses().contains(name + "("));
+    }
+
+    /** A method of the task was typed, edited or called. Later statements are no longer directly below the earlier variables. */
+    void noteTask() {
+        lines.forEach(each -> each.isRecent = false);
+    }
+
+    /** The statements that have changed a variable of that program at the prompt only. An edit initializes the variables again. */
+    List<String> leftOut(ProgramSource saved) {
+        return saved.text().equals(changedProgram) ? List.copyOf(leftOut) : List.of();
+    }
+
+    /** The set-up that the file lacks, and the variables around it, in the order in which they were typed. Each is returned once. */
+    List<Addition> additions() {
+        List<Line> related = related();
+        if (related.stream().allMatch(each -> each.isInFile)) {
+            return List.of();
+        }
+        List<ParsedInput> above = savedFields();
+        ProgramLayout layout = layoutOf(above, inputs(related), savedMethods());
+        Map<Line, Set<String>> setUp = new HashMap<>();
+        int start = above.stream().mapToInt(TypedScript::height).sum();
+        for (Line each : related) {
+            setUp.put(each, layout.setUpBy(new Placed(each.input, start, start + height(each.input))));
+            start += height(each.input);
+        }
+        setUp.values().removeIf(Set::isEmpty);
+        List<ParsedInput> users =
+                new ArrayList<>(program.layout(program.saved()).declarations());
+        setUp.keySet().forEach(each -> users.add(each.input));
+        List<ParsedInput> needed = ParsedInput.neededBy(users, inputs(related));
+        List<Addition> additions = new ArrayList<>();
+        for (Line each : related) {
+            if (!each.isInFile && (setUp.containsKey(each) || (!each.isRecreation && needed.contains(each.input)))) {
+                each.isInFile = true;
+                List<ParsedInput> before = inputs(lines.subList(0, lines.indexOf(each)));
+                additions.add(new Addition(
+                        each.forFile(),
+                        setUp.getOrDefault(each, Set.of()),
+                        other -> (each.isRecreation && other.isVariable())
+                                || before.stream()
+                                        .anyMatch(typed -> typed.terminated().equals(other.text()))));
+            }
+        }
+        return additions;
+    }
+
+    /** The lines that share names with the program, also through each other. The others need not be compiled. */
+    private List<Line> related() {
+        List<ParsedInput> declared = program.saved().declarations().stream()
+                .filter(each -> !each.isImport())
+                .toList();
+        // An editor may have declared a typed variable anew.
+        lines.stream()
+                .filter(each -> !each.isInFile
+                        && !each.isRecreation
+                        && declared.stream().anyMatch(each.input::redefines))
+                .toList()
+                .forEach(each -> forget(each.input.names()));
+        List<Line> open =
+                lines.stream().filter(each -> !each.isInFile || each.isRecent).toList();
+        Set<ParsedInput> reached = Dependencies.reachedFrom(
+                Stream.concat(
+                                declared.stream(),
+                                program.helpersOf(declared).stream().filter(ParsedInput::isVariable))
+                        .toList(),
+                inputs(open),
+                (one, other) -> one.needs(other) || other.needs(one));
+        return open.stream().filter(each -> reached.contains(each.input)).toList();
+    }
+
+    private List<ParsedInput> savedFields() {
+        return program.layout(program.saved()).declarations().stream()
+                .filter(each -> !TypedMembers.isMethodOrType(each))
+                .toList();
+    }
+
+    private List<ParsedInput> savedMethods() {
+        return program.saved().declarations().stream()
+                .filter(TypedMembers::isMethodOrType)
+                .toList();
+    }
+
+    private ProgramLayout layoutOf(List<ParsedInput> top, List<ParsedInput> middle, List<ParsedInput> bottom) {
+        String text = InputReader.write(Stream.of(top, middle, bottom)
+                .flatMap(List::stream)
+                .map(ParsedInput::terminated)
+                .toList());
+        return program.compiledLayout(new ProgramSource(text, program.reader()));
+    }
+
+    private static List<ParsedInput> inputs(List<Line> some) {
+        return some.stream().map(each -> each.input).toList();
+    }
+
+    private static int height(ParsedInput input) {
+        return (int) input.text().lines().count();
+    }
+}
