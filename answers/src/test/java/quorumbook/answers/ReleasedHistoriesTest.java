@@ -25,7 +25,7 @@ import quorumbook.labs.legacy.StoredHistories;
 class ReleasedHistoriesTest {
     /** From 23eb7738 on, an archive has only the histories that differ from those of the earlier releases. */
     private static final List<String> RELEASES =
-            List.of("8234cac7", "a9e9ec1a", "510487aa", "bc2cf47a", "23eb7738", "1aa6a30c", "94eb7d68");
+            List.of("8234cac7", "a9e9ec1a", "510487aa", "bc2cf47a", "23eb7738", "1aa6a30c", "94eb7d68", "b315dc9b");
 
     @TestFactory
     Stream<DynamicTest> theFirstHistoryOfEachExerciseIsJudgedAsItsReleaseDid() {
