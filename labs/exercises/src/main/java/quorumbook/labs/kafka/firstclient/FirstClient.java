@@ -34,7 +34,8 @@ public final class FirstClient extends Exercise {
                         ALL_READ.holdsWhen(
                                         "the topic was filled earlier",
                                         ReadAllScenarios::manyRecords,
-                                        ReadAllScenarios::equalValues)
+                                        ReadAllScenarios::equalValues,
+                                        ReadAllScenarios::severalCalls)
                                 .startedEarly(),
                         ALL_READ.holdsWhen("joining the group is slow", ReadAllScenarios::afterASlowJoin)
                                 .startedEarly())
@@ -47,6 +48,9 @@ public final class FirstClient extends Exercise {
                 .onFailure(
                         "it returned {3} of them, and {4} that were written while it waited",
                         "readAll returned new values, and {3} of the {0} earlier ones.")
+                .onFailure(
+                        "a later call of readAll returns the {0} values of its topic, each once",
+                        "The first call of readAll was right, but a later call returned the wrong values.")
                 .onFailure(
                         "readAll returns {0} values, of which two are equal",
                         "Two records had the same value, and readAll did not return one value for each record."));

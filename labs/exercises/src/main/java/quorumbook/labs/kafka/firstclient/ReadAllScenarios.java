@@ -12,13 +12,13 @@ import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.Worker;
 
-/** The scenarios for {@code readAll}, each on a topic that the lab has filled. */
+/** The scenarios for {@code readAll}, each on a topic that the lab has filled. An instance stands for one call. */
 final class ReadAllScenarios {
     /** More than the default of max.poll.records, so one poll cannot return them all. */
     private static final int MANY = 600;
 
     private static final int FEW = 7;
-    private static final String LATE_STEM = "late";
+
     private static final Duration LATE_AFTER = Duration.ofSeconds(4);
     private static final Duration SLOW_JOIN = Duration.ofMillis(5500);
 
@@ -26,29 +26,46 @@ final class ReadAllScenarios {
     private final String topic;
     private final List<String> expected;
     private final Worker consumer;
+    private final String group;
 
-    private ReadAllScenarios(Case run, int count) throws Exception {
-        this(run, values("order" + run.random().nextInt(1000), count));
+    /** What the lab wrote to the topic during the call. */
+    private List<String> late = List.of();
+
+    private ReadAllScenarios(Case run, String topic, List<String> expected, Worker consumer, String group) {
+        this.run = run;
+        this.topic = topic;
+        this.expected = expected;
+        this.consumer = consumer;
+        this.group = group;
     }
 
-    private ReadAllScenarios(Case run, List<String> expected) throws Exception {
-        this.run = run;
-        this.topic = Topics.fresh(run, "filled", 1);
-        this.expected = expected;
-        Topics.append(run.bench(), topic, 1, expected, value -> "customer");
-        this.consumer = run.worker("consumer").prepare();
+    private static ReadAllScenarios filled(Case run, int count) throws Exception {
+        return filled(run, "filled", values("order" + run.random().nextInt(1000), count), run.worker("consumer"));
+    }
+
+    private static ReadAllScenarios filled(Case run, String purpose, List<String> values, Worker consumer)
+            throws Exception {
+        String topic = Topics.fresh(run, purpose, 1);
+        Topics.append(run.bench(), topic, 1, values, value -> "customer");
+        return new ReadAllScenarios(run, topic, values, consumer.prepare(), topic + "-readers");
+    }
+
+    private ReadAllScenarios withAnotherGroup() {
+        List<String> all =
+                Stream.concat(expected.stream(), late.stream()).sorted().toList();
+        return new ReadAllScenarios(run, topic, all, consumer, topic + "-auditors");
     }
 
     static void manyRecords(Case run) throws Exception {
-        ReadAllScenarios reading = new ReadAllScenarios(run, MANY);
+        ReadAllScenarios reading = filled(run, MANY);
         reading.start();
         reading.expectAllValues();
     }
 
     static void equalValues(Case run) throws Exception {
-        ReadAllScenarios reading = new ReadAllScenarios(run, List.of("coffee", "tea", "tea"));
+        ReadAllScenarios reading = filled(run, "filled", List.of("coffee", "tea", "tea"), run.worker("consumer"));
         reading.start();
-        int returned = sortedWithoutLate(reading.awaitValues()).size();
+        int returned = reading.sortedWithoutLate(reading.awaitValues()).size();
         // A failure that named the values would mark the commit as its cause.
         run.expect(
                 returned == reading.expected.size(),
@@ -58,8 +75,21 @@ final class ReadAllScenarios {
                 returned);
     }
 
+    /** Finds values, a count, a consumer or a group that is kept from one call to the next. */
+    static void severalCalls(Case run) throws Exception {
+        ReadAllScenarios first = filled(run, 2);
+        first.start();
+        first.expectAllValues();
+        ReadAllScenarios second = filled(run, "other", values("invoice", 3), first.consumer);
+        run.step("readAll is called again, for another topic", second::start);
+        second.expectAllValuesAgain();
+        ReadAllScenarios third = second.withAnotherGroup();
+        run.step("readAll is called again, for the same topic and a new group", third::start);
+        third.expectAllValuesAgain();
+    }
+
     static void afterASlowJoin(Case run) throws Exception {
-        ReadAllScenarios reading = new ReadAllScenarios(run, FEW);
+        ReadAllScenarios reading = filled(run, FEW);
         run.step("the broker does not answer for 5.5 s, so the first polls are empty", reading::startWhileHeld);
         // A program may throw after a time limit of its own. It must not return too few values.
         if (reading.consumer.failure().isPresent()) {
@@ -77,8 +107,7 @@ final class ReadAllScenarios {
     }
 
     private void start() throws Exception {
-        consumer.start(
-                Call.of("readAll", topic, topic + "-readers", expected.size()).as("String.join(\" \", {0})"));
+        consumer.start(Call.of("readAll", topic, group, expected.size()).as("String.join(\" \", {0})"));
     }
 
     private void startWhileHeld() throws Exception {
@@ -98,20 +127,30 @@ final class ReadAllScenarios {
         run.bench().patience().staysQuiet(LATE_AFTER, this::hasEnded);
         if (!hasEnded()) {
             // A consumer that began at the end would wait for ever. With these it returns, and shows where it began.
+            late = values("late" + expected.size(), expected.size());
             run.step(
                     "readAll is still running, so the lab writes more records",
-                    () -> Topics.append(run.bench(), topic, 1, values(LATE_STEM, expected.size())));
+                    () -> Topics.append(run.bench(), topic, 1, late));
         }
         return Stream.of(consumer.awaitReturn().split(" "))
                 .filter(value -> !value.isEmpty())
                 .toList();
     }
 
-    private static List<String> sortedWithoutLate(List<String> values) {
-        return values.stream()
-                .filter(value -> !value.startsWith(LATE_STEM))
-                .sorted()
-                .toList();
+    private List<String> sortedWithoutLate(List<String> values) {
+        return values.stream().filter(value -> !late.contains(value)).sorted().toList();
+    }
+
+    private void expectAllValuesAgain() throws Exception {
+        List<String> values = sortedWithoutLate(awaitValues());
+        long right = expected.stream().filter(values::contains).count();
+        run.expect(
+                values.equals(expected),
+                "a later call of readAll returns the {0} values of its topic, each once",
+                right == values.size() ? "it returned {1} of them" : "it returned {1} of them, and {2} more",
+                expected.size(),
+                right,
+                values.size() - right);
     }
 
     private void expectAllValues() throws Exception {
