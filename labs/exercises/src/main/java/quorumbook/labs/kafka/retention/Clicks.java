@@ -19,6 +19,10 @@ import quorumbook.labs.probe.TopicRecord;
 final class Clicks {
     static final long THREE_DAYS = Duration.ofDays(3).toMillis();
     static final long FIRST_KEPT = 5;
+
+    /** The segment of that offset expires 27 hours after the set-up. The difference allows for a broker's clock that is ahead. */
+    static final Duration KEPT_FOR = Duration.ofDays(1);
+
     static final Note<Long> RETENTION = Note.number("retention of the clicks in ms");
 
     /** -1 if the topic has no records. */

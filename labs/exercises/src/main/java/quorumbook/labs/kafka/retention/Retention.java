@@ -1,6 +1,8 @@
 package quorumbook.labs.kafka.retention;
 
 import static quorumbook.labs.kit.Verdicts.pass;
+import static quorumbook.labs.kit.Verdicts.stopWith;
+import static quorumbook.labs.kit.Verdicts.unknownThen;
 
 import java.time.Duration;
 import java.util.List;
@@ -12,6 +14,7 @@ import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.cluster.ServerSettings;
 import quorumbook.labs.cluster.Trouble;
+import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
@@ -29,6 +32,11 @@ public final class Retention extends Exercise {
     /** The task says "about five seconds". */
     private static final Duration MAX_DELAY = Duration.ofSeconds(6);
 
+    /** By the wall clock, because records also age while the machine sleeps. */
+    private static final Note<Long> WRITTEN = Note.number("time of the set-up in ms");
+
+    static final Note<Long> AGE = Note.number("time since the set-up in ms");
+
     private static final String SETTINGS = "kafka-configs --describe --topic {0}";
     private static final String RECORDS =
             "kafka-console-consumer --topic {0} --from-beginning --formatter-property print.key=true";
@@ -43,12 +51,17 @@ public final class Retention extends Exercise {
                 .given(draw -> draw.word("clicks", "clicks-")
                         .word("addresses", "addresses-")
                         .word("customer", "dana-"))
+                .setUp(bench -> bench.journal().note(at -> WRITTEN.event(at, System.currentTimeMillis())))
                 .setUp(Clicks::setUp)
                 .setUp(Addresses::setUp)
                 .asks(FIRST_OFFSET)
                 .experiment(trial -> {
                     Clicks.inspect(trial);
                     Addresses.inspect(trial);
+                    trial.note(
+                            AGE,
+                            System.currentTimeMillis()
+                                    - WRITTEN.in(trial.bench().history()).orElseThrow());
                 }));
     }
 
@@ -121,12 +134,22 @@ public final class Retention extends Exercise {
                     .see(SETTINGS, topic)
                     .actual(retention < 0 ? "it deletes no records by age" : "it has retention.ms={0}", retention);
         }
-        return evidence.get(Clicks.FIRST) == Clicks.FIRST_KEPT
-                ? pass("the segments that are older than three days are gone")
-                : evidence.expected("{0} still has the records that this retention keeps", topic)
-                        .see(RECORDS, topic)
-                        .needsReset()
-                        .actual("some of them were deleted in another way");
+        if (evidence.get(Clicks.FIRST) == Clicks.FIRST_KEPT) {
+            return pass("the segments that are older than three days are gone");
+        }
+        requireYoungerThan(Clicks.KEPT_FOR, evidence);
+        return evidence.expected("{0} still has the records that this retention keeps", topic)
+                .see(RECORDS, topic)
+                .needsReset()
+                .actual("some of them were deleted in another way");
+    }
+
+    /** A record that may have expired by itself is not charged. Earlier releases did not record the age. */
+    private static void requireYoungerThan(Duration lifetime, Evidence evidence) {
+        if (evidence.find(AGE).orElse(0L) >= lifetime.toMillis()) {
+            throw stopWith(unknownThen(
+                    "/reset", "this attempt has been open for so long that records may have expired meanwhile"));
+        }
     }
 
     private static Verdict predicted(Evidence evidence) {
@@ -191,6 +214,9 @@ public final class Retention extends Exercise {
                     .actual("the cleaner removes a tombstone after delete.retention.ms={0}", kept);
         }
         List<String> values = evidence.get(Addresses.OF_CUSTOMER);
+        if (values.isEmpty()) {
+            requireYoungerThan(Duration.ofMillis(kept), evidence);
+        }
         return values.equals(List.of(Addresses.TOMBSTONE))
                 ? pass("only a tombstone is left")
                 : evidence.expected("a tombstone is all that is left of {0}", evidence.given("customer"))
