@@ -115,6 +115,9 @@ prepare() {
 
     # A Python in our own home folder would be of no use to the tester.
     install_programs tmux jq unzip curl ip:iproute2 chromium docker-registry shellcheck npx:npm /usr/bin/python3:python3
+    # ClocksIT compiles a library. gcc only recommends the C headers, whose package has no command.
+    install_programs /usr/bin/cc:gcc
+    [ -f /usr/include/dlfcn.h ] || install_programs libc6-dev
     docker version >/dev/null 2>&1 || started_docker=yes
     .ci/docker 9>&- # The daemon must not keep the lock.
     # Images cannot be pulled everywhere, so the tests use stand-ins with the official images' layout.

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Runs the command line in a JVM of its own, with servers as processes. */
 final class CommandProcess {
@@ -18,6 +19,11 @@ final class CommandProcess {
     }
 
     static String run(Path folder, List<Integer> exitCodes, String... arguments)
+            throws IOException, InterruptedException {
+        return run(folder, Map.of(), exitCodes, arguments);
+    }
+
+    static String run(Path folder, Map<String, String> environment, List<Integer> exitCodes, String... arguments)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -31,6 +37,7 @@ final class CommandProcess {
         ProcessBuilder builder =
                 new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
         builder.environment().put("QUORUMBOOK_RUNTIME", "processes");
+        builder.environment().putAll(environment);
         Process process = builder.start();
         try {
             String output = new String(process.getInputStream().readAllBytes(), UTF_8);

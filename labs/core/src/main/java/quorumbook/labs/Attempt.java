@@ -2,6 +2,7 @@ package quorumbook.labs;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -112,8 +113,17 @@ public final class Attempt implements AutoCloseable {
         }
     }
 
+    /** Runs an action of the learner's on servers, and records it behind what the lab {@linkplain Lab#beforeAction has seen before}. */
+    public List<Proof> act(Supplier<List<Proof>> action) {
+        lab.beforeAction(bench);
+        Instant begun = bench.clock().instant();
+        List<Proof> proofs = action.get();
+        proofs.forEach(proof -> bench.note(new Event.Done(begun, proof)));
+        return proofs;
+    }
+
     public void done(Proof proof) {
-        bench.note(new Event.Done(proof.at(), proof));
+        bench.journal().note(at -> new Event.Done(at, proof));
     }
 
     /**

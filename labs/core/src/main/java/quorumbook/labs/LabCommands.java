@@ -27,6 +27,12 @@ public interface LabCommands {
     default void supply(Bench bench, NodeId server) {}
 
     /**
+     * Called right before each of the learner's actions on a server, such as a start. What it records stands before that action in the
+     * history, so a check can tell their order without comparing a server's clock with ours. It must not wait for the servers to settle.
+     */
+    default void beforeAction(Bench bench) {}
+
+    /**
      * The files that the learner has written outside the cluster, and that a hand-in must contain. The key is a file's name below
      * the given value {@code folder}, and the value is its text.
      */

@@ -28,6 +28,11 @@ import quorumbook.labs.output.ThreadState;
 public sealed interface Event {
     Instant at();
 
+    /** Where a picture puts it. */
+    default Instant shownAt() {
+        return at();
+    }
+
     /** A ZooKeeper session of the learner's was opened (by {@code zk …} or by Java), known by its id. */
     record SessionOpened(Instant at, long session) implements Event {}
 
@@ -50,7 +55,13 @@ public sealed interface Event {
     }
 
     /** A verb took effect on a node. */
-    record Done(Instant at, Proof proof) implements Event {}
+    record Done(Instant at, Proof proof) implements Event {
+        /** By the wall clock, like the votes and roles that it causes. The attempt's clock stands still while the machine sleeps. */
+        @Override
+        public Instant shownAt() {
+            return proof.at();
+        }
+    }
 
     /**
      * Something that the lab set up or found, by name.

@@ -11,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import quorumbook.labs.observe.LogTime.Line;
 
 /**
  * What a ZooKeeper server says in its server log of its elections since its process was last started. A server notifies
@@ -87,12 +88,13 @@ public record ElectionLog(
     public static ElectionLog of(int sid, List<String> lines, Instant now) {
         OptionalInt start = start(lines);
         List<String> last = lines.subList(start.orElse(0), lines.size());
+        List<Line> steps = steps(sid, last, now);
         return new ElectionLog(
-                ballots(sid, last, now),
-                epochs(QUORUM, last, now, Reign::new),
-                epochs(JOINED, last, now, Joining::new),
+                ballots(steps),
+                epochs(QUORUM, steps, Reign::new),
+                epochs(JOINED, steps, Joining::new),
                 meetings(last, now),
-                epochs(QUORUM, lines.subList(0, start.orElse(0)), now, Reign::new),
+                epochs(QUORUM, steps(sid, lines.subList(0, start.orElse(0)), now), Reign::new),
                 start.isEmpty() && !lines.isEmpty());
     }
 
@@ -111,14 +113,38 @@ public record ElectionLog(
         return logs;
     }
 
-    private static <T> List<T> epochs(
-            Pattern pattern, List<String> lines, Instant now, BiFunction<Instant, Long, T> made) {
+    /** When the server began to lead or joined a leader, in all processes that the log goes back to. */
+    public static List<Instant> ends(List<String> lines, Instant now) {
+        return LogTime.inOrder(lines.stream().filter(ElectionLog::endsElection).toList(), now).stream()
+                .map(Line::at)
+                .toList();
+    }
+
+    /** Its own votes, and the ends of its elections. Other lines come from concurrent threads, so their times are not in order. */
+    private static List<Line> steps(int sid, List<String> lines, Instant now) {
+        return LogTime.inOrder(
+                lines.stream()
+                        .filter(line -> isVoteOf(sid, line) || endsElection(line))
+                        .toList(),
+                now);
+    }
+
+    private static boolean isVoteOf(int sid, String line) {
+        Matcher vote = VOTE.matcher(line);
+        return vote.matches() && Integer.parseInt(vote.group(2)) == sid;
+    }
+
+    private static boolean endsElection(String line) {
+        return JOINED.matcher(line).matches() || QUORUM.matcher(line).matches();
+    }
+
+    private static <T> List<T> epochs(Pattern pattern, List<Line> steps, BiFunction<Instant, Long, T> made) {
         List<T> found = new ArrayList<>();
-        for (String line : lines) {
-            Matcher matcher = pattern.matcher(line);
+        for (Line line : steps) {
+            Matcher matcher = pattern.matcher(line.text());
             if (matcher.matches()) {
                 long epoch = Zxid.parse(matcher.group(2)).epoch();
-                found.add(made.apply(LogTime.moment(matcher.group(1), now), epoch));
+                found.add(made.apply(line.at(), epoch));
             }
         }
         return found;
@@ -144,18 +170,18 @@ public record ElectionLog(
      * A server that finds the old leader again takes back its round, so that its next election may begin with the very same
      * vote: it is a new ballot all the same.
      */
-    private static List<Ballot> ballots(int sid, List<String> lines, Instant now) {
+    private static List<Ballot> ballots(List<Line> steps) {
         List<Ballot> ballots = new ArrayList<>();
         Optional<Ballot> latest = Optional.empty();
-        for (String line : lines) {
-            Matcher vote = VOTE.matcher(line);
-            if (vote.matches() && Integer.parseInt(vote.group(2)) == sid) {
-                Ballot next = ballot(vote, LogTime.moment(vote.group(1), now));
+        for (Line line : steps) {
+            Matcher vote = VOTE.matcher(line.text());
+            if (vote.matches()) {
+                Ballot next = ballot(vote, line.at());
                 if (latest.filter(next::equalsExceptTime).isEmpty()) {
                     ballots.add(next);
                 }
                 latest = Optional.of(next);
-            } else if (JOINED.matcher(line).matches() || QUORUM.matcher(line).matches()) {
+            } else {
                 latest = Optional.empty();
             }
         }

@@ -2,11 +2,12 @@ package quorumbook.labs.observe;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.time.OffsetTime;
-import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 
 /** The time at the beginning of a line of a server log, which bears the zone and not the day. */
@@ -18,14 +19,32 @@ final class LogTime {
 
     /** The last moment at which it was that time of the day; a clock of another machine may be a little ahead. */
     static Instant moment(String time, Instant now) {
-        Optional<OffsetTime> read = read(time);
-        if (read.isEmpty()) {
-            return now;
+        return lastUpTo(now.plus(TOLERANCE), time).orElse(now);
+    }
+
+    record Line(Instant at, String text) {}
+
+    /**
+     * Dates the lines so that none is later than the next. They keep their order even if they span several days, or if the server's clock
+     * is ahead or was set back.
+     */
+    static List<Line> inOrder(List<String> lines, Instant now) {
+        Deque<Line> dated = new ArrayDeque<>();
+        Instant limit = now.plus(TOLERANCE);
+        for (int index = lines.size() - 1; index >= 0; index--) {
+            String line = lines.get(index);
+            limit = lastUpTo(limit, line.split(" ", 2)[0]).orElse(dated.isEmpty() ? now : limit);
+            dated.addFirst(new Line(limit, line));
         }
-        ZoneOffset zone = read.get().getOffset();
-        OffsetDateTime today = now.atOffset(zone).with(read.get().toLocalTime());
-        boolean ahead = today.toInstant().isAfter(now.plus(TOLERANCE));
-        return (ahead ? today.minusDays(1) : today).toInstant();
+        return List.copyOf(dated);
+    }
+
+    private static Optional<Instant> lastUpTo(Instant limit, String time) {
+        return read(time)
+                .map(read -> limit.atOffset(read.getOffset())
+                        .with(read.toLocalTime())
+                        .toInstant())
+                .map(sameDay -> sameDay.isAfter(limit) ? sameDay.minus(Duration.ofDays(1)) : sameDay);
     }
 
     private static Optional<OffsetTime> read(String time) {

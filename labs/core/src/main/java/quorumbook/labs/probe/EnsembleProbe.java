@@ -136,9 +136,6 @@ public final class EnsembleProbe {
     }
 
     private static ElectionLog log(Bench bench, NodeSpec server) {
-        return ElectionLog.of(
-                server.serverId(),
-                bench.cluster().serverLog(server.id()),
-                bench.clock().instant());
+        return ElectionLog.of(server.serverId(), bench.cluster().serverLog(server.id()), Instant.now());
     }
 }

@@ -38,7 +38,7 @@ public final class CausalOrder {
     }
 
     public Instant timeOf(Event event) {
-        return times.getOrDefault(event, event.at());
+        return times.getOrDefault(event, event.shownAt());
     }
 
     public List<Event> sorted(List<Event> events) {

@@ -6,6 +6,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import quorumbook.labs.observe.ElectionLog.Ballot;
 import quorumbook.labs.observe.ElectionLog.Joining;
 import quorumbook.labs.observe.ElectionLog.Meeting;
@@ -37,6 +39,24 @@ class ElectionLogTest {
                         new Ballot(Instant.parse("2026-11-22T17:55:02.890Z"), 1, 4, Zxid.of(0x100000007L), 1),
                         new Ballot(Instant.parse("2026-11-22T17:55:02.895Z"), 2, 2, Zxid.of(0x100000008L), 1));
         assertThat(log.reigns()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "17:56:50.000Z, 17:57:10.000Z", // The server's clock is ahead.
+        "17:50:00.000Z, 18:30:00.000Z", // Both lines are of yesterday.
+        "17:55:30.000Z, 17:55:00.000Z" // The clock was set back.
+    })
+    void aLaterLineIsLaterWhateverItsTimeOfDay(String joined, String voted) {
+        ElectionLog log = ElectionLog.of(
+                4,
+                List.of(
+                        joined + " INFO  Learner - Sent NEWLEADER ack to leader with zxid 100000000",
+                        LATER_ELECTION.get(1).replace("17:55:00.356Z", voted)),
+                NOW);
+
+        assertThat(log.joinings().get(0).at()).isBefore(log.ballots().get(0).at());
+        assertThat(log.hasVotedAnew()).isTrue();
     }
 
     @Test

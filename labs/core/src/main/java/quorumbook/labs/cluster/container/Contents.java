@@ -12,13 +12,11 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import quorumbook.labs.text.Texts;
 
 /** What can be read out of a container, whether or not it runs. */
 record Contents(Engine engine, String container, String called) {
-    private static final int LOG_SECONDS = 10;
 
     /** A file by its absolute path; empty if there is none. */
     Optional<byte[]> file(String path) {
@@ -54,12 +52,13 @@ record Contents(Engine engine, String container, String called) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         return engine.ask(Texts.of("reading the server log of {0}", called), docker -> {
             try (ResultCallback.Adapter<Frame> frames = new Collected(bytes)) {
+                // The timeout of ask throws. A part of the log would look as if the rest had not happened.
                 docker.logContainerCmd(container)
                         .withStdOut(true)
                         .withStdErr(true)
                         .withTail(lines)
                         .exec(frames)
-                        .awaitCompletion(LOG_SECONDS, TimeUnit.SECONDS);
+                        .awaitCompletion();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (IOException e) {

@@ -10,6 +10,7 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.kit.AnswerType;
+import quorumbook.labs.kit.ElectionOrder;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.PartialCredit;
@@ -73,6 +74,11 @@ public final class FirstStart extends Exercise {
 
     private static Question<Optional<NodeId>> after(int started, String text) {
         return new Question<>("after-" + started, text, AnswerType.serverOrNone());
+    }
+
+    @Override
+    public void beforeAction(Bench bench) {
+        ElectionOrder.record(bench);
     }
 
     @Override

@@ -19,6 +19,7 @@ import quorumbook.labs.cluster.Verb;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.kit.Actions;
 import quorumbook.labs.kit.Deadline;
+import quorumbook.labs.kit.ElectionOrder;
 import quorumbook.labs.kit.Elections;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Failure;
@@ -190,7 +191,7 @@ record StartChecks(Evidence evidence, Elections elections, Actions actions) {
             return Optional.of(leader(server -> EnsembleProbe.STATE.of(server).in(answer.get())));
         }
         Optional<NodeId> logged = elections.leaders().stream()
-                .filter(led -> led.at().isBefore(starts.get(started).proof().at()))
+                .filter(led -> ElectionOrder.wasBefore(evidence, led.server(), led, starts.get(started)))
                 .map(Event.Led::server)
                 .reduce((earlier, later) -> later);
         return logged.isPresent() || started < MAJORITY ? Optional.of(logged) : Optional.empty();

@@ -1,7 +1,6 @@
 package quorumbook.labs.zookeeper.leaderfencing;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -339,14 +338,14 @@ final class LeadScenarios {
                     token);
             // All candidates share this machine's clock, so no fault can show that mistake.
             run.expect(
-                    !isTimeOfDay(token, later.at()),
+                    !isTimeOfDay(token),
                     expected,
                     "the token is the time of day, and the clock of the next leader's machine may be behind");
         });
     }
 
-    private static boolean isTimeOfDay(long token, Instant now) {
-        return Math.abs(token - now.toEpochMilli()) < CLOCK_RANGE.toMillis();
+    private static boolean isTimeOfDay(long token) {
+        return Math.abs(token - System.currentTimeMillis()) < CLOCK_RANGE.toMillis();
     }
 
     private long token(Event.Reported write) {

@@ -3,7 +3,6 @@ package quorumbook.labs.zookeeper.missingserver;
 import static quorumbook.labs.kit.Verdicts.pass;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +26,7 @@ import quorumbook.labs.kit.Actions;
 import quorumbook.labs.kit.Application;
 import quorumbook.labs.kit.Causes;
 import quorumbook.labs.kit.Drill;
+import quorumbook.labs.kit.ElectionOrder;
 import quorumbook.labs.kit.Ensembles;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Failure;
@@ -60,11 +60,17 @@ public final class MissingServer extends Drill {
                         .znode("$jobs/invoices", "monthly")
                         .setUp(MissingServer::breakServer)
                         .znode("$jobs/report", "weekly")
+                        .setUp(ElectionOrder::record)
                         .setUp(bench -> bench.note(
                                 TreeWalk.see(bench.zooKeeper(), bench.given().value("jobs"), bench.clock())))
                         .setUp(bench -> Application.launch(bench, new Scheduler(bench)))
                         .inspect(EnsembleState::inspect),
                 CAUSES);
+    }
+
+    @Override
+    public void beforeAction(Bench bench) {
+        ElectionOrder.record(bench);
     }
 
     @Override
@@ -168,13 +174,13 @@ public final class MissingServer extends Drill {
 
     /** Only the learner's actions count, so an election that a busy machine causes is not charged. */
     private static Verdict quorumWasKept(Evidence evidence) {
-        Map<NodeId, Instant> downSince =
-                new TreeMap<>(Map.of(MISSING, evidence.tree().event().at()));
+        Map<NodeId, Event> downSince =
+                new TreeMap<>(Map.of(MISSING, evidence.tree().event()));
         for (Event.Done action : evidence.actions().all()) {
             NodeId server = Actions.node(action);
-            downSince.entrySet().removeIf(down -> joinedBetween(evidence, down.getKey(), down.getValue(), action.at()));
+            downSince.entrySet().removeIf(down -> joinedBetween(evidence, down.getKey(), down.getValue(), action));
             if (Actions.verb(action).takesDown()) {
-                downSince.put(server, action.at());
+                downSince.put(server, action);
             } else if (RECONNECTS.contains(Actions.verb(action))) {
                 downSince.remove(server);
             }
@@ -188,11 +194,11 @@ public final class MissingServer extends Drill {
         return pass("you took no second server out of service");
     }
 
-    private static boolean joinedBetween(Evidence evidence, NodeId server, Instant from, Instant to) {
+    private static boolean joinedBetween(Evidence evidence, NodeId server, Event from, Event to) {
         return evidence.events(EnsembleState.JOINED).stream()
                 .anyMatch(join -> join.value().equals(server.toString())
-                        && join.at().isAfter(from)
-                        && join.at().isBefore(to));
+                        && !ElectionOrder.wasBefore(evidence, server, join, from)
+                        && ElectionOrder.wasBefore(evidence, server, join, to));
     }
 
     @Override

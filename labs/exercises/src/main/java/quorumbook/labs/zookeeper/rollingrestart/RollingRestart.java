@@ -5,9 +5,7 @@ import static quorumbook.labs.kit.Verdicts.require;
 import static quorumbook.labs.kit.Verdicts.unknownThen;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +24,7 @@ import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.Actions;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Deadline;
+import quorumbook.labs.kit.ElectionOrder;
 import quorumbook.labs.kit.Elections;
 import quorumbook.labs.kit.Ensembles;
 import quorumbook.labs.kit.Evidence;
@@ -111,6 +110,11 @@ public final class RollingRestart extends Exercise {
         Znodes.recreate(bench, path, "0");
         Counter counter = new Counter(bench.cluster().connectString(), path);
         Load.start(bench, counter, counter::write);
+    }
+
+    @Override
+    public void beforeAction(Bench bench) {
+        ElectionOrder.record(bench);
     }
 
     @Override
@@ -238,7 +242,7 @@ public final class RollingRestart extends Exercise {
         Event.Done first = evidence.actions().on(LEADER).first().orElseThrow();
         Event.Done begin = evidence.actions().first().orElseThrow();
         if (elections.leaders().stream()
-                .filter(led -> led.at().isBefore(begin.at()))
+                .filter(led -> ElectionOrder.wasBefore(evidence, led.server(), led, begin))
                 .anyMatch(led -> !led.server().equals(LEADER))) {
             return unknownThen(
                     "/reset", "the servers had elected another leader by themselves: {0}", elections.describeLeaders());
@@ -261,16 +265,13 @@ public final class RollingRestart extends Exercise {
             Note<Long> joined = EnsembleProbe.JOINED.of(follower);
             if (evidence.events(joined).stream().map(joined::read).noneMatch(evidence.get(FIRST_EPOCH)::equals)) {
                 Event.Done next = evidence.actions().on(order.get(each)).first().orElseThrow();
-                Instant back = require(
-                        Stream.concat(
-                                        evidence.events(joined).stream().map(Event::at),
-                                        elections.leaders().stream()
-                                                .filter(led -> led.server().equals(follower))
-                                                .map(Event::at))
-                                .min(Comparator.naturalOrder()),
-                        "the log of {0} does not say when it was back",
-                        follower);
-                return next.at().isBefore(back)
+                List<Event> returns = Stream.<Event>concat(
+                                evidence.events(joined).stream(),
+                                elections.leaders().stream()
+                                        .filter(led -> led.server().equals(follower)))
+                        .toList();
+                require(!returns.isEmpty(), "the log of {0} does not say when it was back", follower);
+                return returns.stream().noneMatch(back -> ElectionOrder.wasBefore(evidence, follower, back, next))
                         ? evidence.expected("{0} is a follower again before {1} stops", follower, order.get(each))
                                 .at(next)
                                 .needsReset()

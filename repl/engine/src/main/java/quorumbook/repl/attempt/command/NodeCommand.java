@@ -60,14 +60,14 @@ record NodeCommand(Command command) implements CommandHandler<AttemptSession> {
         }
         if (command == Command.STOP && !nodes.isEmpty()) {
             // All at once, so that they hold no election in between.
-            cluster.stop(nodes).forEach(proof -> note(proof, attempt, page));
+            attempt.act(() -> cluster.stop(nodes)).forEach(proof -> show(proof, page));
             return Reply.done(page.done());
         }
         for (NodeId node : nodes) {
             if (command == Command.START || command == Command.RESTART) {
                 attempt.lab().supply(attempt.bench(), node);
             }
-            note(apply(cluster, node), attempt, page);
+            attempt.act(() -> List.of(apply(cluster, node))).forEach(proof -> show(proof, page));
         }
         if (command == Command.KILL && words.all().contains(LeaderWord.LEADER)) {
             session.screen().show(page.done());
@@ -115,8 +115,7 @@ record NodeCommand(Command command) implements CommandHandler<AttemptSession> {
         };
     }
 
-    private static void note(Proof proof, Attempt attempt, Page.Writing page) {
-        attempt.done(proof);
+    private static void show(Proof proof, Page.Writing page) {
         List<String> evidence = proof.evidence().stream()
                 .filter(each -> !isAboutClosedPort(each))
                 .toList();

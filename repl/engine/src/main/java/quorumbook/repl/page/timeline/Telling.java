@@ -74,7 +74,7 @@ final class Telling {
         List<Mark> shown = marks.isEmpty() ? List.of(Looks.nothingNew()) : marks;
         shown.forEach(mark -> stretches.touch(mark.lane()));
         List<Event> told = clients.told(event);
-        moments.add(new Moment(moments.size() + 1, event.at(), shown, told, broken(told)));
+        moments.add(new Moment(moments.size() + 1, event.shownAt(), shown, told, broken(told)));
     }
 
     /** A look that found what was known already says nothing of its own. */

@@ -51,7 +51,7 @@ final class AttemptMonitor {
         History history = attempt.history();
         eventsRead = history.events().size();
         learnerSessions = sessions(history);
-        past.stream().sorted(Comparator.comparing(Event::at)).forEachOrdered(recording::happened);
+        past.stream().sorted(Comparator.comparing(Event::shownAt)).forEachOrdered(recording::happened);
     }
 
     long id() {
