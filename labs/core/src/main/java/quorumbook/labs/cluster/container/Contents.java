@@ -17,7 +17,6 @@ import quorumbook.labs.text.Texts;
 
 /** What can be read out of a container, whether or not it runs. */
 record Contents(Engine engine, String container, String called) {
-
     /** A file by its absolute path; empty if there is none. */
     Optional<byte[]> file(String path) {
         return file(path, Integer.MAX_VALUE);

@@ -18,7 +18,6 @@ final class ReadAllScenarios {
     private static final int MANY = 600;
 
     private static final int FEW = 7;
-
     private static final Duration LATE_AFTER = Duration.ofSeconds(4);
     private static final Duration SLOW_JOIN = Duration.ofMillis(5500);
 
