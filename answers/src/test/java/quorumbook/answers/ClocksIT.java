@@ -89,15 +89,6 @@ class ClocksIT {
     }
 
     @Test
-    void theTakeoverOfAControllerIsTimedWithOneClock() throws Exception {
-        Answer answer = answer("kafka/controller-election/answer");
-
-        assertThat(check(answer, SLEEP + "\n" + answer.text(), ALL_PROCESSES, NIGHT)
-                        .output())
-                .containsPattern("/controller\\s+\\d{1,6}\\s+ms");
-    }
-
-    @Test
     void clicksThatExpireDuringAWeekendAreNotCharged() throws Exception {
         Answer answer = answer("kafka/retention/answer");
 

@@ -121,7 +121,7 @@ class ExtendedCheckTest {
         return report.judged().stream().map(each -> each.verdict().outcome()).toList();
     }
 
-    private static Cluster noServers() {
+    static Cluster noServers() {
         return (Cluster) Proxy.newProxyInstance(
                 Cluster.class.getClassLoader(), new Class<?>[] {Cluster.class}, (proxy, method, arguments) -> {
                     return switch (method.getName()) {
