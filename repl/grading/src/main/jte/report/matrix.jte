@@ -62,9 +62,9 @@
         <tbody>
         @for(var learner : book.learners())
             <tr>
-                <th scope="row" class="who" title="${Plain.cut(book.name(learner), 200)}">
+                <th scope="row" class="who" title="${Plain.cut(book.name(learner), 200)} (${Plain.cut(learner, 80)})">
                     <a href="${page.link(learner)}"><bdi>${Plain.cut(book.name(learner), 80)}</bdi></a>
-                    @if(!book.name(learner).equals(learner))<bdi class="key">${Plain.cut(learner, 80)}</bdi>@endif
+                    @if(book.hasNamesake(learner))<bdi class="key">${Plain.cut(learner, 80)}</bdi>@endif
                 </th>
                 @for(var exercise : columns)
                     @template.report.cell(page, learner, exercise, trackStarts.contains(exercise))

@@ -21,7 +21,13 @@
 <nav class="actions">
     <a href="index.html">${Texts.of("Class report")}</a>
     <span id="status" role="status" data-text-refused="${Texts.of("Nothing was saved.")}" data-text-offline="${Texts.of("The server does not answer, so this change may not be saved. Repeat the grade command, and open its new address.")}"></span>
-    @if(report.changes() > 0)<button id="undo" value="${report.changes()}">${Texts.of("Undo the last change")}</button>@endif
+    @for(var undo : report.undo().stream().toList())
+        @if(undo.marks().size() == 1)
+            <button id="undo" value="${undo.number()}">${Texts.of("Undo the change for {0}", undo.marks().get(0))}</button>
+        @else
+            <button id="undo" value="${undo.number()}" data-question="${Texts.of("Undo the change for {0}?", undo.marks())}">${Texts.of("Undo the change of {0} marks", undo.marks().size())}</button>
+        @endif
+    @endfor
 </nav>
 @if(report.problem().isPresent())<p class="problem" role="alert">${report.problem().get()}</p>@endif
 @if(!report.overwritten().isEmpty())

@@ -5,21 +5,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.classroom.room.ClassRecords;
 import quorumbook.repl.grading.intake.Earlier;
+import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.intake.Intakes;
 import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.roster.People;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.store.Store;
+import quorumbook.repl.grading.term.Term;
 
 /**
  * The submissions of a run, with what classrooms and the roster know about them.
@@ -96,11 +99,16 @@ public record GradeInput(Intakes intakes, Learners learners, List<ClassRecords> 
     }
 
     /** The people of this run, and those with these keys. */
-    public People people(Collection<String> earlier, Optional<Roster> roster) {
-        return People.of(
-                learners,
-                Stream.concat(intakes.learners().stream().map(Intake::learner), earlier.stream())
-                        .toList(),
-                roster);
+    public People people(Collection<String> earlier, GradeRequest request) {
+        Set<String> keys = new TreeSet<>(earlier);
+        intakes.learners().forEach(each -> keys.add(each.learner()));
+        Map<String, Identity> withoutWork = new HashMap<>();
+        // Without a roster, only the classroom knows who else owes the assignments.
+        if (request.roster().isEmpty() && !request.term().equals(Term.NONE)) {
+            classes.forEach(each -> each.rowsWithoutWork().forEach(row -> withoutWork.put(row.key(), row.identity())));
+            withoutWork.keySet().removeAll(keys);
+            keys.addAll(withoutWork.keySet());
+        }
+        return People.of(learners.and(new Learners(withoutWork, Map.of())), keys, request.roster());
     }
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import quorumbook.labs.ScoringRun;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
@@ -28,6 +29,9 @@ import quorumbook.repl.grading.report.SubmissionMark;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.roster.Matching;
+import quorumbook.repl.grading.roster.Roster;
+import quorumbook.repl.grading.roster.Student;
 import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
@@ -47,9 +51,7 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
             return Page.empty();
         }
         Page.Writing page = Page.writing();
-        Map<ClassRow, Entry> recipients = recipients(key -> page.line(Span.warning(Message.of(
-                "{0} gets no feedback, because their grades include work that is not in their folders of the class. If it is theirs, write {0} into their cell of the roster's column 'Quorumbook'.",
-                key))));
+        Map<ClassRow, Entry> recipients = recipients(warning -> page.line(Span.warning(warning)));
         for (Assignment assignment : term.assignments()) {
             List<FeedbackFiles.Addressed> feedback = recipients.entrySet().stream()
                     .map(each -> FeedbackFiles.Addressed.to(
@@ -107,6 +109,10 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
     private Map<ClassRow, Entry> recipients(Consumer<String> withheld) throws IOException {
         Map<String, Entry> entries = new HashMap<>();
         scores.grades().entries().forEach(entry -> entry.person().keys().forEach(key -> entries.put(key, entry)));
+        Map<Student, Entry> byStudent = new HashMap<>();
+        scores.grades()
+                .entries()
+                .forEach(entry -> entry.person().student().ifPresent(student -> byStudent.put(student, entry)));
         Map<ClassRow, Entry> recipients = new LinkedHashMap<>();
         for (ClassRow row : classroom.rows()) {
             String key = classroom.keys(row).stream().findFirst().orElse("");
@@ -114,16 +120,40 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
             if (entry != null && (entry.person().isConfirmed(key) || isOwnWork(entry, row))) {
                 recipients.put(row, entry);
             } else if (entry != null) {
-                withheld.accept(key);
+                withheld.accept(Message.of(
+                        "{0} gets no feedback, because their grades include work that is not in their folders of the class. If it is theirs, write {0} into their cell of the roster's column 'Quorumbook'.",
+                        key));
+            }
+        }
+        Optional<Matching> joined = scores.request().roster().map(this::matchRows);
+        for (ClassRow row : classroom.rowsWithoutWork()) {
+            Entry entry = joined.isEmpty()
+                    ? entries.get(row.key())
+                    : byStudent.get(joined.get().matched().get(row.key()));
+            if (entry != null && (entry.person().isConfirmed(row.key()) || isOwnWork(entry, row))) {
+                recipients.put(row, entry);
+            } else {
+                withheld.accept(Message.of(
+                        "{0} gets no feedback, because they have handed in nothing here, and it is not clear which student they are. Rename, merge or remove their row under Learners on the class's page.",
+                        row.name()));
             }
         }
         return recipients;
     }
 
+    /** Two rows that claim to be one student are both unmatched. */
+    private Matching matchRows(Roster roster) {
+        return Matching.of(
+                roster,
+                classroom.rows().stream()
+                        .filter(row -> !row.removed())
+                        .collect(Collectors.toMap(ClassRow::key, ClassRow::identity)));
+    }
+
     /** A typed name can lead to another's work: through the roster, or by giving the key that a download had in an earlier run. */
     private boolean isOwnWork(Entry entry, ClassRow row) throws IOException {
         Set<String> texts = classroom.texts(row);
-        return entry.person().sources().size() == 1
+        return entry.person().sources().size() <= 1
                 && entry.results().values().stream()
                         .map(each -> each.result().submitted())
                         .allMatch(text -> text.isEmpty() || texts.contains(text));
@@ -177,7 +207,7 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
         if (!scored.result().hasShares() || scored.result().verdict() != Outcome.FAIL) {
             return List.of();
         }
-        return scored.points().checks().stream()
+        return scored.points().beforeLateRule().stream()
                 .filter(each -> each.max().signum() > 0
                         && !each.open()
                         && scored.result().check(each.id()).isPresent())

@@ -30,7 +30,7 @@ public record GradeRequest(
         Optional<Long> seed) {
 
     public record Formats(List<Format> results, List<GradebookFormat> gradebooks, boolean jplag) {
-        List<String> names() {
+        public List<String> names() {
             List<String> names = new ArrayList<>();
             results.forEach(format -> names.add(format.name()));
             gradebooks.forEach(format -> names.add(format.name()));

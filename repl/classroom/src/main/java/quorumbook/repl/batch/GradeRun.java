@@ -103,7 +103,7 @@ public record GradeRun(GradeRequest request, GradeInput input, GradeListener lis
 
     private GradeClass group(Collection<String> earlierLearners) {
         try {
-            return GradeClass.read(request, input.people(earlierLearners, request.roster()));
+            return GradeClass.read(request, input.people(earlierLearners, request));
         } catch (IllegalArgumentException e) {
             throw new GradeRequest.InvalidException(e);
         }

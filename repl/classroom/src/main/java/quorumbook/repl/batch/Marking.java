@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.grading.gradebook.Entry;
+import quorumbook.repl.grading.report.ServedReport;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.term.Mark;
 import quorumbook.repl.grading.term.MarkedWork;
@@ -21,7 +22,10 @@ import quorumbook.repl.grading.term.OverridesEditor.Change;
 /** What a teacher does to the marks in the page. Each method returns its changes, which can be undone as one. */
 final class Marking {
     private final LiveScores live;
-    private final Deque<List<Edit>> history = new ArrayDeque<>();
+    private final Deque<Step> history = new ArrayDeque<>();
+    private int lastNumber;
+
+    private record Step(ServedReport.Undo shown, List<Edit> edits) {}
 
     /** @param learners for each, the {@link MarkedWork#version} that the page has shown */
     record Form(String exercise, Map<String, String> learners, Typed mark) {}
@@ -80,7 +84,7 @@ final class Marking {
         return scores.grades().entries().stream()
                 .flatMap(row -> Stream.ofNullable(row.work().get(exercise))
                         .filter(work -> work.rescaled().isPresent()
-                                && !scores.group().overrides().isSetByAssistant(work))
+                                && scores.group().overrides().mayRescale(work))
                         .map(work -> new Change(row.person(), exercise, work.rescaled())))
                 .toList();
     }
@@ -102,27 +106,33 @@ final class Marking {
                     markIn(before, learner, each.exercise()),
                     markIn(after, learner, each.exercise())));
         }
-        history.add(edits);
+        if (!changes.isEmpty()) {
+            List<String> names = changes.stream()
+                    .map(each -> each.person().name() + " (" + each.exercise() + ")")
+                    .sorted()
+                    .toList();
+            history.add(new Step(new ServedReport.Undo(++lastNumber, names), edits));
+        }
         return changes;
     }
 
-    synchronized int changes() {
-        return history.size();
+    synchronized Optional<ServedReport.Undo> nextUndo() {
+        return Optional.ofNullable(history.peekLast()).map(Step::shown);
     }
 
     /**
      * Takes back the last change, except where someone has edited its lines since.
      *
-     * @param seen the number of {@link #changes} that the page knew
+     * @param seen the number of the change that the page has named
      */
     synchronized List<Change> undo(int seen) throws IOException {
-        if (history.isEmpty() || seen != history.size()) {
+        if (nextUndo().filter(next -> next.number() == seen).isEmpty()) {
             throw new IllegalArgumentException(
                     Message.of("Another page has made a change meanwhile. Reload this one."));
         }
         List<Change> changes = live.change(scores -> {
             Map<String, Entry> rows = scores.rows();
-            return history.getLast().stream()
+            return history.getLast().edits().stream()
                     .flatMap(edit -> edit.changeTo(edit.before(), rows, edit.after()::equals))
                     .toList();
         });
@@ -134,7 +144,7 @@ final class Marking {
     synchronized List<Change> overwritten(ClassScores scores) {
         Map<String, Entry> rows = scores.rows();
         Map<List<String>, List<Edit>> bySubmission = history.stream()
-                .flatMap(List::stream)
+                .flatMap(step -> step.edits().stream())
                 .collect(Collectors.groupingBy(edit -> List.of(edit.learner(), edit.exercise())));
         List<Change> changes = new ArrayList<>();
         for (List<Edit> edits : bySubmission.values()) {

@@ -155,7 +155,7 @@ public final class MarkingServer implements AutoCloseable {
                         .orElseThrow(),
                 problem,
                 overwritten(),
-                marking.changes(),
+                marking.nextUndo(),
                 scores.exercises().assigned().stream()
                         .filter(id -> !Marking.rescaling(id, scores).isEmpty())
                         .toList(),

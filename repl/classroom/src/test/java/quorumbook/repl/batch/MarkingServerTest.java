@@ -71,6 +71,30 @@ class MarkingServerTest {
     }
 
     @Test
+    void undoNamesItsMarksAndRefusesAnotherTabsLaterChange() throws Exception {
+        save("7.5", "Close", "ana");
+        assertThat(get("")).contains("value=\"1\">Undo the change for Ana (zookeeper/tree)<");
+        post("undo", "1");
+        save("3", "", "ana", "ben");
+
+        assertThat(post("undo", "1")).contains("Another page has made a change");
+        assertThat(get("")).contains("Undo the change for Ana (zookeeper/tree), Ben (zookeeper/tree)?");
+    }
+
+    @Test
+    void marksThatWereDoubledByHandWithTheMaximumAreNotRescaledAgain() throws Exception {
+        save("4", "", "ana", "ben");
+        served.close();
+        Files.writeString(file, Files.readString(file).replace("ana," + TREE + ",4", "ana," + TREE + ",8"));
+        Files.writeString(served.rubric, "points: 20");
+        served.serve();
+
+        post("rescale", TREE);
+
+        assertThat(get("download/csv")).contains("ana,8.00", "ben,8.00");
+    }
+
+    @Test
     void aSpreadsheetsFileKeepsItsSeparatorItsColumnsAndItsLines() throws Exception {
         String kept = "Points;Student;Exercise;Comment;Who\r\n3,5;Ben;tree;\"two\r\nlines\";Kim\r\n";
         Files.writeString(file, kept + "1;Ana;tree;;Jo");

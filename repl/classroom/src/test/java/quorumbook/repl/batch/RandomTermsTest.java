@@ -113,7 +113,7 @@ class RandomTermsTest {
                 ledger.remove(cell);
             }
             case UNDO -> {
-                post("undo", Integer.toString(ledger.undoable()));
+                post("undo", find("id=\"undo\" value=\"(\\d+)", served.get("")));
                 ledger.undo();
             }
             case RESCALE -> {

@@ -144,6 +144,61 @@ class TermGradingTest {
         assertThat(notes(ana)).contains("// zookeeper/tree, answered for draw NUMBER");
     }
 
+    @Test
+    void aLearnerWhoHasHandedInNothingReadsTheirMarkUnlessAnotherRowHasTheirName() throws Exception {
+        handIn("Ana Ruiz", 5);
+        ClassroomClient ben = classroom.join("Ben Okafor");
+        ClassroomClient secondAna = classroom.join("Ana Ruiz");
+        override("ben,tree,7,Shown in the lab");
+
+        grade();
+
+        assertThat(points(ben)).containsExactly("7");
+        assertThat(points(secondAna)).isEmpty();
+        assertThat(said).contains("Ana Ruiz (2) gets no feedback");
+    }
+
+    @Test
+    void suchALearnerNeedsNoRoster() throws Exception {
+        handIn("Ana Ruiz", 5);
+        ClassroomClient ben = classroom.join("Ben Okafor");
+        override("Ben Okafor,tree,7,Shown in the lab");
+        Files.delete(rosterFile);
+
+        grade();
+
+        assertThat(points(ben)).containsExactly("7");
+    }
+
+    @Test
+    void aCorrectedFamilyNameIsNotCalledASecondSubmission() throws Exception {
+        handIn("Ana Ruiz", 5);
+        grade();
+        Files.writeString(rosterFile, Files.readString(rosterFile).replace("Ruiz", "Ruis"));
+
+        grade();
+
+        assertThat(scores.remarks().toString())
+                .contains("If that student is now Ana Ruis (line 2), write 'Ana-Ruiz'")
+                .doesNotContain("another submission", "merge");
+    }
+
+    @Test
+    void thePagesShowAChecksPointsBeforeTheLateRuleAndCallAbsentWorkMissing() throws Exception {
+        classroom.clock.advance(Duration.ofHours(1));
+        handIn("Ana Ruiz", 4);
+
+        assertThat(grade()).containsExactly("7.2", "0");
+        assertThat(out.resolve("learners/ana-ruiz.html"))
+                .content(UTF_8)
+                .contains(">2 of 2 points", "takes 10% off 8 points");
+        assertThat(out.resolve("index.html"))
+                .content(UTF_8)
+                .contains(">missing<")
+                .doesNotContain(">skipped<", ">Ana-Ruiz<");
+        assertThat(out.resolve("csv/attempts.csv")).content(UTF_8).contains(",skipped,");
+    }
+
     private static String notes(ClassroomClient learner) throws Exception {
         return learner.feedback()
                 .assignments()
@@ -417,12 +472,12 @@ class TermGradingTest {
     private List<String> grade(Path... paths) throws IOException, InterruptedException {
         List<Path> given = paths.length == 0 ? List.of(classroom.submissions()) : List.of(paths);
         Term term = Term.read(termFile, KNOWN);
-        Optional<Roster> roster = Optional.of(Roster.read(rosterFile));
+        Optional<Roster> roster = Optional.of(rosterFile).filter(Files::exists).map(Roster::read);
         GradeRequest.Formats formats = new GradeRequest.Formats(
                 Formats.names().stream()
                         .flatMap(name -> Formats.named(name).stream())
                         .toList(),
-                GradebookFormat.all(),
+                roster.isPresent() ? GradebookFormat.all() : List.of(),
                 false);
         GradeRun run = GradeRun.read(
                 new GradeRequest(

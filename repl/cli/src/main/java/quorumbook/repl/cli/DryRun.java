@@ -20,7 +20,7 @@ final class DryRun {
     static boolean show(GradeRun run, Screen screen) {
         Intakes intakes = run.input().intakes();
         Optional<Matching> matching =
-                run.input().people(List.of(), run.request().roster()).matching();
+                run.input().people(List.of(), run.request()).matching();
         Page.Writing page = Page.writing();
         intakes.remarks().forEach(remark -> page.line(Span.warning(remark)));
         for (Intake intake : intakes.learners()) {

@@ -77,6 +77,9 @@ final class GradeSummary {
         if (isServed) {
             return page.done();
         }
+        if (run.scores().request().formats().names().isEmpty()) {
+            page.line(Span.plain("For a spreadsheet of the points, add --format xlsx."));
+        }
         return page.gap()
                 .line(Span.plain("To correct points and write comments, repeat this command with --web."))
                 .line(

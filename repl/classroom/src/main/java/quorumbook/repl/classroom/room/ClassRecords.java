@@ -67,6 +67,14 @@ public final class ClassRecords {
         return rows;
     }
 
+    /** Those who have joined, and have handed in nothing. */
+    public List<ClassRow> rowsWithoutWork() {
+        return rows.stream()
+                .filter(row -> !row.removed())
+                .filter(row -> row.workbooks().stream().map(this::submissions).allMatch(Files::notExists))
+                .toList();
+    }
+
     public List<String> keys(ClassRow row) {
         return row.workbooks().stream().flatMap(each -> key(each).stream()).toList();
     }

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.classroom.protocol.CheckSummary;
 import quorumbook.repl.classroom.protocol.ExerciseProgress;
 import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.classroom.room.Learner;
@@ -78,12 +79,21 @@ public record Attention(List<Hand> hands, List<Hand> olderHands, List<Stuck> stu
                         hand.request().program().isPresent());
     }
 
+    private static String requirement(LearnerStatus status, String check) {
+        return status.curriculum()
+                .exercise(status.learner().activity().lesson())
+                .filter(any -> !check.equals(CheckSummary.DOES_NOT_COMPILE))
+                .map(exercise -> exercise.claims().get(check))
+                .map(claim -> Texts.of("not yet: {0}", Texts.of(claim)))
+                .orElse(Wording.check(check));
+    }
+
     private static Stuck stuck(LearnerStatus status, boolean projector) {
         ExerciseProgress progress =
                 status.learner().progress(status.learner().activity().lesson()).orElseThrow();
         String detail = progress.lastCheck()
                 .flatMap(check -> check.failed().stream().findFirst())
-                .map(Wording::check)
+                .map(check -> requirement(status, check))
                 .orElse(progress.checks() == 0 ? "no check yet" : Wording.checks(progress.checks()));
         return new Stuck(
                 projector ? 0 : status.learner().identity().id(),

@@ -60,7 +60,7 @@ public record ClassPage(Gradebook book, ResultTexts texts, Optional<ServedReport
             Map<Standing, List<Scored>> others = scored(book.of(exercise), exercise)
                     .filter(each -> each.result().verdict() != Outcome.FAIL)
                     .collect(Collectors.groupingBy(
-                            each -> Standing.of(each.result().verdict()), TreeMap::new, Collectors.toList()));
+                            each -> Standing.of(each.result()), TreeMap::new, Collectors.toList()));
             others.forEach((standing, members) -> groups.add(new Group(exercise, standing.meaning(), members)));
             for (WrongAnswers.Group mistake : wrongAnswers(exercise)) {
                 groups.add(new Group(

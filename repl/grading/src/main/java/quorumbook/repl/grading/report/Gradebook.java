@@ -89,7 +89,7 @@ public final class Gradebook {
         return info.name(learner);
     }
 
-    boolean hasNamesake(String learner) {
+    public boolean hasNamesake(String learner) {
         return learnersWithName.getOrDefault(name(learner), 0L) > 1;
     }
 
@@ -158,9 +158,7 @@ public final class Gradebook {
     }
 
     public Standing standing(String learner, Exercise exercise) {
-        return at(learner, exercise)
-                .map(result -> Standing.of(result.verdict()))
-                .orElse(Standing.ABSENT);
+        return at(learner, exercise).map(Standing::of).orElse(Standing.ABSENT);
     }
 
     /** What a learner can have who has a result for every exercise. */

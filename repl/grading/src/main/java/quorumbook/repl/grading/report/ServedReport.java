@@ -12,7 +12,6 @@ import quorumbook.repl.grading.term.MarkedWork;
  *
  * @param problem why the files in the grades folder lack the present marks
  * @param overwritten the names of those whose marks another program has reverted; empty if there are none
- * @param changes how many can be taken back
  * @param toRescale the exercises that have marks for another maximum
  * @param downloads the names of formats
  * @param notes what to know before a gradebook is imported
@@ -23,7 +22,15 @@ public record ServedReport(
         Function<AttemptResult, MarkedWork> work,
         Optional<String> problem,
         String overwritten,
-        int changes,
+        Optional<Undo> undo,
         List<String> toRescale,
         List<String> downloads,
-        List<String> notes) {}
+        List<String> notes) {
+    /**
+     * The last change, which may be that of another tab.
+     *
+     * @param number is never used for another change
+     * @param marks the learner and exercise of each
+     */
+    public record Undo(int number, List<String> marks) {}
+}

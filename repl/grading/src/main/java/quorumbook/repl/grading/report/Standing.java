@@ -2,6 +2,7 @@ package quorumbook.repl.grading.report;
 
 import java.util.Locale;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
 
 /** How an exercise stands with a learner, by sign, word and colour: nobody needs to tell the colours apart. */
@@ -10,6 +11,7 @@ public enum Standing {
     FAIL("✗", Texts.of("fail"), "a claim does not hold"),
     UNKNOWN("?", "unknown", "we could not tell: for a person to look at, never charged to the learner"),
     SKIPPED("–", "skipped", "not judged: nothing that could be run was handed in"),
+    MISSING("–", Texts.of("missing"), AttemptResult.NOTHING_HANDED_IN),
     ABSENT("·", "none", "no result");
 
     private final String sign;
@@ -20,6 +22,10 @@ public enum Standing {
         this.sign = sign;
         this.word = word;
         this.meaning = meaning;
+    }
+
+    static Standing of(AttemptResult result) {
+        return result.nothingHandedIn() ? MISSING : of(result.verdict());
     }
 
     public static Standing of(Outcome outcome) {
@@ -41,7 +47,7 @@ public enum Standing {
 
     /** Its class in the style sheet. */
     public String look() {
-        return name().toLowerCase(Locale.ROOT);
+        return (this == MISSING ? SKIPPED : this).name().toLowerCase(Locale.ROOT);
     }
 
     public String sign() {

@@ -19,9 +19,14 @@ import quorumbook.repl.grading.intake.Identity;
  * @param matched by the learner's key; a student has several keys if they handed in by several ways
  * @param unmatched by the learner's key, the students whom it could belong to; none if it fits nobody
  * @param left the keys of those who were on an earlier roster; they are in neither map
+ * @param ofChangedRows the keys that fitted a row which the roster no longer has
  */
 public record Matching(
-        Roster roster, Map<String, Student> matched, Map<String, List<Student>> unmatched, List<String> left) {
+        Roster roster,
+        Map<String, Student> matched,
+        Map<String, List<Student>> unmatched,
+        List<String> left,
+        Set<String> ofChangedRows) {
     /** No learner's key begins like this, so these remarks are not kept from one run to the next. */
     private static final String PREFIX = "--roster: ";
 
@@ -58,7 +63,7 @@ public record Matching(
                 unmatched.put(key, students);
             }
         });
-        return new Matching(roster, matched, unmatched, List.of());
+        return new Matching(roster, matched, unmatched, List.of(), Set.of());
     }
 
     private record Claim(Student student, Identity.Site site) {}
@@ -81,8 +86,7 @@ public record Matching(
     /** What a teacher has to know: each submission that is not matched, and who has none. */
     public List<String> remarks() {
         List<String> remarks = new ArrayList<>();
-        unmatched.forEach((key, students) ->
-                remarks.add(PREFIX + key + " " + whyUnmatched(students) + "." + wholeCell(students)));
+        unmatched.forEach((key, students) -> remarks.add(PREFIX + key + " " + explanation(key, students)));
         if (!unmatched.isEmpty()) {
             remarks.add(
                     PREFIX + "To match a submission, add a column 'Quorumbook' to the roster, and write "
@@ -104,28 +108,22 @@ public record Matching(
         return remarks;
     }
 
-    private String wholeCell(List<Student> students) {
+    private String explanation(String key, List<Student> students) {
+        String names = students.stream().map(Matching::described).collect(Collectors.joining(" or "));
         if (students.size() != 1) {
-            return "";
+            return students.isEmpty() ? "matches no student." : "could be %s.".formatted(names);
         }
         Set<String> keys = new TreeSet<>(students.get(0).keys());
         matched.keySet().stream()
-                .filter(key -> students.contains(matched.get(key)))
+                .filter(each -> students.contains(matched.get(each)))
                 .forEach(keys::add);
         unmatched.keySet().stream()
-                .filter(key -> students.equals(unmatched.get(key)))
+                .filter(each -> students.equals(unmatched.get(each)))
                 .forEach(keys::add);
-        return " If all are theirs, merge them in the classroom, or write '%s' into their cell of the column 'Quorumbook'."
-                .formatted(String.join(" ", keys));
-    }
-
-    private static String whyUnmatched(List<Student> students) {
-        String names = students.stream().map(Matching::described).collect(Collectors.joining(" or "));
-        return switch (students.size()) {
-            case 0 -> "matches no student";
-            case 1 -> "has the name of " + names + ", but another submission fits that student too";
-            default -> "could be " + names;
-        };
+        String template = ofChangedRows.contains(key)
+                ? "belonged to a row of the roster that has changed. If that student is now %s, write '%s' into their cell of the column 'Quorumbook'."
+                : "has the name of %s, but another submission fits that student too. If all are theirs, merge them in the classroom, or write '%s' into their cell of the column 'Quorumbook'.";
+        return template.formatted(names, String.join(" ", keys));
     }
 
     private static String described(Student student) {

@@ -29,6 +29,7 @@ public record RosterHistory(Map<String, List<String>> students) {
                 .toList();
         Map<String, List<Student>> unmatched = new HashMap<>(now.unmatched());
         Set<String> left = new TreeSet<>();
+        Set<String> ofChangedRows = new TreeSet<>();
         students.forEach((former, keys) -> {
             for (String key : keys) {
                 if (unmatched.containsKey(key) && !onRoster.contains(former)) {
@@ -36,6 +37,7 @@ public record RosterHistory(Map<String, List<String>> students) {
                             .filter(each -> mayBeSame(former, digests(each)))
                             .toList();
                     unmatched.put(key, successors);
+                    ofChangedRows.add(key);
                     if (successors.isEmpty()) {
                         left.add(key);
                     }
@@ -43,7 +45,7 @@ public record RosterHistory(Map<String, List<String>> students) {
             }
         });
         unmatched.keySet().removeAll(left);
-        return new Matching(now.roster(), now.matched(), unmatched, List.copyOf(left));
+        return new Matching(now.roster(), now.matched(), unmatched, List.copyOf(left), ofChangedRows);
     }
 
     /** What to store for the next run. A new student stays new for as long as unmatched work may be theirs. */

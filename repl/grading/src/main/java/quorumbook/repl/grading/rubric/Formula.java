@@ -49,6 +49,7 @@ final class Formula {
                 max,
                 open(checks, rest, most),
                 checks,
+                checks,
                 rest,
                 capped ? Optional.of(why(most)) : Optional.empty());
     }

@@ -16,6 +16,7 @@ import quorumbook.labs.text.Texts;
  * @param max what the exercise is worth, whatever became of it
  * @param open how much of the rest could not be judged; never to be shown as a zero that somebody earned
  * @param checks in the result's order
+ * @param beforeLateRule the same without a late penalty, which learners are shown separately
  * @param rest what is left of {@code max} for checks that the result does not name; nobody earned it
  * @param capped why less was earned than the checks that passed are worth, a sentence
  */
@@ -24,6 +25,7 @@ public record Points(
         BigDecimal max,
         BigDecimal open,
         List<CheckPoints> checks,
+        List<CheckPoints> beforeLateRule,
         BigDecimal rest,
         Optional<String> capped) {
     /** The id of the entry in {@link #checks} that holds the points of an override. */
@@ -48,7 +50,14 @@ public record Points(
         List<CheckPoints> reduced = new ArrayList<>();
         checks.forEach(
                 each -> reduced.add(new CheckPoints(each.id(), parts.next(), each.max(), each.safety(), each.open())));
-        return new Points(left, max, open.multiply(share).setScale(2, RoundingMode.HALF_UP), reduced, rest, capped);
+        return new Points(
+                left,
+                max,
+                open.multiply(share).setScale(2, RoundingMode.HALF_UP),
+                reduced,
+                beforeLateRule,
+                rest,
+                capped);
     }
 
     /** The checks are then worth nothing, and one more entry after them has all points. */
@@ -57,12 +66,12 @@ public record Points(
         List<CheckPoints> entries = new ArrayList<>();
         checks.forEach(each -> entries.add(new CheckPoints(each.id(), zero, zero, each.safety(), false)));
         entries.add(new CheckPoints(OVERRIDE, points.setScale(2), max, false, false));
-        return new Points(points.setScale(2), max, zero, entries, zero, Optional.empty());
+        return new Points(points.setScale(2), max, zero, entries, entries, zero, Optional.empty());
     }
 
     /** Such as "0 of 2.5 points". Empty if the check has no share, or is open. */
     public Optional<String> sentenceFor(String check) {
-        return checks.stream()
+        return beforeLateRule.stream()
                 .filter(each -> each.id().equals(check) && each.max().signum() > 0 && !each.open())
                 .findFirst()
                 .map(each -> Texts.of("{0} of {1} points", Score.plain(each.earned()), Score.plain(each.max())));

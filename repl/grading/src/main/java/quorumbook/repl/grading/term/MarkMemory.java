@@ -22,6 +22,7 @@ final class MarkMemory {
     private final Map<String, SeenPoints> points = new TreeMap<>();
     private final Map<String, String> learners = new TreeMap<>();
     private final Map<String, BigDecimal> maxima = new TreeMap<>();
+    private final Map<String, BigDecimal> assumedMaxima = new TreeMap<>();
     private boolean isUnsaved;
 
     /** Up to 1.9.0, the file had only the submissions. */
@@ -29,7 +30,8 @@ final class MarkMemory {
             Map<String, List<String>> submissions,
             Optional<Map<String, SeenPoints>> points,
             Optional<Map<String, String>> learners,
-            Optional<Map<String, BigDecimal>> maxima) {}
+            Optional<Map<String, BigDecimal>> maxima,
+            Optional<Map<String, BigDecimal>> assumedMaxima) {}
 
     record SeenPoints(BigDecimal max, Optional<BigDecimal> byGrader) {}
 
@@ -40,6 +42,7 @@ final class MarkMemory {
             stored.points().ifPresent(memory.points::putAll);
             stored.learners().ifPresent(memory.learners::putAll);
             stored.maxima().ifPresent(memory.maxima::putAll);
+            stored.assumedMaxima().ifPresent(memory.assumedMaxima::putAll);
         });
         return memory;
     }
@@ -73,7 +76,18 @@ final class MarkMemory {
         BigDecimal shown = maxima.getOrDefault(line.exercise(), now.max());
         boolean fitsShown =
                 line.points().filter(set -> set.compareTo(shown) <= 0).isPresent();
+        boolean fitsTwoMaxima = fitsShown && shown.compareTo(now.max()) != 0;
+        if (fitsTwoMaxima && !points.containsKey(line.digest())) {
+            assumedMaxima.put(line.digest(), shown);
+        }
         add(line, fitsShown ? now.scaledTo(shown) : now);
+    }
+
+    /** Whether the line and a new maximum appeared together, so that its points may already be for the new one. */
+    boolean isMaximumAssumed(Line line) {
+        return basis(line.digest())
+                .filter(basis -> basis.max().equals(assumedMaxima.get(line.digest())))
+                .isPresent();
     }
 
     void setShownMaximum(String exercise, BigDecimal max) {
@@ -90,7 +104,13 @@ final class MarkMemory {
     void save(Store store) throws IOException {
         if (isUnsaved) {
             FILE.write(
-                    store, new Content(submissions, Optional.of(points), Optional.of(learners), Optional.of(maxima)));
+                    store,
+                    new Content(
+                            submissions,
+                            Optional.of(points),
+                            Optional.of(learners),
+                            Optional.of(maxima),
+                            Optional.of(assumedMaxima)));
             isUnsaved = false;
         }
     }

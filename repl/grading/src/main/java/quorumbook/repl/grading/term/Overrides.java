@@ -134,11 +134,10 @@ public final class Overrides {
                 .orElse(work.byGrader());
     }
 
-    /** Whether it has points in a file that is only read. */
-    public boolean isSetByAssistant(MarkedWork work) {
-        return line(work)
-                .filter(line -> line.points().isPresent() && !line.file().endsWith(FILE))
-                .isPresent();
+    /** False for points in a file that is only read, and for those that the teacher may have rescaled by hand. */
+    public boolean mayRescale(MarkedWork work) {
+        return line(work).filter(line -> line.points().isPresent()).stream()
+                .allMatch(line -> line.file().endsWith(FILE) && !memory.isMaximumAssumed(line));
     }
 
     private Optional<Line> line(MarkedWork work) {

@@ -117,7 +117,10 @@ function setUpForm() {
 
 statusLine.textContent = sessionStorage.getItem("status");
 sessionStorage.removeItem("status");
-onClick("undo", button => send("undo", button.value));
+onClick("undo", button => {
+  const { question } = button.dataset;
+  if (!question || confirm(question)) send("undo", button.value);
+});
 onClick("restore", () => send("restore", ""));
 for (const button of document.querySelectorAll(".rescale")) {
   button.addEventListener("click", () => send("rescale", button.getAttribute("value") ?? ""));
