@@ -17,9 +17,14 @@
                 <a href="#mistakes">${Texts.of("All groups of mistakes")}</a>
             </div>
         @endif
-        @for(var warning : page.book().warnings())
-            <p class="remark unknown" role="alert">${warning}</p>
-        @endfor
+        @if(!page.book().warnings().isEmpty())
+            <div class="remark unknown warnings" role="alert">
+                @for(var warning : page.book().warnings())<p>${warning}</p>@endfor
+                @for(var version : page.served().flatMap(each -> each.toAccept()).stream().toList())
+                    <button id="accept" value="${version}">${Texts.of("Accept the changes")}</button>
+                @endfor
+            </div>
+        @endif
     </header>
     <main>
         @if(page.book().learners().isEmpty())

@@ -30,9 +30,9 @@
     @endfor
 </nav>
 @if(report.problem().isPresent())<p class="problem" role="alert">${report.problem().get()}</p>@endif
-@if(!report.overwritten().isEmpty())
+@if(report.hasLostMarks())
     <p class="problem" role="alert">
-        ${Texts.of("These marks were saved here, but overrides.csv no longer has them: {0}. A spreadsheet may have saved an older copy.", report.overwritten())}
+        ${Texts.of("Marks that were saved here are no longer in overrides.csv. A spreadsheet may have saved an older copy. The class report quotes them.")}
         <button id="restore">${Texts.of("Save them again")}</button>
     </p>
 @endif

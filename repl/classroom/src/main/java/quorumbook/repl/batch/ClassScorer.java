@@ -57,7 +57,9 @@ final class ClassScorer {
         GradeRequest request = group.request();
         Rubric rubric = request.rubric();
         named = NamedExercises.in(request.out());
-        results = request.term().equals(Term.NONE) ? stored : namedOnly(stored, named, notes);
+        List<AttemptResult> counting =
+                stored.stream().filter(each -> !group.handIns().isCopy(each)).toList();
+        results = request.term().equals(Term.NONE) ? counting : namedOnly(counting, named, notes);
         entries = new Entries(
                 results,
                 group.people(),
@@ -68,6 +70,8 @@ final class ClassScorer {
         findingsOfGrader = new ArrayList<>(MixedPoints.remarks(
                 unmarked.results().stream().map(Scored::result).toList()));
         findingsOfGrader.addAll(newerJava(unmarked));
+        findingsOfGrader.addAll(group.downloads().remarks(request, group.handIns(), named));
+        group.doubtfulArrivals(results).ifPresent(findingsOfGrader::add);
         step.next("comparing the programs");
         review = new SubmissionReview(unmarked, new StoredAttempts(store, request.book()), rubric);
         unmarked.entries().forEach(entry -> rows.put(entry.key(), entry.map(review::withNotes)));
@@ -120,7 +124,8 @@ final class ClassScorer {
                 Stream.concat(changed.stream(), findings.stream()).toList(),
                 remarks,
                 review.marks(),
-                wantsAPerson);
+                wantsAPerson,
+                PointChanges.NONE);
     }
 
     private static String describeChange(Scored marked) {

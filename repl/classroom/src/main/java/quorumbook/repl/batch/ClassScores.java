@@ -10,6 +10,7 @@ import quorumbook.repl.grading.gradebook.Entry;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.report.SubmissionMark;
 import quorumbook.repl.grading.rubric.Scored;
+import quorumbook.repl.grading.term.Assignment;
 
 /**
  * The points of a class, from the results of this run and of earlier ones.
@@ -30,14 +31,30 @@ public record ClassScores(
         List<String> findings,
         List<String> remarks,
         Map<String, Set<SubmissionMark>> marks,
-        boolean wantsAPerson) {
+        boolean wantsAPerson,
+        PointChanges changes) {
+    ClassScores with(PointChanges others) {
+        return new ClassScores(group, grades, shown, exercises, notes, findings, remarks, marks, wantsAPerson, others);
+    }
+
+    /** The same exercises, of which only those for a course site's files are current. */
+    GradebookFormat.Exercises forSites() {
+        List<Assignment> exported = group.forSites();
+        List<String> current = exercises.current().stream()
+                .filter(id -> request().term().with(id).stream().allMatch(exported::contains))
+                .toList();
+        return new GradebookFormat.Exercises(exercises.assigned(), current, exercises.assignments());
+    }
 
     public GradeRequest request() {
         return group.request();
     }
 
     public List<String> allRemarks() {
-        return Stream.concat(remarks.stream(), findings.stream()).distinct().toList();
+        return Stream.of(changes.sentences(), remarks, findings)
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
     }
 
     /** By the learner's key. */

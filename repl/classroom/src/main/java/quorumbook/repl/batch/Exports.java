@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.grading.format.Format;
 import quorumbook.repl.grading.format.Formats;
+import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.intake.Identity;
 
 /** The formats of {@code --format}. Those that the grades folder already has are renewed, so that none keeps old points. */
 public record Exports(GradeRequest request, ClassScores scores, StoredAttempts attempts) {
-    /** Marks a file that would lose its headings and scale if it were renewed without the roster. */
-    private static final String NEEDS_ROSTER = ".needs-roster";
+
+    static final String MOODLE = "moodle";
 
     public static List<String> names() {
         List<String> names = new ArrayList<>(Formats.names());
@@ -29,7 +29,8 @@ public record Exports(GradeRequest request, ClassScores scores, StoredAttempts a
 
     /** Those of the request, and those to renew. */
     List<String> wanted() {
-        return Stream.concat(request.formats().names().stream(), existing().filter(this::canWrite))
+        return Stream.concat(request.formats().names().stream(), existing())
+                .filter(this::canWrite)
                 .distinct()
                 .toList();
     }
@@ -38,11 +39,11 @@ public record Exports(GradeRequest request, ClassScores scores, StoredAttempts a
     List<String> outdated() {
         return existing()
                 .filter(name -> !canWrite(name))
-                .flatMap(name -> Stream.of("gradebook.csv", "worksheet.csv")
+                .flatMap(name -> Stream.of("gradebook.csv", "gradebook.xlsx", "worksheet.csv")
                         .map(request.out().resolve(name)::resolve))
                 .filter(Files::exists)
                 .map(file -> Message.of(
-                        "{0} is outdated, so do not import it. To renew it, grade again with the --roster that it was written with.",
+                        "{0} is outdated, so do not import it. To renew it, grade again with the options that it was written with.",
                         file))
                 .toList();
     }
@@ -59,9 +60,14 @@ public record Exports(GradeRequest request, ClassScores scores, StoredAttempts a
         boolean lacksIds = gradebook(name)
                 .flatMap(format -> format.refusal(request.roster(), learners))
                 .isPresent();
-        boolean lacksRoster = request.roster().isEmpty()
-                && Files.exists(request.out().resolve(name).resolve(NEEDS_ROSTER));
-        return request.formats().names().contains(name) || !(lacksIds || lacksRoster);
+        boolean isRequested = request.formats().names().contains(name);
+        if (scores.changes().needTheTeacher()) {
+            return isRequested
+                    && gradebook(name).filter(GradebookFormat::isForASite).isEmpty();
+        }
+        boolean lacksAssignment =
+                name.equals(MOODLE) && scores.group().worksheetProblem().isPresent();
+        return !lacksAssignment && (isRequested || !lacksIds);
     }
 
     /** Returns the file, or the folder if there are several. */
@@ -78,14 +84,20 @@ public record Exports(GradeRequest request, ClassScores scores, StoredAttempts a
             return files.size() == 1 ? files.get(0) : folder;
         }
         GradebookFormat gradebook = gradebook(name).orElseThrow();
-        GradebookFormat.Written written = gradebook.write(folder, scores.grades(), scores.exercises());
-        List<Path> files = new ArrayList<>(List.of(written.file()));
-        if (gradebook.takesColumnsFromRoster() && request.roster().isPresent()) {
-            files.add(AtomicFiles.write(folder.resolve(NEEDS_ROSTER), ""));
-        }
-        Leftovers.remove(folder, files);
+        GradebookFormat.Written written = gradebook.isForASite()
+                ? gradebook.write(folder, withoutEarlyZeros(), scores.forSites())
+                : gradebook.write(folder, scores.grades(), scores.exercises());
+        Leftovers.remove(folder, List.of(written.file()));
         written.notes().forEach(note -> notes.accept(name + ": " + note));
         return written.file();
+    }
+
+    private ClassGrades withoutEarlyZeros() {
+        return new ClassGrades(
+                scores.grades().entries().stream()
+                        .map(entry -> entry.withAbsent(scores.group().unfinished(entry)))
+                        .toList(),
+                request.roster());
     }
 
     private static Optional<GradebookFormat> gradebook(String name) {

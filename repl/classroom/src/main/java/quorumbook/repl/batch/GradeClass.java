@@ -3,30 +3,46 @@ package quorumbook.repl.batch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.grading.gradebook.Entry;
 import quorumbook.repl.grading.intake.Handed;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.roster.LastingIds;
 import quorumbook.repl.grading.roster.Matching;
 import quorumbook.repl.grading.roster.People;
+import quorumbook.repl.grading.roster.Roster;
+import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.store.Store;
+import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Deadlines;
 import quorumbook.repl.grading.term.HandIns;
 import quorumbook.repl.grading.term.Overrides;
+import quorumbook.repl.grading.term.SiteDownload;
 
 /**
  * Who is in the class that is graded, what they were given, and what the teacher has decided.
  *
  * @param fileRemarks what was guessed, left out or not applied in the roster and the term's file
  */
-record GradeClass(GradeRequest request, People people, HandIns handIns, Overrides overrides, List<String> fileRemarks) {
+record GradeClass(
+        GradeRequest request,
+        People people,
+        LastingIds ids,
+        AssignedDownloads downloads,
+        HandIns handIns,
+        Overrides overrides,
+        List<String> fileRemarks) {
 
     /** @throws IllegalArgumentException for a mistake in the teacher's files. Nothing is written. */
-    static GradeClass read(GradeRequest request, People people) {
+    static GradeClass read(GradeRequest request, People people, AssignedDownloads downloads) {
         List<String> problems = new ArrayList<>();
         Deadlines deadlines = Deadlines.of(request.term(), people, problems::add);
         // Without a roster, no id can tell namesakes apart.
@@ -37,7 +53,13 @@ record GradeClass(GradeRequest request, People people, HandIns handIns, Override
         people.matching().ifPresent(each -> remarks.addAll(each.roster().remarks()));
         remarks.addAll(request.term().remarksWith(deadlines.unused()));
         return new GradeClass(
-                request, people, HandIns.in(request.out(), deadlines), readOverrides(request, people), remarks);
+                request,
+                people,
+                new LastingIds(people),
+                downloads,
+                HandIns.in(request.out(), deadlines),
+                readOverrides(request, people),
+                remarks);
     }
 
     static Overrides readOverrides(GradeRequest request, People people) {
@@ -45,13 +67,13 @@ record GradeClass(GradeRequest request, People people, HandIns handIns, Override
     }
 
     GradeClass with(Overrides others) {
-        return new GradeClass(request, people, handIns, others, fileRemarks);
+        return new GradeClass(request, people, ids, downloads, handIns, others, fileRemarks);
     }
 
     /** If {@code --term} was forgotten, nobody gets a 0 for each exercise of the course that was never assigned. */
     private List<LessonId> toGrade(List<Intake> intakes) throws IOException {
         List<LessonId> wanted = request.wanted().stream().map(LessonId::of).toList();
-        if (!handIns.hasLostItsTerm() || !request.named().isEmpty()) {
+        if (!request.named().isEmpty() || !HandIns.hadTerm(request.out())) {
             return wanted;
         }
         List<String> named = NamedExercises.in(request.out());
@@ -69,7 +91,79 @@ record GradeClass(GradeRequest request, People people, HandIns handIns, Override
                 .flatMap(intake -> handIns.replacedCandidates(intake).stream()
                         .map(each -> WorkPlan.paper(intake, LessonId.of(each.exercise()), each.text(), seed, book)))
                 .toList();
-        return WorkPlan.of(intakes, toGrade(intakes), seed, book, results).withReplaced(replaced);
+        return WorkPlan.of(intakes, toGrade(intakes), seed, book, results)
+                .withReplaced(replaced)
+                .withoutMissing(
+                        (learner, id) -> request.term().with(id).isPresent() && downloads.leaveOut(learner, id));
+    }
+
+    /** Whether that key is a course site's, and this run grades the exercise from its assignment's download. */
+    boolean isDownloaded(String learner, String exercise) {
+        return downloads.of(exercise).findAny().isPresent()
+                && request.wanted().contains(exercise)
+                && people.isFromCourseSite(learner);
+    }
+
+    /** The assignments for a course site's files. One that is not due is left out, unless it has a download or is the only one. */
+    List<Assignment> forSites() {
+        List<Assignment> wanted = request.assignments();
+        Optional<Roster> worksheet = request.roster().filter(Roster::isMoodleWorksheet);
+        if (worksheet.isPresent() && !downloads.all().isEmpty()) {
+            return wanted.stream()
+                    .filter(each -> downloadsOf(each).anyMatch(download -> download.fits(worksheet.get())))
+                    .toList();
+        }
+        List<Assignment> due = wanted.stream()
+                .filter(each ->
+                        request.isDue(each.due()) || downloadsOf(each).findAny().isPresent())
+                .toList();
+        return due.isEmpty() ? wanted : due;
+    }
+
+    private Stream<SiteDownload> downloadsOf(Assignment assignment) {
+        return assignment.exercises().stream().flatMap(downloads::of);
+    }
+
+    /** Present if the roster is Moodle's grading worksheet, and it is not clear which assignment's grade belongs into it. */
+    Optional<IllegalArgumentException> worksheetProblem() {
+        List<Assignment> candidates = forSites();
+        if (request.roster().filter(Roster::isMoodleWorksheet).isEmpty()
+                || request.assignments().isEmpty()
+                || candidates.size() == 1) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                candidates.isEmpty()
+                        ? new GradeRequest.InvalidException(
+                                "The grading worksheet and the download are of different assignments, because their participants' numbers differ. Give this assignment's worksheet as --roster.")
+                        : new GradeRequest.UnclearException(
+                                "A grading worksheet takes the grade of one assignment, and it is not clear which.",
+                                Map.of(request.submissions(), candidates.get(candidates.size() - 1))));
+    }
+
+    /** The exercises of the assignments that this learner has not completed, and still has time for. */
+    List<String> unfinished(Entry entry) {
+        return request.assignments().stream()
+                .filter(each -> !request.isDue(handIns.deadlines().due(entry.key(), each)))
+                .map(Assignment::exercises)
+                .filter(ids -> entry.of(ids)
+                        .anyMatch(each -> each.result().nothingHandedIn() && !each.is(Adjustment.Flag.OVERRIDDEN)))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** Names the work whose arrival may be that of a later week's upload, as releases up to 1.10.0 stored it. */
+    Optional<String> doubtfulArrivals(List<AttemptResult> results) {
+        List<String> doubtful = results.stream()
+                .filter(each -> isDownloaded(each.learner(), each.exercise())
+                        && handIns.hasUnconfirmed(each.learner(), each.exercise()))
+                .map(each -> each.learner() + " (" + each.exercise() + ")")
+                .toList();
+        return doubtful.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Message.of(
+                        "An earlier run has stored hand-ins that this download does not have: {0}. If they came with another week's download, their points may be wrong. Then delete {1}, and grade each download again with its --assignment. Marks are kept.",
+                        Remarks.some(doubtful), request.out().resolve("hand-ins.json")));
     }
 
     /** @throws IllegalArgumentException if the teacher's files have changed so that the stored results no longer suffice */
@@ -101,10 +195,7 @@ record GradeClass(GradeRequest request, People people, HandIns handIns, Override
 
     List<String> remarks(List<Intake> intakes) {
         List<String> remarks = new ArrayList<>(fileRemarks);
-        if (handIns.hasLostItsTerm()) {
-            remarks.add(
-                    "--term: An earlier run had it and this one does not, so no due time or late rule applies now.");
-        }
+
         people.matching().map(Matching::remarks).ifPresent(remarks::addAll);
         List<String> undated = intakes.stream()
                 .filter(handIns::lacksATime)

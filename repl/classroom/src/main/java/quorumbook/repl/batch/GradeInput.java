@@ -29,7 +29,7 @@ import quorumbook.repl.grading.term.Term;
  *
  * @param learners also those of earlier runs
  */
-public record GradeInput(Intakes intakes, Learners learners, List<ClassRecords> classes) {
+public record GradeInput(Intakes intakes, Learners learners, List<ClassRecords> classes, AssignedDownloads downloads) {
 
     static GradeInput read(GradeRequest request) throws IOException {
         Path out = request.out().toAbsolutePath().normalize();
@@ -38,27 +38,42 @@ public record GradeInput(Intakes intakes, Learners learners, List<ClassRecords> 
             throw new IllegalArgumentException("Results cannot go to " + request.out()
                     + ", where submissions are. Name another folder with --out.");
         }
-        GradeInput found = find(request, request.wanted(), request.roster());
+        GradeInput found = find(request, request.wanted(), AssignedDownloads.NONE);
         if (found.intakes.learners().isEmpty()) {
             throw new IllegalArgumentException("There is no submission in "
                     + request.submissions().stream().map(Path::toString).collect(Collectors.joining(", "))
                     + ". Give a folder that holds a folder or a zip of each learner, or such submissions.");
         }
-        return found;
+        if (found.intakes.learners().stream().noneMatch(Intake::isFromCourseSite)) {
+            return found;
+        }
+        // Without the term, copies of earlier weeks would be stored as hand-ins.
+        if (request.term().equals(Term.NONE)
+                && !request.acceptsChanges()
+                && LastRun.in(request, found.classes).term()) {
+            throw new IllegalArgumentException(
+                    "An earlier run had --term, and without it a download belongs to no assignment. Nothing is written. Add --term FILE --assignment NAME, or --accept-changes to go on without due times.");
+        }
+        AssignedDownloads downloads = AssignedDownloads.of(request, earlier(request));
+        return downloads.all().isEmpty() ? found : find(request, request.wanted(), downloads);
     }
 
-    static GradeInput find(GradeRequest request, List<String> wanted, Optional<Roster> roster) throws IOException {
+    private static Earlier earlier(GradeRequest request) throws IOException {
+        return new Earlier(Store.learners(request.out()), Learners.in(request.out()));
+    }
+
+    static GradeInput find(GradeRequest request, List<String> wanted, AssignedDownloads downloads) throws IOException {
         List<Path> given = request.submissions();
         List<String> known = Intakes.knownIn(request.book());
-        Earlier earlier = new Earlier(Store.learners(request.out()), Learners.in(request.out()));
+        Earlier earlier = earlier(request);
         Intakes found = request.oneEach()
                 ? Intakes.ofOneEach(given, wanted, known, earlier)
-                : Intakes.of(given, wanted, known, earlier);
+                : Intakes.of(given, wanted, known, earlier, downloads.scopes(wanted, request.term()));
         Set<Path> roots = new TreeSet<>();
         for (Path path : given) {
             ClassRecords.around(path).ifPresent(roots::add);
         }
-        List<Intake> intakes = dated(found, roster);
+        List<Intake> intakes = dated(found.learners(), request.roster());
         Learners learners = earlier.learners().with(intakes);
         List<String> remarks = new ArrayList<>(found.remarks());
         List<ClassRecords> classes = new ArrayList<>();
@@ -72,7 +87,7 @@ public record GradeInput(Intakes intakes, Learners learners, List<ClassRecords> 
                     .forEach(row ->
                             remarks.add(Message.of("{0} is removed from the class, and is not graded.", row.name())));
         }
-        return new GradeInput(new Intakes(intakes, remarks, found.keys()), learners, classes);
+        return new GradeInput(new Intakes(intakes, remarks, found.keys()), learners, classes, downloads);
     }
 
     /** A folder that is not part of this run has the key that an earlier run gave it. */
@@ -87,13 +102,14 @@ public record GradeInput(Intakes intakes, Learners learners, List<ClassRecords> 
     /** The same submissions, after the roster may have changed. */
     GradeInput updatedFor(GradeRequest request) {
         return new GradeInput(
-                new Intakes(dated(intakes, request.roster()), intakes.remarks(), intakes.keys()),
+                new Intakes(dated(intakes.learners(), request.roster()), intakes.remarks(), intakes.keys()),
                 learners.withStudents(Learners.in(request.out()).students()),
-                classes);
+                classes,
+                downloads);
     }
 
-    private static List<Intake> dated(Intakes found, Optional<Roster> roster) {
-        return found.learners().stream()
+    static List<Intake> dated(List<Intake> found, Optional<Roster> roster) {
+        return found.stream()
                 .map(each -> roster.map(students -> students.dated(each)).orElse(each))
                 .toList();
     }

@@ -128,15 +128,22 @@ public final class GradeOutputs {
 
     private Optional<Path> export(String format, Supplier<ClassScores> present) {
         return output(format)
-                .renew(present, (scores, notes) -> Optional.of(exports(scores).write(format, out, notes)));
+                .renew(
+                        present,
+                        (scores, notes) -> exports(scores).canWrite(format)
+                                ? Optional.of(exports(scores).write(format, out, notes))
+                                : Optional.empty());
     }
 
     private Optional<Path> writeMoodleFeedback(ClassScores scores) throws IOException {
-        List<String> exercises = scores.exercises().current();
+        if (scores.changes().needTheTeacher()) {
+            return Optional.empty();
+        }
+        List<String> exercises = scores.forSites().current();
         ClassInfo info = info(scores);
         Map<String, Entry> before = output(MoodleFeedback.FILE)
                 .written
-                .filter(old -> old.exercises().equals(scores.exercises()))
+                .filter(old -> !old.changes().needTheTeacher() && old.forSites().equals(scores.forSites()))
                 .map(ClassScores::rows)
                 .orElse(Map.of());
         try (Translator.Scope ignored = attempts.book().translator().selectForThread()) {
@@ -196,7 +203,8 @@ public final class GradeOutputs {
                 scores.remarks(),
                 exercises.assignments(),
                 scores.marks(),
-                warnings(scores));
+                Stream.concat(scores.changes().sentences().stream(), warnings(scores).stream())
+                        .toList());
     }
 
     /** Names the files that lack the present points. */

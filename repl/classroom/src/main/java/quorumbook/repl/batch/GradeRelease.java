@@ -47,7 +47,7 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
 
     /** Releases these assignments, and warns of others whose released grades differ from the present ones. */
     public Page release(Term term, List<Assignment> released) throws IOException {
-        if (term.equals(Term.NONE)) {
+        if (term.equals(Term.NONE) || scores.changes().needTheTeacher()) {
             return Page.empty();
         }
         Page.Writing page = Page.writing();

@@ -1,14 +1,19 @@
 package quorumbook.repl.batch;
 
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.format.Format;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Rubric;
+import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Term;
 
 /**
@@ -16,6 +21,8 @@ import quorumbook.repl.grading.term.Term;
  *
  * @param oneEach whether each path is one learner's, also where it looks like a class
  * @param named the exercises to grade, in the order of the syllabus; empty for the whole course
+ * @param asOf the time by which the exercises were chosen from the term; empty if the teacher has named them
+ * @param acceptsChanges whether what has gone since the last run is meant to be gone
  */
 public record GradeRequest(
         Book book,
@@ -27,10 +34,12 @@ public record GradeRequest(
         Optional<Roster> roster,
         Rubric rubric,
         Formats formats,
-        Optional<Long> seed) {
+        Optional<Long> seed,
+        Optional<Instant> asOf,
+        boolean acceptsChanges) {
 
     public record Formats(List<Format> results, List<GradebookFormat> gradebooks, boolean jplag) {
-        public List<String> names() {
+        List<String> names() {
             List<String> names = new ArrayList<>();
             results.forEach(format -> names.add(format.name()));
             gradebooks.forEach(format -> names.add(format.name()));
@@ -52,6 +61,35 @@ public record GradeRequest(
         InvalidException(IllegalArgumentException cause) {
             super(cause.getMessage(), cause);
         }
+    }
+
+    /** The teacher has to name the assignment. */
+    public static final class UnclearException extends IllegalArgumentException {
+        private static final long serialVersionUID = 1;
+
+        private final transient Map<List<Path>, Assignment> runs;
+
+        UnclearException(String message, Map<List<Path>, Assignment> runs) {
+            super(message);
+            this.runs = runs;
+        }
+
+        /** The submissions and the likely assignment of each run to make instead. */
+        public Map<List<Path>, Assignment> runs() {
+            return runs;
+        }
+    }
+
+    /** Those that have an exercise to grade. */
+    List<Assignment> assignments() {
+        return term.assignments().stream()
+                .filter(each -> !Collections.disjoint(each.exercises(), wanted()))
+                .toList();
+    }
+
+    /** What the teacher has named counts as due. */
+    boolean isDue(ZonedDateTime due) {
+        return asOf.stream().allMatch(due.toInstant()::isBefore);
     }
 
     List<String> wanted() {

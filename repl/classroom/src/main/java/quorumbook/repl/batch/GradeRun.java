@@ -42,7 +42,8 @@ public record GradeRun(GradeRequest request, GradeInput input, GradeListener lis
             GradeOutputs outputs,
             GradeOutputs.Written written,
             Remarks remarks,
-            StaleVerdicts.Found stale) {}
+            StaleVerdicts.Found stale,
+            PointsWatch watch) {}
 
     /**
      * Finds the submissions, and writes nothing.
@@ -52,6 +53,8 @@ public record GradeRun(GradeRequest request, GradeInput input, GradeListener lis
     public static GradeRun read(GradeRequest request, GradeListener listener) throws IOException {
         try {
             return new GradeRun(request, GradeInput.read(request), listener);
+        } catch (GradeRequest.UnclearException e) {
+            throw e;
         } catch (IllegalArgumentException e) {
             throw new GradeRequest.InvalidException(e);
         }
@@ -65,6 +68,10 @@ public record GradeRun(GradeRequest request, GradeInput input, GradeListener lis
     public List<String> checkFiles() throws IOException {
         return listener.during("finding the students", step -> {
             GradeClass group = group(Store.learners(request.out()));
+            Optional<IllegalArgumentException> problem = group.worksheetProblem();
+            if (problem.isPresent() && request.formats().names().contains(Exports.MOODLE)) {
+                throw problem.get();
+            }
             return Stream.concat(group.fileRemarks().stream(), group.overrides().remarks().stream())
                     .toList();
         });
@@ -103,7 +110,7 @@ public record GradeRun(GradeRequest request, GradeInput input, GradeListener lis
 
     private GradeClass group(Collection<String> earlierLearners) {
         try {
-            return GradeClass.read(request, input.people(earlierLearners, request));
+            return GradeClass.read(request, input.people(earlierLearners, request), input.downloads());
         } catch (IllegalArgumentException e) {
             throw new GradeRequest.InvalidException(e);
         }
@@ -121,7 +128,7 @@ public record GradeRun(GradeRequest request, GradeInput input, GradeListener lis
         store.keep(Learners.FILE, learners.withStudents(students).json());
         List<AttemptResult> earlier = store.latest();
 
-        group.handIns().record(intakes(), earlier, store);
+        group.handIns().record(intakes(), earlier, group::isDownloaded, store);
         group.overrides().record(intakes(), earlier, request.out(), store);
         return group;
     }
@@ -145,17 +152,28 @@ public record GradeRun(GradeRequest request, GradeInput input, GradeListener lis
             Judged judged, GradeClass group, List<String> optionRemarks, Remarks remarks, Store store)
             throws IOException {
         List<AttemptResult> latest = listener.during("updating the index", step -> store.settle(judged.results()));
-        ClassScores scores = listener.during(
+        StaleVerdicts shown = new StaleVerdicts(group.ofMembers(latest));
+        StaleVerdicts.Found stale = listener.during("looking for newer submissions", step -> shown.find(group));
+        PointsWatch watch = watch(store);
+        ClassScores compared = listener.during(
                 "computing the points",
-                step -> new ClassScorer(latest, group, intakes(), store, remarks.after(optionRemarks), step)
-                        .score(group.overrides()));
+                step -> watch.compare(new ClassScorer(
+                                stale.complete(latest), group, intakes(), store, remarks.after(optionRemarks), step)
+                        .score(group.overrides())));
+        ClassScores scores = request.acceptsChanges() ? watch.accept(compared) : compared;
         GradeOutputs outputs =
                 new GradeOutputs(request.out(), new StoredAttempts(store, request.book()).withRefusalsOf(intakes()));
         GradeOutputs.Written written = listener.during("writing the pages", step -> outputs.write(() -> scores, step));
+        watch.save();
         listener.warn(scores.findings());
+        return new Finished(judged, scores, outputs, written, remarks, stale, watch);
+    }
 
-        StaleVerdicts shown = new StaleVerdicts(group.ofMembers(latest));
-        StaleVerdicts.Found stale = listener.during("looking for newer submissions", step -> shown.find(request));
-        return new Finished(judged, scores, outputs, written, remarks, stale);
+    private PointsWatch watch(Store store) throws IOException {
+        try {
+            return new PointsWatch(request, input.classes(), store);
+        } catch (IllegalArgumentException e) {
+            throw new GradeRequest.InvalidException(e);
+        }
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import quorumbook.labs.kit.Message;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.FilesVersion;
 import quorumbook.repl.grading.term.Overrides;
@@ -16,6 +17,8 @@ final class LiveScores {
     private final GradeOptions options;
     private final Remarks remarks;
     private final Store store;
+    private final StaleVerdicts.Found stale;
+    private final PointsWatch watch;
     // Empty at first, because the files may have been edited during the judging.
     private Optional<Rules> rules = Optional.empty();
     private Optional<FilesVersion> overridesVersion = Optional.empty();
@@ -29,6 +32,8 @@ final class LiveScores {
         this.options = options;
         this.store = store;
         remarks = finished.remarks();
+        stale = finished.stale();
+        watch = finished.watch();
         scores = finished.scores();
     }
 
@@ -43,7 +48,8 @@ final class LiveScores {
                 Optional.of(FilesVersion.of(Overrides.files(run.request().out())));
         if (!ofOverrides.equals(overridesVersion)) {
             GradeClass group = rules.orElseThrow().group();
-            scores = rules.orElseThrow().scorer().score(GradeClass.readOverrides(group.request(), group.people()));
+            scores = watch.compare(
+                    rules.orElseThrow().scorer().score(GradeClass.readOverrides(group.request(), group.people())));
             overridesVersion = ofOverrides;
         }
         return scores;
@@ -59,7 +65,24 @@ final class LiveScores {
                 version,
                 group,
                 new ClassScorer(
-                        store.latest(), group, again.intakes(), store, remarks.after(ofOptions), (done, all) -> {}));
+                        stale.complete(store.latest()),
+                        group,
+                        again.intakes(),
+                        store,
+                        remarks.after(ofOptions),
+                        (done, all) -> {}));
+    }
+
+    /** @param seen the {@link PointChanges#version} that the page has shown */
+    synchronized void acceptChanges(String seen) throws IOException {
+        if (!current().changes().version().equals(seen)) {
+            throw new IllegalArgumentException(Message.of("The files have changed meanwhile. Reload this page."));
+        }
+        scores = watch.accept(scores);
+    }
+
+    PointsWatch watch() {
+        return watch;
     }
 
     ClassScores lastValid() {
@@ -78,6 +101,7 @@ final class LiveScores {
                         scores.group().people(),
                         run.request().book().exerciseIds())
                 .apply(changes, version);
+        watch.savedInPage(changes, scores);
         return changes;
     }
 }

@@ -8,8 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.grading.gradebook.Entry;
@@ -33,11 +31,11 @@ final class Marking {
     record Typed(String points, String comment) {}
 
     private record Edit(String learner, String exercise, Optional<Mark> before, Optional<Mark> after) {
-        /** Empty unless the learner is still in the class, and their present mark passes the test. */
-        Stream<Change> changeTo(Optional<Mark> mark, Map<String, Entry> rows, Predicate<Optional<Mark>> test) {
+        /** Empty unless the learner is still in the class, and still has this mark. */
+        Stream<Change> undo(Map<String, Entry> rows) {
             return Stream.ofNullable(rows.get(learner))
-                    .filter(row -> test.test(markIn(rows, learner, exercise)))
-                    .map(row -> new Change(row.person(), exercise, mark));
+                    .filter(row -> markIn(rows, learner, exercise).equals(after))
+                    .map(row -> new Change(row.person(), exercise, before));
         }
     }
 
@@ -90,7 +88,7 @@ final class Marking {
     }
 
     List<Change> restore() throws IOException {
-        return change(this::overwritten);
+        return change(live.watch()::lostMarks);
     }
 
     private synchronized List<Change> change(Function<ClassScores, List<Change>> changesOf) throws IOException {
@@ -133,26 +131,10 @@ final class Marking {
         List<Change> changes = live.change(scores -> {
             Map<String, Entry> rows = scores.rows();
             return history.getLast().edits().stream()
-                    .flatMap(edit -> edit.changeTo(edit.before(), rows, edit.after()::equals))
+                    .flatMap(edit -> edit.undo(rows))
                     .toList();
         });
         history.removeLast();
-        return changes;
-    }
-
-    /** What restores the marks that have gone back to an earlier state, as when a spreadsheet saves an old copy of the file. */
-    synchronized List<Change> overwritten(ClassScores scores) {
-        Map<String, Entry> rows = scores.rows();
-        Map<List<String>, List<Edit>> bySubmission = history.stream()
-                .flatMap(step -> step.edits().stream())
-                .collect(Collectors.groupingBy(edit -> List.of(edit.learner(), edit.exercise())));
-        List<Change> changes = new ArrayList<>();
-        for (List<Edit> edits : bySubmission.values()) {
-            Edit last = edits.get(edits.size() - 1);
-            Predicate<Optional<Mark>> isEarlier = present -> !present.equals(last.after())
-                    && edits.stream().map(Edit::before).anyMatch(present::equals);
-            last.changeTo(last.after(), rows, isEarlier).forEach(changes::add);
-        }
         return changes;
     }
 

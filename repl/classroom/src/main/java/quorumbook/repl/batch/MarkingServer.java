@@ -20,6 +20,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.grading.gradebook.Entry;
 import quorumbook.repl.grading.report.MarkingScreen;
 import quorumbook.repl.grading.report.ReportPages;
@@ -78,6 +79,7 @@ public final class MarkingServer implements AutoCloseable {
             if (!present.equals(completelyWritten)) {
                 boolean isComplete =
                         outputs.write(live::lastValid, (done, all) -> {}).isComplete();
+                live.watch().save();
                 completelyWritten = present.filter(any -> isComplete);
             }
             renewalProblem = Optional.empty();
@@ -126,6 +128,7 @@ public final class MarkingServer implements AutoCloseable {
         config.routes.post(guard.path("rescale"), request -> confirm(request, marking.rescale(request.body())));
         config.routes.post(guard.path("restore"), request -> confirm(request, marking.restore()));
         config.routes.post(guard.path("undo"), this::undo);
+        config.routes.post(guard.path("accept"), request -> live.acceptChanges(request.body()));
         config.routes.exception(
                 IllegalArgumentException.class,
                 (wrong, request) -> say(request.status(HttpStatus.CONFLICT), String.valueOf(wrong.getMessage())));
@@ -154,7 +157,10 @@ public final class MarkingServer implements AutoCloseable {
                         .map(row -> row.work().get(result.exercise()))
                         .orElseThrow(),
                 problem,
-                overwritten(),
+                !live.watch().lostMarks(scores).isEmpty(),
+                Optional.of(scores.changes())
+                        .filter(PointChanges::needTheTeacher)
+                        .map(PointChanges::version),
                 marking.nextUndo(),
                 scores.exercises().assigned().stream()
                         .filter(id -> !Marking.rescaling(id, scores).isEmpty())
@@ -168,13 +174,6 @@ public final class MarkingServer implements AutoCloseable {
         return Stream.of("canvas", "moodle", "xlsx", "csv")
                 .filter(outputs.exports(scores)::canWrite)
                 .toList();
-    }
-
-    private String overwritten() {
-        return Remarks.some(marking.overwritten(scores()).stream()
-                .map(each -> each.person().name() + " (" + each.exercise() + ")")
-                .sorted()
-                .toList());
     }
 
     private Marking.Form form(Context request) {
@@ -227,7 +226,12 @@ public final class MarkingServer implements AutoCloseable {
 
     private void download(Context request) throws IOException {
         String format = request.pathParam("format");
-        if (!downloads(live.current()).contains(format)) {
+        ClassScores scores = live.current();
+        if (scores.changes().needTheTeacher()) {
+            throw new IllegalArgumentException(
+                    scores.changes().sentences().stream().collect(Texts.joining(" ")));
+        }
+        if (!downloads(scores).contains(format)) {
             throw new NotFoundResponse();
         }
         GradeOutputs.Download file = outputs.download(format, live::lastValid);
@@ -255,11 +259,8 @@ public final class MarkingServer implements AutoCloseable {
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>(outputs.warnings(scores()));
         renewalProblem.ifPresent(warnings::add);
-        if (!overwritten().isEmpty()) {
-            warnings.add(Message.of(
-                    "These marks were saved here, but overrides.csv no longer has them: {0}. A spreadsheet may have saved an older copy.",
-                    overwritten()));
-        }
+        warnings.addAll(scores().changes().losses());
+        scores().changes().advice().ifPresent(warnings::add);
         return warnings;
     }
 

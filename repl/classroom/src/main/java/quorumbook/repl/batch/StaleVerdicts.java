@@ -1,6 +1,7 @@
 package quorumbook.repl.batch;
 
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.repl.grading.gradebook.Entries;
 import quorumbook.repl.grading.intake.Handed;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.result.AttemptResult;
@@ -23,20 +26,57 @@ public record StaleVerdicts(List<AttemptResult> results) {
     /** More of them would fill the screen; the pages have them all. */
     private static final int MOST_NAMES = 12;
 
-    /** A sentence on the verdicts whose submissions are gone, and one on those with a newer submission. */
-    public record Found(Optional<String> left, Optional<String> overtaken) {}
+    /**
+     * A sentence on the verdicts whose submissions are gone, and one on those with a newer submission.
+     *
+     * @param unjudged open results for work that would otherwise be shown as not handed in
+     */
+    public record Found(Optional<String> left, Optional<String> overtaken, List<AttemptResult> unjudged) {
+        /** The stored results, with the open ones in place of the missing. */
+        List<AttemptResult> complete(List<AttemptResult> stored) {
+            Map<List<String>, AttemptResult> all = new LinkedHashMap<>();
+            Stream.concat(stored.stream(), unjudged.stream())
+                    .forEach(each -> all.put(List.of(each.learner(), each.exercise()), each));
+            return List.copyOf(all.values());
+        }
+    }
 
     /** Reads the submissions again, since grading may have taken hours. */
-    Found find(GradeRequest request) throws IOException {
+    Found find(GradeClass group) throws IOException {
         try {
-            List<Intake> now = GradeInput.find(request, exercises(), Optional.empty())
+            List<Intake> now = GradeInput.find(group.request(), exercises(), group.downloads())
                     .intakes()
                     .learners();
-            return new Found(left(now), overtaken(now));
+            // A download is not expected to have the work of other assignments.
+            StaleVerdicts expected = new StaleVerdicts(results.stream()
+                    .filter(each ->
+                            group.downloads().all().isEmpty() || group.isDownloaded(each.learner(), each.exercise()))
+                    .filter(each -> !group.handIns().isCopy(each))
+                    .toList());
+            return new Found(expected.left(now), overtaken(now), unjudged(now));
         } catch (IllegalArgumentException e) {
             // All submissions were removed meanwhile. Their verdicts still count.
-            return new Found(Optional.empty(), Optional.empty());
+            return new Found(Optional.empty(), Optional.empty(), List.of());
         }
+    }
+
+    /** A course site's uploads are left out, because their other files are copies from other weeks. */
+    private List<AttemptResult> unjudged(List<Intake> now) {
+        Map<String, AttemptResult> ofExercise = new TreeMap<>();
+        results.forEach(each -> ofExercise.put(each.exercise(), each));
+        Set<List<String>> handedIn = results.stream()
+                .filter(each -> !each.nothingHandedIn())
+                .map(each -> List.of(each.learner(), each.exercise()))
+                .collect(Collectors.toSet());
+
+        return now.stream()
+                .filter(intake -> !intake.isFromCourseSite())
+                .flatMap(intake -> ofExercise.values().stream()
+                        .filter(like -> intake.exercises().get(like.exercise()) instanceof Handed.Text
+                                && !handedIn.contains(List.of(intake.learner(), like.exercise())))
+                        .map(like -> Entries.derived(
+                                intake.learner(), like, AttemptResult.NOT_GRADED_YET, AttemptResult.Blame.NOBODY)))
+                .toList();
     }
 
     /** Those that the pages show. */

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.lessons.LessonId;
@@ -54,6 +55,14 @@ record WorkPlan(List<Paper> papers, List<NotRun> unjudged, List<Paper> replaced)
         long drawn = Submission.draw(book.lab(exercise).orElseThrow(), text.text())
                 .orElse(Paper.seed(seed, learner.learner(), exercise.toString()));
         return new Paper(learner.learner(), exercise, text.text(), text.sha256(), drawn);
+    }
+
+    /** @param isLeftOut whether this run knows nothing of that learner's work on that exercise */
+    WorkPlan withoutMissing(BiPredicate<String, String> isLeftOut) {
+        List<NotRun> kept = new ArrayList<>(unjudged);
+        kept.removeIf(each -> each.result().nothingHandedIn()
+                && isLeftOut.test(each.result().learner(), each.result().exercise()));
+        return new WorkPlan(papers, kept, replaced);
     }
 
     WorkPlan withReplaced(List<Paper> more) {

@@ -305,8 +305,11 @@ class GradeOutputsTest {
                 roster,
                 Rubric.plain(Map.of()),
                 formats,
-                Optional.empty());
-        GradeClass group = GradeClass.read(request, People.of(Learners.NONE, Store.learners(out), roster));
+                Optional.empty(),
+                Optional.empty(),
+                false);
+        GradeClass group =
+                GradeClass.read(request, People.of(Learners.NONE, Store.learners(out), roster), AssignedDownloads.NONE);
         GradeListener.Step step = (done, all) -> {};
         ClassScores scores =
                 new ClassScorer(store.settle(run), group, List.of(), store, List.of(), step).score(group.overrides());

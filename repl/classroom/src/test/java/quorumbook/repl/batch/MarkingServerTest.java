@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -123,9 +124,57 @@ class MarkingServerTest {
     void marksThatAnOlderCopyHasReplacedCanBeSavedAgain() throws Exception {
         save("7.5", "Close", "ana");
         Files.writeString(file, HEADER + "ben,tree,3,\n");
-        assertThat(get("")).contains("no longer has them: Ana");
+        assertThat(get("")).contains("Save them again", "this mark of Ana for zookeeper/tree: 7.5 “Close”");
         post("restore", "");
         assertThat(get("download/canvas")).contains("ana,,7.50", "ben,,3.00");
+    }
+
+    @Test
+    void aLostMarkNeedsTheTeacherInEachRunUntilItIsAccepted() throws Exception {
+        save("7.5", "Close", "ana");
+        served.close();
+        Files.writeString(file, HEADER);
+        served.serve();
+
+        assertThat(served.serve().scores().changes().differences())
+                .last()
+                .isEqualTo("The mark has changed: Ana (zookeeper/tree) from 7.5/10 to 2/10.");
+        assertThat(get("download/canvas")).contains("7.5 “Close”", "--accept-changes");
+
+        served.acceptsChanges = true;
+        served.serve();
+        served.acceptsChanges = false;
+        assertThat(served.serve().scores().changes()).isEqualTo(PointChanges.NONE);
+    }
+
+    @Test
+    void anAssistantsFileThatHasGoneIsALossButADeletedLineIsNot() throws Exception {
+        Path kim = Files.writeString(out.resolve("overrides-kim.csv"), HEADER + "ben,tree,3,\n");
+        Files.writeString(file, HEADER + "ana,tree,4,\n");
+        served.close();
+        Files.delete(kim);
+        Files.writeString(file, HEADER);
+
+        assertThat(served.serve().scores().changes().losses())
+                .containsExactly("The overrides no longer have this mark of Ben for zookeeper/tree: 3.");
+    }
+
+    @Test
+    void aLateJoinersEarlierWorkIsOpenUntilItsExerciseIsGradedAgain() throws Exception {
+        AtomicFiles.write(served.submissions.resolve("cy/tree.jsh"), "// 5");
+        AtomicFiles.write(served.submissions.resolve("cy/acl.jsh"), "// 5");
+        served.close();
+        served.exercises = List.of("zookeeper/acl");
+
+        assertThat(served.serve().scores().wantsAPerson()).isTrue();
+        assertThat(get("learners/cy.html"))
+                .contains("has not been graded since")
+                .doesNotContain("nothing was handed in");
+
+        served.close();
+        served.exercises = List.of(TREE);
+        assertThat(served.serve().scores().changes()).isEqualTo(PointChanges.NONE);
+        assertThat(get("download/csv")).contains("cy,10.00,10.00");
     }
 
     @Test

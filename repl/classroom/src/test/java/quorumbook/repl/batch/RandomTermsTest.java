@@ -1,6 +1,7 @@
 package quorumbook.repl.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static quorumbook.repl.batch.ServedClass.find;
 
 import java.io.IOException;
@@ -8,35 +9,57 @@ import java.math.BigDecimal;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.batch.TermLedger.Cell;
+import quorumbook.repl.batch.TermLedger.Week;
 
 /**
  * Takes a class through random steps, and compares the exports and pages with {@link TermLedger} after each. {@code -Dterms=N} runs more
  * terms, and {@code -Dseed=N} is that of the first.
  */
 class RandomTermsTest {
-    private static final int STEPS = 16;
+    private static final int STEPS = 18;
     private static final List<String> COMMENTS =
             List.of("", "Well done", "Good, but\nlate", "=1+1; really", "2 checks fail", "很好\n\n- 继续");
 
+    /** The others need work to act on, and the last two are seldom possible. */
+    private static final List<Action> FAVOURED =
+            List.of(Action.HAND_IN, Action.HAND_IN_OTHER_WEEK, Action.REWEIGHT, Action.RESCALE, Action.UNDO);
+
+    private static final Set<Action> TAKEN = EnumSet.noneOf(Action.class);
+
     private enum Action {
         HAND_IN,
+        HAND_IN_OTHER_WEEK,
+        SOLVE,
+        RENAME,
+        CORRECT_ID,
+        FORGET_ROSTER,
+        FORGET_RUBRIC,
+        FORGET_TERM,
+        SAVE_OLDER_COPY,
         MARK,
         MARK_GROUP,
         COMMENT,
@@ -51,15 +74,27 @@ class RandomTermsTest {
         RESTART
     }
 
-    private final TermLedger ledger = new TermLedger();
     private final List<String> steps = new ArrayList<>();
     private Random random;
     private ServedClass served;
+    private MadeUpSite site;
+    private TermLedger ledger;
+    private TermFolder files;
+    private Week week = TermLedger.FIRST;
     private int day = 1;
 
     static IntStream seeds() {
         int first = Integer.getInteger("seed", 0);
-        return IntStream.range(first, first + Integer.getInteger("terms", Boolean.getBoolean("sample") ? 2 : 12));
+        return IntStream.range(first, first + Integer.getInteger("terms", Boolean.getBoolean("sample") ? 2 : 8));
+    }
+
+    @AfterAll
+    static void theGatesTermsTakeEveryAction() {
+        if (!Boolean.getBoolean("sample")
+                && Integer.getInteger("terms") == null
+                && Integer.getInteger("seed") == null) {
+            assertThat(TAKEN).containsExactlyInAnyOrder(Action.values());
+        }
     }
 
     @ParameterizedTest
@@ -67,16 +102,18 @@ class RandomTermsTest {
     void thePagesAndExportsAgreeWithTheLedgerAfterEachStep(int seed, @TempDir Path folder) {
         // Random's first values are nearly the same for neighbouring seeds.
         random = new Random(new SplittableRandom(seed).nextLong());
-        try (ServedClass opened = new ServedClass(folder, "zookeeper/tree", "zookeeper/acl")) {
+        site = MadeUpSite.values()[seed % MadeUpSite.values().length];
+        ledger = new TermLedger(site != MadeUpSite.CANVAS);
+        try (ServedClass opened = new ServedClass(folder)) {
             served = opened;
-            writeTeachersFiles();
-            Cell cell = anyOf(ledger.cells());
+            files = new TermFolder(ledger, site, served);
+            Cell cell = new Cell(anyOf(TermLedger.LEARNERS), anyOf(week.exercises()));
             perform(Action.HAND_IN, cell);
             while (steps.size() < STEPS) {
                 // Faults show when several things happen to one submission.
                 boolean staysWithCell = random.nextInt(4) > 0 && ledger.cells().contains(cell);
                 cell = staysWithCell ? cell : anyOf(ledger.cells());
-                Action action = anyOf(List.of(Action.values()));
+                Action action = anyOf(random.nextInt(3) == 0 ? FAVOURED : List.of(Action.values()));
                 if (isPossible(action, cell)) {
                     perform(action, cell);
                 }
@@ -91,6 +128,12 @@ class RandomTermsTest {
         return switch (action) {
             case REMOVE -> ledger.note(cell).isPresent();
             case UNDO -> ledger.undoable() > 0;
+            case HAND_IN, HAND_IN_OTHER_WEEK, RENAME, CORRECT_ID -> ledger.roster.contains(cell.learner());
+            // A worksheet that has nobody of the download is taken for another assignment's.
+            case LEAVE_OR_RETURN ->
+                site != MadeUpSite.MOODLE
+                        || ledger.download(week).keySet().stream()
+                                .anyMatch(each -> !each.equals(cell.learner()) && ledger.roster.contains(each));
             case RESCALE -> !ledger.toRescale(cell.exercise()).isEmpty();
             case COMMENT, CONFIRM -> ledger.points(cell) <= ledger.now(cell).max();
             default -> true;
@@ -99,8 +142,24 @@ class RandomTermsTest {
 
     private void perform(Action action, Cell cell) throws Exception {
         steps.add(action + " " + cell.learner() + " " + cell.exercise());
+        TAKEN.add(action);
+        Map<Cell, List<Integer>> before = shares();
         switch (action) {
             case HAND_IN -> handIn(cell);
+            case HAND_IN_OTHER_WEEK ->
+                handIn(new Cell(cell.learner(), cell.week().equals(TermLedger.FIRST) ? "first-watch" : "tree"));
+            case SOLVE -> solve(new Cell(cell.learner(), anyOf(TermLedger.EXERCISES)));
+            case RENAME -> files.names.put(cell.learner(), cell.learner() + " roe" + (char) ('a' + steps.size()));
+            case CORRECT_ID -> correctId(cell.learner());
+            case FORGET_ROSTER -> forget(served.roster, "--roster");
+            case FORGET_RUBRIC -> forget(served.rubric, "--rubric");
+            case FORGET_TERM -> {
+                served.close();
+                Files.delete(served.term);
+                assertThatThrownBy(served::serve).hasMessageContaining("An earlier run had --term");
+                grade();
+            }
+            case SAVE_OLDER_COPY -> saveOlderCopy(cell);
             case MARK -> mark(List.of(cell));
             case MARK_GROUP ->
                 mark(ledger.cells().stream()
@@ -109,7 +168,7 @@ class RandomTermsTest {
             case COMMENT -> saveWithoutTypingPoints(cell, anyOf(COMMENTS));
             case CONFIRM -> saveWithoutTypingPoints(cell, ledger.comment(cell));
             case REMOVE -> {
-                post("remove", served.form(id(cell), "", "", cell.learner()));
+                post("remove", served.form(id(cell), "", "", key(cell)));
                 ledger.remove(cell);
             }
             case UNDO -> {
@@ -120,7 +179,7 @@ class RandomTermsTest {
                 post("rescale", find("class=\"rescale\" value=\"(" + id(cell) + ")\"", served.get("")));
                 ledger.rescale(cell.exercise());
             }
-            case EXTEND -> ledger.extensions.put(cell.learner(), TermLedger.DUE_DAY + 1 + random.nextInt(5));
+            case EXTEND -> ledger.extensions.put(cell.learner(), 1 + random.nextInt(5));
             case REWEIGHT -> ledger.maxima.put(cell.exercise(), anyOf(List.of(500, 1000, 2000)));
             case LEAVE_OR_RETURN -> {
                 if (ledger.roster.size() == 2 || !ledger.roster.remove(cell.learner())) {
@@ -132,39 +191,146 @@ class RandomTermsTest {
                 served.close();
                 Map<Path, String> writtenByServer = outputs();
                 grade();
-                assertThat(outputs()).as("the files of a fresh grade").containsAllEntriesOf(writtenByServer);
+                Map<Path, String> fresh = outputs();
+                writtenByServer.forEach(
+                        (file, text) -> assertThat(fresh.get(file).lines())
+                                .as("%s of a fresh grade", file)
+                                .containsExactlyElementsOf(text.lines().toList()));
             }
         }
         boolean isEditedWhileStopped =
                 List.of(Action.EXTEND, Action.REWEIGHT, Action.LEAVE_OR_RETURN).contains(action)
                         && random.nextInt(4) == 0;
         if (isEditedWhileStopped) {
-            served.close();
-            writeTeachersFiles();
             grade();
         } else {
             writeTeachersFiles();
         }
         compare();
+        long differing = shares().entrySet().stream()
+                .filter(each ->
+                        !before.getOrDefault(each.getKey(), each.getValue()).equals(each.getValue()))
+                .count();
+        boolean isByFile = List.of(Action.EXTEND, Action.REWEIGHT, Action.LEAVE_OR_RETURN, Action.EDIT_BY_HAND)
+                .contains(action);
+        if (isByFile && differing > 0) {
+            assertThat(served.get(""))
+                    .as("the number of differences")
+                    .contains("nothing new was handed in: " + differing + ".");
+        }
     }
 
-    /** As a download from Blackboard, whose file names have the time. */
+    private Map<Cell, List<Integer>> shares() {
+        return ledger.cells().stream()
+                .collect(Collectors.toMap(
+                        cell -> cell,
+                        cell -> List.of(ledger.points(cell), ledger.now(cell).max())));
+    }
+
+    private void solve(Cell cell) {
+        ledger.solve(cell, new TermLedger.Text(steps.size(), random.nextInt(6)));
+    }
+
+    /** The teacher grades that week's download or both, and may leave out {@code --assignment}. */
     private void handIn(Cell cell) throws Exception {
-        day = Math.min(28, day + random.nextInt(4));
-        int passes = random.nextInt(6);
-        String file = "Week_%s_attempt_2097-03-%02d-12-%02d-00_%s.jsh"
-                .formatted(cell.learner(), day, steps.size(), cell.exercise());
-        Folders.delete(served.submissions);
-        AtomicFiles.write(served.submissions.resolve(file), "// %d\n/predict step %d".formatted(passes, steps.size()));
-        ledger.handIn(cell, day, passes);
-        grade();
+        served.close();
+        week = cell.week();
+        day = Math.min(28, Math.max(day, week.dueDay() - 3) + random.nextInt(4));
+        solve(cell);
+        ledger.upload(cell.learner(), week, day);
+        // Where most of the class works ahead, only its name shows which week a download is of.
+        Collection<TermLedger.Upload> ofFirst =
+                ledger.download(TermLedger.FIRST).values();
+        boolean hasNames = random.nextBoolean()
+                || 2
+                                * ofFirst.stream()
+                                        .filter(each -> each.files().containsKey("first-watch"))
+                                        .count()
+                        > ofFirst.size();
+        Map<Week, Path> downloads = new LinkedHashMap<>();
+        for (Week each : random.nextInt(3) == 0 ? ledger.gradedWeeks() : List.of(week)) {
+            downloads.put(each, files.writeDownload(each, hasNames ? each.name() : "submissions-" + each.dueDay()));
+        }
+        served.given = List.copyOf(downloads.values());
+        served.asOf = Optional.of(Instant.parse("2097-03-%02dT13:00:00Z".formatted(day)))
+                .filter(any -> random.nextBoolean());
+        Map<Path, String> before = outputs();
+        try {
+            grade();
+        } catch (GradeRequest.UnclearException e) {
+            assertThat(hasNames)
+                    .as("the downloads are named after their assignments")
+                    .isFalse();
+            assertThat(outputs()).isEqualTo(before);
+            served.given = List.of(downloads.get(week));
+            served.asOf = Optional.empty();
+            grade();
+        }
     }
 
     private void grade() throws Exception {
+        served.close();
+        writeTeachersFiles();
+        List<Week> begun = day > TermLedger.FIRST.dueDay() ? TermLedger.WEEKS : List.of(TermLedger.FIRST);
+        served.exercises = (served.asOf.isPresent() ? begun : List.of(week))
+                .stream()
+                        .flatMap(each -> each.exercises().stream())
+                        .map(each -> "zookeeper/" + each)
+                        .toList();
         ledger.restart();
-        assertThat(served.serve().scores().wantsAPerson())
+        ClassScores scores = served.serve().scores();
+        assertThat(scores.wantsAPerson() || scores.changes().needTheTeacher())
                 .as("exit code 2")
                 .isEqualTo(ledger.cells().stream().anyMatch(ledger::hasChanged));
+    }
+
+    private void forget(Path file, String option) throws Exception {
+        served.close();
+        Files.delete(file);
+        assertNeedsTheTeacher(option);
+        grade();
+    }
+
+    private void correctId(String learner) throws Exception {
+        served.close();
+        files.studentIds.merge(learner, 100, Integer::sum);
+        files.writeRoster(week);
+        if (ledger.extensions.containsKey(learner)) {
+            assertNeedsTheTeacher("no longer names " + learner);
+        }
+        grade();
+    }
+
+    private void saveOlderCopy(Cell cell) throws Exception {
+        Path file = served.out.resolve("overrides.csv");
+        String older = Files.readString(file);
+        String comment = "Saved in step " + steps.size();
+        OptionalInt points = anyPoints(cell);
+        post("marks", served.form(id(cell), typed(points), comment, key(cell)));
+        served.close();
+        AtomicFiles.write(file, older);
+        assertNeedsTheTeacher(comment);
+        post("restore", "");
+        ledger.save(List.of(cell), points, comment);
+        grade();
+    }
+
+    private void assertNeedsTheTeacher(String reason) throws Exception {
+        Map<Path, String> forSites = outputs();
+        forSites.keySet().removeIf(file -> !file.getParent().endsWith(format()));
+        assertThat(served.serve().scores().changes().needTheTeacher())
+                .as("the teacher is needed for %s", reason)
+                .isTrue();
+        assertThat(served.get("")).containsSubsequence(reason, "<main>");
+        assertThat(outputs()).containsAllEntriesOf(forSites);
+    }
+
+    private String format() {
+        return site == MadeUpSite.MOODLE ? "moodle" : "canvas";
+    }
+
+    private String key(Cell cell) {
+        return files.key(cell.learner());
     }
 
     private void mark(List<Cell> cells) throws Exception {
@@ -176,55 +342,50 @@ class RandomTermsTest {
                         id(cells.get(0)),
                         typed(points),
                         comment,
-                        cells.stream().map(Cell::learner).toArray(String[]::new)));
+                        cells.stream().map(this::key).toArray(String[]::new)));
         ledger.save(cells, points, comment);
     }
 
     private void saveWithoutTypingPoints(Cell cell, String comment) throws Exception {
-        String inField = ServedClass.attribute("value", "name=\"points\"", served.screen(id(cell), cell.learner()));
-        post("marks", served.form(id(cell), inField, comment, cell.learner()));
+        String inField = ServedClass.attribute("value", "name=\"points\"", served.screen(id(cell), key(cell)));
+        post("marks", served.form(id(cell), inField, comment, key(cell)));
         ledger.save(List.of(cell), ledger.setPoints(cell), comment);
     }
 
-    private void editByHand(Cell cell) throws IOException {
+    private void editByHand(Cell cell) throws Exception {
         Path file = served.out.resolve("overrides.csv");
-        String ownLine = "(?m)^%s,(zookeeper/)?%s,[^,]*,(\"[^\"]*\"|.*)\\R".formatted(cell.learner(), cell.exercise());
+        String ownLine =
+                "(?m)^%s[^,\\n]*,(zookeeper/)?%s,[^,]*,(\"[^\"]*\"|.*)\\R".formatted(cell.learner(), cell.exercise());
         String text = Files.readString(file).replaceAll(ownLine, "");
+        boolean wasFromPage = ledger.isFromPage(cell);
         ledger.deleteByHand(cell);
         if (random.nextInt(3) > 0) {
             OptionalInt points = anyPoints(cell);
             String comment = "Written in step " + steps.size();
-            text += String.join(",", cell.learner(), cell.exercise(), typed(points), comment) + "\n";
+            text += String.join(
+                            ",",
+                            ledger.hasHandedIn(cell.learner()) ? key(cell) : cell.learner(),
+                            cell.exercise(),
+                            typed(points),
+                            comment)
+                    + "\n";
             ledger.writeByHand(cell, points, comment);
         }
         AtomicFiles.write(file, text.replaceAll("\\R", anyOf(List.of("\n", "\r\n"))));
+        if (wasFromPage && ledger.note(cell).isEmpty()) {
+            post("accept", find("id=\"accept\" value=\"(\\w+)", served.get("")));
+        }
     }
 
     private void writeTeachersFiles() throws IOException {
-        AtomicFiles.write(served.roster, "Name,Username\n" + lines(ledger.roster.stream(), each -> each + "," + each));
-        AtomicFiles.write(
-                served.rubric,
-                "exercises:\n"
-                        + lines(
-                                TermLedger.EXERCISES.stream(),
-                                each -> "  zookeeper/%s: %d".formatted(each, ledger.maxima.get(each) / 100)));
-        String extensions = ledger.extensions.entrySet().stream()
-                .map(each -> "%s: '2097-03-%02d 23:59'".formatted(each.getKey(), each.getValue()))
-                .collect(Collectors.joining(", "));
-        AtomicFiles.write(served.term, """
-                assignments:
-                  - name: week
-                    exercises: [tree, acl]
-                    due: 2097-03-%02d 23:59 UTC
-                    late: 10%% per day
-                    extensions: {%s}
-                """.formatted(TermLedger.DUE_DAY, extensions));
+        files.writeRoster(week);
+        files.writeRules();
     }
 
     private void compare() throws Exception {
         String gradebook = served.get("download/csv");
         String attempts = Files.readString(served.out.resolve("csv/attempts.csv"));
-        String canvas = served.get("download/canvas");
+        String forSite = served.get("download/" + format());
         String report = served.get("");
         Map<String, List<Cell>> rows = ledger.cells().stream().collect(Collectors.groupingBy(Cell::learner));
         assertThat(gradebook.lines().skip(1)).as("rows").hasSize(rows.size());
@@ -232,26 +393,52 @@ class RandomTermsTest {
             String learner = row.getKey();
             String total =
                     decimal(row.getValue().stream().mapToInt(ledger::points).sum());
-            assertThat(find("(?m)^" + learner + ",[^,]*,[^,]*,([^,]*)", gradebook))
+            assertThat(find(
+                            "(?m)^" + files.key(learner) + "(?:,[^,]*){"
+                                    + row.getValue().size() + "},([^,]*)",
+                            gradebook))
                     .as("total of " + learner)
                     .isEqualTo(total);
-            boolean hasGrade = ledger.hasHandedIn(learner)
-                    || row.getValue().stream()
-                            .anyMatch(cell -> ledger.setPoints(cell).isPresent());
-            assertThat(canvas.lines()
-                            .filter(line -> line.startsWith(learner))
-                            .map(line -> line.replaceFirst(".*,", "")))
-                    .as("Canvas's cell of " + learner)
-                    .isEqualTo(ledger.roster.contains(learner) ? List.of(hasGrade ? total : "") : List.of());
-            String feedback = served.get("learners/" + learner + ".html");
+            String cells =
+                    site == MadeUpSite.MOODLE ? "(?m)^Participant \\d+,%s[^,]*,([^,]*)" : "(?m)^%s(?:[^,]*,){5}(.*)";
+            assertThat(Pattern.compile(cells.formatted(learner))
+                            .matcher(forSite)
+                            .results()
+                            .map(each -> each.group(1)))
+                    .as("the site's cells of " + learner)
+                    .isEqualTo(ledger.roster.contains(learner) ? List.of(siteCells(learner)) : List.of());
+            String feedback = served.get(find("href=\"(learners/" + learner + "[^\"#]*)", report));
             row.getValue().forEach(cell -> compare(cell, attempts, report, feedback));
         }
+    }
+
+    private String siteCells(String learner) {
+        boolean hasOneColumn = site == MadeUpSite.MOODLE || served.asOf.isEmpty();
+        return ledger.gradedWeeks().stream()
+                .filter(each ->
+                        each.equals(week) || (!hasOneColumn && (day > each.dueDay() || served.given.size() > 1)))
+                .map(each -> siteCell(learner, each))
+                .collect(Collectors.joining(","));
+    }
+
+    private String siteCell(String learner, Week column) {
+        List<Cell> cells =
+                column.exercises().stream().map(each -> new Cell(learner, each)).toList();
+        Predicate<Cell> hasPoints = cell ->
+                ledger.now(cell).latest().isPresent() || ledger.setPoints(cell).isPresent();
+        boolean isDue = served.asOf.isEmpty() || day > ledger.dueDay(learner, column);
+        if (!(isDue ? cells.stream().anyMatch(hasPoints) : cells.stream().allMatch(hasPoints))) {
+            return "";
+        }
+        int points = cells.stream().mapToInt(ledger::points).sum();
+        int max = cells.stream().mapToInt(cell -> ledger.now(cell).max()).sum();
+        return decimal(site == MadeUpSite.MOODLE ? (int) Math.round(10_000.0 * points / max) : points);
     }
 
     private void compare(Cell cell, String attempts, String report, String feedback) {
         String points = decimal(ledger.points(cell));
         String max = decimal(ledger.now(cell).max());
-        String attempt = find("(?m)^(" + cell.learner() + "," + id(cell) + ",.*)", attempts);
+        String attempt = find("(?m)^(" + key(cell) + "," + id(cell) + ",.*)", attempts);
         assertThat(attempt).contains("," + points + "," + max + ",");
         assertThat(attempt.contains("changed"))
                 .as("warning in attempts.csv for %s", cell)
@@ -266,7 +453,7 @@ class RandomTermsTest {
                 .as("warning in the feedback for %s", cell)
                 .isEqualTo(ledger.hasChanged(cell));
 
-        String link = "exercise=" + id(cell) + "&amp;learner=" + cell.learner() + "\"";
+        String link = "exercise=" + id(cell) + "&amp;learner=" + key(cell) + "\"";
         String[] listAndTable = report.split("<table", 2);
         assertThat(listAndTable[0].contains(link))
                 .as("%s is on the list to read", cell)
@@ -277,10 +464,15 @@ class RandomTermsTest {
 
     private Map<Path, String> outputs() throws IOException {
         Map<Path, String> texts = new TreeMap<>();
-        try (Stream<Path> files = Files.walk(served.out, 2)) {
-            for (Path file : files.filter(each -> each.toString().matches(".*\\.(html|csv|txt)"))
+        try (Stream<Path> all = Files.walk(Files.createDirectories(served.out), 2)) {
+            for (Path file : all.filter(each -> each.toString().matches(".*\\.(html|csv)"))
                     .toList()) {
-                texts.put(file, Files.readString(file));
+                // The comparison with the last run is the one part that a fresh run does not repeat.
+                texts.put(
+                        file,
+                        Files.readString(file)
+                                .replaceFirst(
+                                        "(?s)(<div class=\"remark unknown warnings\".*?</div>|\\s)*</header>", ""));
             }
         }
         return texts;
@@ -301,10 +493,6 @@ class RandomTermsTest {
 
     private <T> T anyOf(List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
-    }
-
-    private static String lines(Stream<String> items, Function<String, String> line) {
-        return items.map(line).collect(Collectors.joining("\n", "", "\n"));
     }
 
     private static String id(Cell cell) {

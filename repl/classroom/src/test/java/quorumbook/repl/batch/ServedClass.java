@@ -8,6 +8,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,13 +34,17 @@ final class ServedClass implements GradeOptions, AutoCloseable {
     final Path term;
     final Path rubric;
     final Path roster;
-    private final List<String> exercises;
+    List<String> exercises;
+    List<Path> given;
+    Optional<Instant> asOf = Optional.empty();
+    boolean acceptsChanges;
     private Store store;
     private MarkingServer server;
 
     ServedClass(Path folder, String... exercises) {
         this.exercises = List.of(exercises);
         submissions = folder.resolve("class");
+        given = List.of(submissions);
         out = folder.resolve("grades");
         term = folder.resolve("term.yaml");
         rubric = folder.resolve("rubric.yaml");
@@ -50,7 +55,7 @@ final class ServedClass implements GradeOptions, AutoCloseable {
     public GradeRequest request(Book book) {
         return new GradeRequest(
                 book,
-                List.of(submissions),
+                given,
                 false,
                 out,
                 exercises,
@@ -58,7 +63,9 @@ final class ServedClass implements GradeOptions, AutoCloseable {
                 Optional.of(roster).filter(Files::exists).map(Roster::read),
                 Files.exists(rubric) ? CHECKS.rubric(rubric) : Rubric.plain(Map.of()),
                 new GradeRequest.Formats(List.of(), List.of(), false),
-                Optional.of(1L));
+                Optional.of(1L),
+                asOf,
+                acceptsChanges);
     }
 
     @Override

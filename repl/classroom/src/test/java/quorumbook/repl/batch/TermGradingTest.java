@@ -481,7 +481,18 @@ class TermGradingTest {
                 false);
         GradeRun run = GradeRun.read(
                 new GradeRequest(
-                        BOOK, given, false, out, List.of(TREE), term, roster, RUBRIC, formats, Optional.of(1L)),
+                        BOOK,
+                        given,
+                        false,
+                        out,
+                        List.of(TREE),
+                        term,
+                        roster,
+                        RUBRIC,
+                        formats,
+                        Optional.of(1L),
+                        Optional.empty(),
+                        false),
                 new SilentListener());
         run.checkFiles();
         try (Store store = Store.open(out)) {

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,32 +16,81 @@ import java.util.TreeSet;
 /** The manual's rules for points and marks, as the reference for {@link RandomTermsTest}. It uses no product code. Points are in hundredths. */
 final class TermLedger {
     static final List<String> LEARNERS = List.of("ana", "ben", "cy", "dee");
-    static final List<String> EXERCISES = List.of("tree", "acl");
-    static final int DUE_DAY = 2;
+    static final List<String> EXERCISES = List.of("tree", "acl", "first-watch");
+    static final Week FIRST = new Week("week-1", 2, List.of("tree", "acl"));
+    static final Week SECOND = new Week("week-2", 9, List.of("first-watch"));
+    static final List<Week> WEEKS = List.of(FIRST, SECOND);
 
     final Set<String> roster = new TreeSet<>(LEARNERS);
+    /** In days, for every week. */
     final Map<String, Integer> extensions = new TreeMap<>();
-    final Map<String, Integer> maxima = new TreeMap<>(Map.of("tree", 1000, "acl", 1000));
-    private final Map<Cell, List<Version>> versions = new HashMap<>();
+
+    final Map<String, Integer> maxima = new TreeMap<>(Map.of("tree", 1000, "acl", 1000, "first-watch", 1000));
+    private final boolean siteHasTimes;
+    private final Map<String, Map<String, Text>> workbooks = new HashMap<>();
+    private final List<Upload> uploads = new ArrayList<>();
+    private final Set<Cell> savedInPage = new HashSet<>();
     private final Map<Cell, Note> notes = new HashMap<>();
     private final Deque<List<Edit>> history = new ArrayDeque<>();
 
-    record Cell(String learner, String exercise) {}
+    record Week(String name, int dueDay, List<String> exercises) {}
 
-    record Seen(int versions, int max, int byGrader) {}
+    record Cell(String learner, String exercise) {
+        Week week() {
+            return FIRST.exercises().contains(exercise) ? FIRST : SECOND;
+        }
+    }
+
+    record Seen(Optional<Text> latest, int max, int byGrader) {}
 
     record Note(OptionalInt points, String comment, Seen seen) {}
 
-    private record Version(int day, int passesOfFive) {}
+    record Text(int number, int passesOfFive) {}
+
+    record Upload(int number, String learner, Week week, int day, Map<String, Text> files) {
+        boolean isMarkedLate() {
+            return day > week.dueDay();
+        }
+    }
 
     private record Edit(Cell cell, Optional<Note> before, Optional<Note> after) {}
 
-    void handIn(Cell cell, int day, int passesOfFive) {
-        versions.computeIfAbsent(cell, any -> new ArrayList<>()).add(new Version(day, passesOfFive));
+    TermLedger(boolean siteHasTimes) {
+        this.siteHasTimes = siteHasTimes;
+    }
+
+    void solve(Cell cell, Text text) {
+        workbooks.computeIfAbsent(cell.learner(), any -> new TreeMap<>()).put(cell.exercise(), text);
+    }
+
+    /** It has everything that the learner has solved so far. */
+    void upload(String learner, Week week, int day) {
+        uploads.add(new Upload(uploads.size(), learner, week, day, new TreeMap<>(workbooks.get(learner))));
+    }
+
+    /** The last upload of each learner. */
+    Map<String, Upload> download(Week week) {
+        Map<String, Upload> last = new TreeMap<>();
+        uploads.stream().filter(each -> each.week().equals(week)).forEach(each -> last.put(each.learner(), each));
+        return last;
+    }
+
+    List<Week> gradedWeeks() {
+        return WEEKS.stream().filter(week -> !download(week).isEmpty()).toList();
     }
 
     boolean hasHandedIn(String learner) {
-        return versions.keySet().stream().anyMatch(cell -> cell.learner().equals(learner));
+        return uploads.stream().anyMatch(each -> each.learner().equals(learner));
+    }
+
+    /** An extension is under a student id, which only the roster has. */
+    int dueDay(String learner, Week week) {
+        return week.dueDay() + (roster.contains(learner) ? extensions.getOrDefault(learner, 0) : 0);
+    }
+
+    boolean isFromPage(Cell cell) {
+        return savedInPage.contains(cell)
+                && (setPoints(cell).isPresent() || !comment(cell).isEmpty());
     }
 
     /** A learner who has left keeps a row if they have handed in anything. */
@@ -48,19 +98,27 @@ final class TermLedger {
         return LEARNERS.stream()
                 .filter(learner -> roster.contains(learner) || hasHandedIn(learner))
                 .flatMap(learner -> EXERCISES.stream().map(exercise -> new Cell(learner, exercise)))
+                .filter(cell -> gradedWeeks().contains(cell.week()))
                 .toList();
     }
 
     /** The best of the last punctual version and the last one of each late day counts. A late day costs a tenth. */
     Seen now(Cell cell) {
-        List<Version> own = versions.getOrDefault(cell, List.of());
+        Optional<Text> latest = Optional.empty();
+        int due = dueDay(cell.learner(), cell.week());
         int max = maxima.get(cell.exercise());
         Map<Integer, Integer> pointsByDaysLate = new HashMap<>();
-        for (Version version : own) {
-            int daysLate = Math.max(0, version.day() - extensions.getOrDefault(cell.learner(), DUE_DAY));
-            pointsByDaysLate.put(daysLate, max * version.passesOfFive() / 5 * Math.max(0, 10 - daysLate) / 10);
+        for (Upload upload : uploads) {
+            Text text = upload.files().get(cell.exercise());
+            if (upload.learner().equals(cell.learner()) && upload.week().equals(cell.week()) && text != null) {
+                int daysLate = siteHasTimes ? Math.max(0, upload.day() - due) : upload.isMarkedLate() ? 1 : 0;
+                boolean isExcused = !siteHasTimes && due > cell.week().dueDay();
+                pointsByDaysLate.put(
+                        daysLate, max * text.passesOfFive() / 5 * (isExcused ? 10 : Math.max(0, 10 - daysLate)) / 10);
+                latest = Optional.of(text);
+            }
         }
-        return new Seen(own.size(), max, pointsByDaysLate.values().stream().reduce(0, Math::max));
+        return new Seen(latest, max, pointsByDaysLate.values().stream().reduce(0, Math::max));
     }
 
     Optional<Note> note(Cell cell) {
@@ -86,7 +144,7 @@ final class TermLedger {
     void save(List<Cell> cells, OptionalInt points, String comment) {
         List<Edit> edits = new ArrayList<>();
         for (Cell cell : cells) {
-            boolean confirms = versions.containsKey(cell)
+            boolean confirms = now(cell).latest().isPresent()
                     && points.equals(OptionalInt.of(now(cell).byGrader()));
             edits.add(change(cell, Optional.of(new Note(confirms ? OptionalInt.empty() : points, comment, now(cell)))));
         }
@@ -102,6 +160,7 @@ final class TermLedger {
     }
 
     void deleteByHand(Cell cell) {
+        savedInPage.remove(cell);
         notes.remove(cell);
     }
 
@@ -121,7 +180,7 @@ final class TermLedger {
                     .map(each -> (int) Math.round(each * factor))
                     .findAny();
             Seen seen = new Seen(
-                    old.seen().versions(), now(cell).max(), (int) (old.seen().byGrader() * factor));
+                    old.seen().latest(), now(cell).max(), (int) (old.seen().byGrader() * factor));
             edits.add(change(cell, Optional.of(new Note(points, old.comment(), seen))));
         }
         history.push(edits);
@@ -145,6 +204,7 @@ final class TermLedger {
     }
 
     private Edit change(Cell cell, Optional<Note> after) {
+        savedInPage.add(cell);
         Edit edit = new Edit(cell, note(cell), after);
         after.ifPresentOrElse(note -> notes.put(cell, note), () -> notes.remove(cell));
         return edit;

@@ -35,8 +35,6 @@ import quorumbook.repl.grading.run.Limits;
 import quorumbook.repl.grading.run.StoreLedger;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.Term;
-import quorumbook.repl.page.Page;
-import quorumbook.repl.page.Span;
 import quorumbook.repl.runtime.Program;
 
 /** Judges what a class has handed in, unattended, and keeps every verdict with what it rests on. */
@@ -116,6 +114,11 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
     @Option(names = "--web", description = "After grading, serve the report for marking in a browser, until Ctrl-C.")
     private boolean web;
 
+    @Option(
+            names = "--accept-changes",
+            description = "Accept that a roster, term, rubric, extension or mark of the last run has gone.")
+    private boolean acceptsChanges;
+
     @Mixin
     private final FormatOption formats = new FormatOption();
 
@@ -159,6 +162,8 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
             progress.warn(optionRemarks);
             progress.warn(fileRemarks);
             return DryRun.show(run, screen) ? UNKNOWN : 0;
+        } catch (GradeRequest.UnclearException e) {
+            throw Usage.wrong(spec, TermOption.explain(e, spec.commandLine().getParseResult()));
         } catch (GradeRequest.InvalidException e) {
             throw Usage.wrong(spec, String.valueOf(e.getMessage()));
         }
@@ -180,7 +185,19 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
         List<String> ids = named.stream().map(LessonId::toString).toList();
         Optional<Roster> roster = formats.rosterFile().map(Roster::read);
         Rubric points = rubric.read(term, book);
-        return new GradeRequest(book, submissions, oneEach, out, ids, term, roster, points, chosen, seed);
+        return new GradeRequest(
+                book,
+                submissions,
+                oneEach,
+                out,
+                ids,
+                term,
+                roster,
+                points,
+                chosen,
+                seed,
+                termOption.asOf(exercises),
+                acceptsChanges);
     }
 
     @Override
@@ -191,10 +208,7 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
                     "--release needs a classroom's folder of submissions, such as classroom/submissions. For a course site, hand out the learners' pages.");
         }
         termOption.requireLikelyDueTimes(term, run.intakes());
-        Optional<String> forgotten = rubric.forgotten(run);
-        if (forgotten.isPresent() && !termOption.toRelease(term).isEmpty()) {
-            throw new GradeRequest.InvalidException(forgotten.get() + " Nothing is released.");
-        }
+
         FormatOption.requireIds(run);
         sandbox.word();
         if (web && dryRun) {
@@ -242,7 +256,7 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
             throws IOException, InterruptedException {
         Book book = run.request().book();
         try (Program program = Program.begin(Places.ofThisUser(), runtime.choice())) {
-            rubric.remember(run.request().term(), store);
+
             Optional<String> rejudgingVersion = rejudge ? Optional.of(Version.own()) : Optional.empty();
             StoreLedger ledger =
                     new StoreLedger(store, book, sandbox.word(), Duration.ofSeconds(seconds), rejudgingVersion);
@@ -255,8 +269,7 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
     private int finish(GradeRun run, GradeRun.Finished finished, StoredAttempts attempts, ProgressScreen screen)
             throws IOException {
         screen.show(GradeSummary.page(finished, out, web));
-        // After a long run, the first warning has left the screen.
-        rubric.forgotten(run).ifPresent(remark -> screen.show(Page.of(Span.warning(remark))));
+
         Optional<String> standstill = finished.judged().standstill();
         if (standstill.isPresent()) {
             throw new ClusterException(
@@ -264,6 +277,9 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
                             .formatted(out, Platform.LAUNCHER, standstill.get()));
         }
         Term term = run.request().term();
+        if (finished.scores().changes().needTheTeacher()) {
+            return termOption.toRelease(term).isEmpty() ? UNKNOWN : Quorumbook.USAGE;
+        }
         for (ClassRecords classroom : run.input().classes()) {
             GradeRelease release = new GradeRelease(classroom, finished.scores(), attempts);
             screen.show(StepProgress.during(

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,6 +15,7 @@ import quorumbook.labs.kit.Message;
 import quorumbook.labs.machine.Platform;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.batch.GradeRun;
+import quorumbook.repl.batch.PointChanges;
 import quorumbook.repl.grading.format.VerdictTable;
 import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
@@ -46,7 +48,10 @@ final class GradeSummary {
                 .toList();
         List<List<Span>> totals =
                 exercises.totals().stream().map(total -> row(grades, total)).toList();
-        Page.Writing page = Page.writing().page(verdicts(current)).gap();
+        Page.Writing page = Page.writing();
+        PointChanges changes = run.scores().changes();
+        changes.sentences().forEach(each -> page.line(Span.warning(each)));
+        page.gap().page(verdicts(current)).gap();
         page.table(List.of("total", "of", "mean", "open", "late", "overridden"), totals);
         if (exercises.assignments().isEmpty()) {
             page.line(Span.faint("assigned: the sum of the exercises in the report"));
@@ -74,15 +79,25 @@ final class GradeSummary {
         run.written().notes().forEach(note -> page.line(Span.warning(note)));
         run.stale().left().ifPresent(remark -> page.line(Span.plain(remark)));
         run.stale().overtaken().ifPresent(remark -> page.line(Span.warning(remark)));
+        // The tables may have pushed the beginning off the screen.
+        Stream.of(
+                        changes.differences().stream().findFirst(),
+                        changes.losses().stream().findFirst(),
+                        changes.advice())
+                .flatMap(Optional::stream)
+                .forEach(each -> page.line(Span.warning(each)));
         if (isServed) {
             return page.done();
         }
-        if (run.scores().request().formats().names().isEmpty()) {
-            page.line(Span.plain("For a spreadsheet of the points, add --format xlsx."));
-        }
-        return page.gap()
-                .line(Span.plain("To correct points and write comments, repeat this command with --web."))
-                .line(
+
+        page.gap().line(Span.plain("To correct points and write comments, repeat this command with --web."));
+        run.written().files().stream()
+                .filter(file -> file.toString().endsWith(".xlsx"))
+                .findFirst()
+                .ifPresentOrElse(
+                        file -> page.line(Span.plain("Open the points in a spreadsheet: "), Span.code(file.toString())),
+                        () -> page.line(Span.plain("For a spreadsheet of the points, add --format xlsx.")));
+        return page.line(
                         Span.plain("Open the report in a browser: "),
                         Span.code(run.written().files().get(0).toString()))
                 .done();

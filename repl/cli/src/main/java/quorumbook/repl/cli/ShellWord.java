@@ -1,12 +1,20 @@
 package quorumbook.repl.cli;
 
 import java.nio.file.Path;
+import quorumbook.labs.machine.Platform;
 
-/** A path as part of a command that is printed for a user to copy. */
+/** A path or name as part of a command that is printed for a user to copy. */
 final class ShellWord {
     private ShellWord() {}
 
     static String of(Path path) {
-        return path.toString().contains(" ") ? "\"" + path + "\"" : path.toString();
+        return of(path.toString());
+    }
+
+    static String of(String word) {
+        String escaped = Platform.IS_WINDOWS
+                ? word
+                : word.replaceAll("[\"$`\\\\]", "\\\\$0").replace("!", "\"'!'\"");
+        return escaped.equals(word) && word.matches("[\\p{L}\\p{N}_./\\\\:=,@+-]+") ? word : "\"" + escaped + "\"";
     }
 }

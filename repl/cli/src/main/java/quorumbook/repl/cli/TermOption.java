@@ -6,9 +6,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.machine.Platform;
 import quorumbook.repl.batch.GradeRequest;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.course.DueTime;
@@ -59,9 +62,37 @@ final class TermOption {
 
     /** What to grade, together with the names given with {@code --exercise}. None means the whole course. */
     List<String> exercises(Term term, List<String> given) {
-        List<Assignment> assignments = names.isEmpty() && given.isEmpty() ? term.begun(Instant.now()) : named(term);
+        List<Assignment> assignments = asOf(given).map(term::begun).orElseGet(() -> named(term));
         return Stream.concat(given.stream(), assignments.stream().flatMap(each -> each.exercises().stream()))
                 .toList();
+    }
+
+    /** Present if the assignments are chosen by the date. */
+    Optional<Instant> asOf(List<String> given) {
+        return names.isEmpty() && given.isEmpty() ? Optional.of(Instant.now()) : Optional.empty();
+    }
+
+    /** The message with the commands to use, which keep the other options of this one. */
+    static String explain(GradeRequest.UnclearException unclear, ParseResult parsed) {
+        List<String> options = new ArrayList<>(parsed.originalArgs());
+        options.remove("grade");
+        for (int i = options.size() - 1; i >= 0; i--) {
+            if (options.get(i).matches("(?s)--(assignment|exercise)(=.*)?")) {
+                options.subList(i, options.get(i).contains("=") ? i + 1 : i + 2).clear();
+            }
+        }
+        parsed.matchedPositional(0).originalStringValues().forEach(options::remove);
+        StringBuilder text = new StringBuilder(
+                unclear.getMessage() + "\nNothing is written. Check the name after --assignment, and run:");
+        unclear.runs()
+                .forEach((paths, assignment) -> text.append(Stream.of(
+                                paths.stream().map(Path::toString),
+                                Stream.of("--assignment", assignment.name()),
+                                options.stream())
+                        .flatMap(words -> words)
+                        .map(ShellWord::of)
+                        .collect(Collectors.joining(" ", "\n  " + Platform.LAUNCHER + " grade ", ""))));
+        return text.toString();
     }
 
     List<Assignment> toRelease(Term term) {
@@ -91,7 +122,7 @@ final class TermOption {
     static Page dueTimes(Term term, List<String> graded) {
         List<List<Span>> rows = new ArrayList<>();
         for (Assignment each : term.assignments()) {
-            String loss = each.late().percent() + (each.late().perDay() ? "% per day" : "%");
+            String loss = each.late().text();
             rows.add(List.of(Span.plain(each.name()), Span.plain(DueTime.format(each.due())), Span.plain(loss)));
             if (!Collections.disjoint(each.exercises(), graded)) {
                 each.extensions()

@@ -37,7 +37,7 @@ class ReleasedClassTest extends Listening {
         Path gradebook = folder.resolve("grades/csv/gradebook.csv");
         Files.delete(gradebook);
 
-        grade("--term=" + folder.resolve("term.yaml"));
+        grade(0, "--term=" + folder.resolve("term.yaml"));
 
         assertThat(Files.readAllLines(gradebook))
                 .anyMatch(row -> row.startsWith("Ana,10.00,10.00,5.00,25.00,"))
@@ -52,7 +52,7 @@ class ReleasedClassTest extends Listening {
     void aRunWithoutTheRubricNamesTheOneThatWasUsed() throws IOException {
         String used = Files.readString(RELEASED.resolve("grades/rubric-used.txt"));
 
-        grade("--exercise=zookeeper/tree");
+        grade(2, "--exercise=zookeeper/tree");
 
         assertThat(folder.resolve("grades/remarks.txt")).content().contains("An earlier run used " + used.strip());
     }
@@ -62,7 +62,7 @@ class ReleasedClassTest extends Listening {
         try (Stream<Path> files = Files.walk(folder.resolve("grades"))) {
             assertThat(files.filter(file -> file.endsWith("receipt.json")).map(Path::getParent))
                     .hasSize(5)
-                    .allSatisfy(receipt -> run(List.of("replay", receipt.toString())));
+                    .allSatisfy(receipt -> run(0, List.of("replay", receipt.toString())));
         }
     }
 
@@ -76,20 +76,22 @@ class ReleasedClassTest extends Listening {
         }
     }
 
-    private void grade(String option) {
-        run(List.of(
-                "grade",
-                folder.resolve("classroom/submissions").toString(),
-                "--out=" + folder.resolve("grades"),
-                "--format=csv",
-                "--trust",
-                "--runtime=processes",
-                option));
+    private void grade(int exitCode, String option) {
+        run(
+                exitCode,
+                List.of(
+                        "grade",
+                        folder.resolve("classroom/submissions").toString(),
+                        "--out=" + folder.resolve("grades"),
+                        "--format=csv",
+                        "--trust",
+                        "--runtime=processes",
+                        option));
     }
 
-    private void run(List<String> arguments) {
+    private void run(int exitCode, List<String> arguments) {
         assertThat(Quorumbook.run(arguments.toArray(String[]::new), (choice, course) -> 0))
                 .as(said())
-                .isZero();
+                .isEqualTo(exitCode);
     }
 }

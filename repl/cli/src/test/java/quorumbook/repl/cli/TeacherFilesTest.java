@@ -154,14 +154,29 @@ class TeacherFilesTest extends ReleasedTerm {
 
     @Test
     void runsWithoutTheTermLeaveNoReceiptsAndChangeNoLaterGradebook() {
-        assertThat(gradeWithoutTerm()).isZero();
-        assertThat(gradeWithoutTerm()).isZero();
+        assertThat(gradeWithoutTerm()).isEqualTo(2);
+        assertThat(gradeWithoutTerm()).isEqualTo(2);
         assertThat(said()).contains("no due time or late rule applies now");
 
         assertThat(grade()).as("a mark was last shown without the late penalty").isEqualTo(2);
         assertThat(folder.resolve(GRADEBOOK)).hasSameBinaryContentAs(RELEASED.resolve(GRADEBOOK));
         assertThat(folder.resolve("grades/receipts/Ana-Ruiz/zookeeper").toFile().list())
                 .containsExactlyInAnyOrder("tree", "java-client");
+    }
+
+    @Test
+    void aCorrectedIdThatAnExtensionStillHasStopsTheRelease() throws IOException {
+        String feedback = "classroom/private/feedback/week-1.json";
+        grade();
+        write("roster.csv", Files.readString(folder.resolve("roster.csv")).replace("31001", "31007"));
+
+        assertThat(grade("--assignment=week-1", "--release")).isEqualTo(USAGE);
+        assertThat(said())
+                .containsSubsequence("nothing new was handed in: 2.", "The extension for '0031001'", "exercise pass");
+        assertThat(folder.resolve(feedback)).hasSameBinaryContentAs(RELEASED.resolve(feedback));
+
+        editTerm("31001", "31007");
+        assertThat(grade("--assignment=week-1", "--release")).as(said()).isZero();
     }
 
     @Test

@@ -24,9 +24,12 @@ class TermRubricTest extends ReleasedTerm {
         assertThat(grade()).as("a mark was given for 20 points").isEqualTo(2);
         assertThat(folder.resolve("grades/remarks.txt")).content().contains("An earlier run used " + rubric);
 
-        Files.delete(folder.resolve("grades/rubric-used.txt"));
+        Files.delete(folder.resolve("grades/last-run.json"));
         assertThat(grade(RELEASE)).isEqualTo(3);
         assertThat(feedback).hasContent(released);
+
+        grade("--assignment=week-1", "--release", "--accept-changes");
+        assertThat(said()).contains("Accepted: An earlier run used", "Released week-1");
     }
 
     @Test

@@ -109,7 +109,9 @@ class DashboardTest {
         pass(4);
         assertThat(board().attention().stuck()).isEmpty();
         pass(2);
-        assertThat(board().attention().stuck()).containsExactly(new Attention.Stuck(1, "Ana", "tree", "6 min", CHECK));
+        assertThat(board().attention().stuck())
+                .containsExactly(new Attention.Stuck(
+                        1, "Ana", "tree", "6 min", "not yet: every znode holds its value, byte for byte"));
 
         report("Ana", checked(TREE, 2, failure(2, CHECK)));
 

@@ -83,7 +83,7 @@ public final class Extractor {
                     REPL
                             + "grading/(intake/.*|(report/(ClassPage|SubmissionMark)|rubric/Adjustment|run/NotRun|store/WriteFailures|term/OverridesEditor)\\.java)|"
                             + REPL
-                            + "batch/(SubmissionReview|VerdictReview|MixedPoints|ClassScorer|GradeClass|Exports|Marking\\w*)\\.java"));
+                            + "batch/(SubmissionReview|VerdictReview|MixedPoints|ClassScorer|GradeClass|Exports|RunComparison|PointChanges|AssignedDownloads|LiveScores|Marking\\w*)\\.java"));
 
     private static final Pattern IN_TEMPLATE =
             Pattern.compile("(?:Texts|Message)\\.of\\(\"((?:[^\"\\\\]++|\\\\.)*+)\"");

@@ -71,12 +71,6 @@ final class CanvasCsv implements GradebookFormat {
                                 + " gradebook export with --roster FILE.");
     }
 
-    /** Canvas's export has the headings and the scale of its assignments. */
-    @Override
-    public boolean takesColumnsFromRoster() {
-        return true;
-    }
-
     @Override
     public Written write(Path folder, ClassGrades grades, Exercises exercises) throws IOException {
         List<String> current = exercises.current();

@@ -123,8 +123,8 @@ public final class Entries {
         return Optional.of(derived(key, like, why, Blame.NOBODY));
     }
 
-    /** A result that follows from the roster. It is never stored, so it cannot outlive the reason for it. */
-    private static AttemptResult derived(String learner, AttemptResult like, String why, Blame blame) {
+    /** A result that follows from the roster or from files that were not judged. It is never stored, so it cannot outlive the reason for it. */
+    public static AttemptResult derived(String learner, AttemptResult like, String why, Blame blame) {
         UUID attempt = UUID.nameUUIDFromBytes((learner + "\n" + like.exercise()).getBytes(StandardCharsets.UTF_8));
         return like.withoutRun(learner, attempt.toString(), 0, why, blame);
     }

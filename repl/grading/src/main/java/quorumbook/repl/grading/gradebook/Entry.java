@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.roster.Person;
@@ -33,6 +34,15 @@ public record Entry(Person person, Map<String, Scored> results, Map<String, Mark
         Map<String, Scored> changed = new HashMap<>(results);
         changed.replaceAll((exercise, scored) -> change.apply(scored));
         return new Entry(person, changed, work, absent);
+    }
+
+    /** The same with empty cells for these exercises in a site's file. */
+    public Entry withAbsent(List<String> more) {
+        return new Entry(
+                person,
+                results,
+                work,
+                Stream.concat(absent.stream(), more.stream()).collect(Collectors.toSet()));
     }
 
     public String key() {

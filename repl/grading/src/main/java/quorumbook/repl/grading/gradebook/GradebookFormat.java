@@ -56,9 +56,9 @@ public interface GradebookFormat {
     /** Why the file cannot be written for these students, and what to do. Asked before anything is judged. */
     Optional<String> refusal(Optional<Roster> roster, Collection<Identity> learners);
 
-    /** Whether a file that was written with a roster would lose something if it were written again without one. */
-    default boolean takesColumnsFromRoster() {
-        return false;
+    /** Whether the file is imported into a course site, where students see it. */
+    default boolean isForASite() {
+        return true;
     }
 
     Written write(Path folder, ClassGrades grades, Exercises exercises) throws IOException;

@@ -37,6 +37,11 @@ final class Spreadsheet implements GradebookFormat {
     }
 
     @Override
+    public boolean isForASite() {
+        return false;
+    }
+
+    @Override
     public Written write(Path folder, ClassGrades grades, Exercises exercises) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (Workbook workbook = new Workbook(bytes, "Quorumbook", null)) {

@@ -54,6 +54,10 @@ public record Intake(
         return new Intake(key, identity, choice.handed(), choice.remarks());
     }
 
+    public boolean isFromCourseSite() {
+        return identity.site().isCourseSite();
+    }
+
     /** Whether something was handed in that cannot be graded. */
     public boolean needsAPerson() {
         return !exercises.values().stream().allMatch(Handed.Text.class::isInstance);
@@ -67,6 +71,20 @@ public record Intake(
                 exercises,
                 Stream.concat(remarks.stream(), Stream.of(why)).toList(),
                 revisions);
+    }
+
+    /** Adds the same learner's upload to another assignment. */
+    Intake and(Intake other) {
+        Map<String, Handed> both = new LinkedHashMap<>(exercises);
+        both.putAll(other.exercises);
+        return new Intake(
+                learner,
+                identity,
+                both,
+                Stream.concat(remarks.stream(), other.remarks.stream())
+                        .distinct()
+                        .toList(),
+                Stream.concat(revisions.stream(), other.revisions.stream()).toList());
     }
 
     /** The same without the other exercises. */

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.repl.file.Sha256;
@@ -28,6 +29,7 @@ final class Submitters {
     private final Collection<String> exercises;
     private final Collection<String> known;
     private final Earlier earlier;
+    private final Map<Path, List<String>> scopes;
     private final OneOrMany oneOrMany;
     private final List<String> remarks = new ArrayList<>();
 
@@ -37,13 +39,15 @@ final class Submitters {
     /** Learners in a folder that was one of several paths and has answers of at most one learner. */
     private final Set<Path> alone = new HashSet<>();
 
-    /** By site and key, from all downloads: two weeks of one learner are one submission. */
-    private final Map<String, List<Upload>> uploads = new TreeMap<>();
+    /** By site and key, and then by the exercises to take. Two weeks of one learner are one submission. */
+    private final Map<String, Map<Collection<String>, List<Upload>>> uploads = new TreeMap<>();
 
-    Submitters(Collection<String> exercises, Collection<String> known, Earlier earlier) {
+    Submitters(
+            Collection<String> exercises, Collection<String> known, Earlier earlier, Map<Path, List<String>> scopes) {
         this.exercises = exercises;
         this.known = known;
         this.earlier = earlier;
+        this.scopes = scopes;
         this.oneOrMany = new OneOrMany(known);
     }
 
@@ -62,17 +66,15 @@ final class Submitters {
             }
         }
         Set<String> taken = new HashSet<>();
-        uploads.forEach((id, all) -> {
-            List<Upload> own = all.stream().filter(each -> !each.replaced()).toList();
+        uploads.forEach((id, byScope) -> {
+            List<Upload> own = byScope.values().stream()
+                    .flatMap(all -> latest(all).stream())
+                    .toList();
             String key = earlier.keyOf(own);
             // If two learners match the same earlier key, the second gets a new one.
             String free = taken.add(key) ? key : Names.key(own.get(0).key());
-            Intake latest = intake(free, own);
-            opened.put(
-                    place(Path.of("downloads"), id),
-                    latest.with(
-                            latest.identity(),
-                            Revision.in(all, some -> some.equals(own) ? latest : intake(free, some))));
+            byScope.forEach((scope, all) ->
+                    opened.merge(place(Path.of("downloads"), id), intake(free, all, scope), Intake::and));
         });
         List<Intake> learners = narrowed(new Namesakes(earlier::knows).toldApart(opened, alone));
         Map<Path, String> keys = new HashMap<>();
@@ -81,9 +83,25 @@ final class Submitters {
         return new Intakes(learners, remarks, keys);
     }
 
-    private Intake intake(String key, List<Upload> files) {
-        return Intake.of(
-                key, files.get(0).identity(), files.stream().map(Upload::item).toList(), exercises, known);
+    private static List<Upload> latest(List<Upload> all) {
+        return all.stream().filter(each -> !each.replaced()).toList();
+    }
+
+    private Intake intake(String key, List<Upload> all, Collection<String> scope) {
+        Function<List<Upload>, Intake> open = files -> Intake.of(
+                key, files.get(0).identity(), files.stream().map(Upload::item).toList(), scope, known);
+        Intake latest = open.apply(latest(all));
+        return latest.with(
+                latest.identity(), Revision.in(all, some -> some.equals(latest(all)) ? latest : open.apply(some)));
+    }
+
+    /** It also holds for work that the teacher has put into a download's folder. */
+    private Collection<String> scope(Path place) {
+        return scopes.keySet().stream()
+                .filter(place::startsWith)
+                .findFirst()
+                .<Collection<String>>map(scopes::get)
+                .orElse(exercises);
     }
 
     /**
@@ -176,7 +194,8 @@ final class Submitters {
         download.ifPresent(found -> {
             found.uploads()
                     .forEach(upload -> uploads.computeIfAbsent(
-                                    upload.identity().site() + " " + upload.key(), any -> new ArrayList<>())
+                                    upload.identity().site() + " " + upload.key(), any -> new LinkedHashMap<>())
+                            .computeIfAbsent(scope(place), any -> new ArrayList<>())
                             .add(upload));
             remarks.addAll(found.remarks());
             openEach(place, found.others());
@@ -247,7 +266,7 @@ final class Submitters {
                         && items.get(0).kind() == Item.Kind.FILE
                 ? released
                 : Names.key(name);
-        Intake intake = Intake.of(key, Identity.named(name), items, exercises, known);
+        Intake intake = Intake.of(key, Identity.named(name), items, scope(place), known);
         opened.put(
                 place,
                 key.equals(name)

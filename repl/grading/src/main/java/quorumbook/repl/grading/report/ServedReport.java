@@ -11,7 +11,8 @@ import quorumbook.repl.grading.term.MarkedWork;
  * The present state of a class that is marked in the browser.
  *
  * @param problem why the files in the grades folder lack the present marks
- * @param overwritten the names of those whose marks another program has reverted; empty if there are none
+ * @param hasLostMarks whether another program has reverted marks that were saved in the page
+ * @param toAccept identifies what has gone since the last run, if anything has
  * @param toRescale the exercises that have marks for another maximum
  * @param downloads the names of formats
  * @param notes what to know before a gradebook is imported
@@ -21,7 +22,8 @@ public record ServedReport(
         ClassInfo info,
         Function<AttemptResult, MarkedWork> work,
         Optional<String> problem,
-        String overwritten,
+        boolean hasLostMarks,
+        Optional<String> toAccept,
         Optional<Undo> undo,
         List<String> toRescale,
         List<String> downloads,

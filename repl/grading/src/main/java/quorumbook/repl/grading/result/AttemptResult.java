@@ -45,6 +45,8 @@ public record AttemptResult(
     /** The trouble of a missing submission. Stored results have no other mark for it, so it never changes. */
     public static final String NOTHING_HANDED_IN = "nothing was handed in";
 
+    public static final String NOT_GRADED_YET = "this was handed in, but the exercise has not been graded since";
+
     public AttemptResult {
         limits = List.copyOf(limits);
         checks = List.copyOf(checks);

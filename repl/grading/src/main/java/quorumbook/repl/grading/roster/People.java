@@ -24,8 +24,10 @@ public final class People {
     private final Map<String, Person> byKey = new HashMap<>();
     private final Optional<Matching> matching;
     private final Optional<Lookup> lookup;
+    private final Learners learners;
 
-    private People(Optional<Matching> matching) {
+    private People(Learners learners, Optional<Matching> matching) {
+        this.learners = learners;
         this.matching = matching;
         this.lookup = matching.map(each -> new Lookup(each.roster()));
     }
@@ -40,9 +42,11 @@ public final class People {
         }
         Map<String, Identity> identities =
                 sources.keySet().stream().collect(Collectors.toMap(key -> key, learners::identity));
-        People people = new People(roster.map(students -> Matching.of(students, identities))
-                .map(new RosterHistory(learners.students())::apply));
-        people.matching.ifPresent(found -> people.addStudents(found, sources, learners));
+        People people = new People(
+                learners,
+                roster.map(students -> Matching.of(students, identities))
+                        .map(new RosterHistory(learners.students())::apply));
+        people.matching.ifPresent(found -> people.addStudents(found, sources));
         sources.forEach((key, own) -> {
             if (!people.byKey.containsKey(own.get(0))) {
                 people.add(new Person(key, learners.identity(key), Optional.empty(), List.of(own)));
@@ -51,7 +55,7 @@ public final class People {
         return people;
     }
 
-    private void addStudents(Matching found, Map<String, List<String>> sources, Learners learners) {
+    private void addStudents(Matching found, Map<String, List<String>> sources) {
         Set<String> taken = Stream.concat(
                         sources.keySet().stream(), sources.values().stream().flatMap(List::stream))
                 .map(key -> key.toLowerCase(Locale.ROOT))
@@ -105,6 +109,10 @@ public final class People {
     /** Present if there is a roster. */
     public Optional<Matching> matching() {
         return matching;
+    }
+
+    public boolean isFromCourseSite(String key) {
+        return learners.identity(key).site().isCourseSite();
     }
 
     /** Whose submission has that key. */

@@ -70,7 +70,7 @@ public record RosterHistory(Map<String, List<String>> students) {
     }
 
     /** Of the name and of each id, with spaces between them. */
-    private static String digests(Student student) {
+    static String digests(Student student) {
         String nameInAnyOrder =
                 Spelling.rotations(student.name()).stream().sorted().findFirst().orElse("");
         return Stream.of(nameInAnyOrder, student.number(), student.login(), student.email(), student.canvasId())

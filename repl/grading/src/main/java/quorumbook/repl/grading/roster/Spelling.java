@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Normal forms of names and ids, for comparing them. */
-final class Spelling {
+public final class Spelling {
     /** Latin accents and the like. The vowel signs of other scripts tell names apart, and stay. */
     private static final Pattern ACCENTS = Pattern.compile("\\p{InCombiningDiacriticalMarks}");
 
@@ -23,7 +23,7 @@ final class Spelling {
     private Spelling() {}
 
     /** {@code Zoé O'Neil} gives {@code zoeoneil}. */
-    static String letters(String text) {
+    public static String letters(String text) {
         return String.join("", words(text));
     }
 

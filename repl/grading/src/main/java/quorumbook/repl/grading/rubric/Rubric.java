@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import quorumbook.repl.grading.result.AttemptResult;
 
@@ -28,12 +29,14 @@ public final class Rubric {
     private final BigDecimal points;
     private final Map<String, Worth> exercises;
     private final Set<String> listed;
+    private final Optional<Path> file;
 
     Rubric(BigDecimal points, Map<String, Worth> exercises) {
-        this(points, exercises, Set.of());
+        this(points, exercises, Set.of(), Optional.empty());
     }
 
-    Rubric(BigDecimal points, Map<String, Worth> exercises, Set<String> listed) {
+    Rubric(BigDecimal points, Map<String, Worth> exercises, Set<String> listed, Optional<Path> file) {
+        this.file = file;
         this.listed = Set.copyOf(listed);
         this.points = points;
         this.exercises = Map.copyOf(exercises);
@@ -58,6 +61,11 @@ public final class Rubric {
      */
     public static Rubric read(Path file, Map<String, Declared> known) throws IOException {
         return RubricFile.read(file, known);
+    }
+
+    /** Empty for the default points. */
+    public Optional<Path> file() {
+        return file;
     }
 
     /** The exercises that the rubric's file names. */

@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import quorumbook.labs.ExtendedCheck;
@@ -35,10 +36,10 @@ final class RubricFile {
 
     static Rubric read(Path file, Map<String, Declared> known) throws IOException {
         return new RubricFile(known)
-                .rubric(Place.read(file, "the rubric is empty; it begins with points: or exercises:"));
+                .rubric(Place.read(file, "the rubric is empty; it begins with points: or exercises:"), file);
     }
 
-    private Rubric rubric(Place root) {
+    private Rubric rubric(Place root, Path file) {
         Map<String, Place> keys = root.keys("points", "exercises", "extended");
         BigDecimal points = points(keys, Worth.DEFAULT);
         Map<String, Worth> exercises = new LinkedHashMap<>();
@@ -57,7 +58,8 @@ final class RubricFile {
         return new Rubric(
                 points,
                 exercises,
-                keys.containsKey("exercises") ? keys.get("exercises").entries().keySet() : Set.of());
+                keys.containsKey("exercises") ? keys.get("exercises").entries().keySet() : Set.of(),
+                Optional.of(file));
     }
 
     private static Worth worth(String exercise, Declared has, Place place, BigDecimal otherwise, boolean extended) {

@@ -16,6 +16,10 @@ public record Assignment(
     public record LateRule(int percent, boolean perDay) {
         static final LateRule NONE = new LateRule(0, false);
 
+        public String text() {
+            return percent + (perDay ? "% per day" : "%");
+        }
+
         int percentAfter(long days) {
             return (int) Math.min(100, percent * (perDay ? days : Math.min(1, days)));
         }

@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import quorumbook.labs.history.Sentence;
 import quorumbook.repl.course.DueTime;
 import quorumbook.repl.grading.intake.Arrival;
 import quorumbook.repl.grading.roster.People;
+import quorumbook.repl.grading.roster.Person;
 import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
@@ -22,6 +24,7 @@ public final class Deadlines {
     private final Term term;
     private final Map<Grant, ZonedDateTime> extensions = new HashMap<>();
     private final List<Assignment.Extension> unused = new ArrayList<>();
+    private final Map<Assignment.Extension, Person> students = new HashMap<>();
 
     private record Grant(String learner, String assignment) {}
 
@@ -37,11 +40,7 @@ public final class Deadlines {
                 try {
                     people.find(extension.student(), extension.where())
                             .ifPresentOrElse(
-                                    person -> person.keys()
-                                            .forEach(key -> deadlines.extensions.merge(
-                                                    new Grant(key, assignment.name()),
-                                                    extension.due(),
-                                                    (one, other) -> one.isAfter(other) ? one : other)),
+                                    person -> deadlines.grant(extension, person, assignment),
                                     () -> deadlines.unused.add(extension));
                 } catch (IllegalArgumentException e) {
                     problems.accept(String.valueOf(e.getMessage()));
@@ -49,6 +48,26 @@ public final class Deadlines {
             }
         }
         return deadlines;
+    }
+
+    private void grant(Assignment.Extension extension, Person person, Assignment assignment) {
+        students.put(extension, person);
+        // A student without a submission has only the key of their row.
+        Stream.concat(Stream.of(person.key()), person.keys().stream())
+                .forEach(key -> extensions.merge(
+                        new Grant(key, assignment.name()),
+                        extension.due(),
+                        (one, other) -> one.isAfter(other) ? one : other));
+    }
+
+    /** What the term's file calls this person in their extensions. */
+    public List<String> namesOf(Person person) {
+        return students.keySet().stream()
+                .filter(each -> person.equals(students.get(each)))
+                .map(Assignment.Extension::student)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** The extensions that name nobody in this class. The term's file may be that of a course with several sections. */

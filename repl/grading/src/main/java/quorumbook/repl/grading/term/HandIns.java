@@ -12,6 +12,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import quorumbook.labs.history.Sentence;
 import quorumbook.repl.grading.intake.Arrival;
 import quorumbook.repl.grading.intake.Intake;
@@ -22,6 +25,7 @@ import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.store.Store;
+import quorumbook.repl.grading.term.HandIn.Origin;
 
 /**
  * The versions that any run into a grades folder has seen, and which of them counts. The candidates are the last punctual version and the last
@@ -60,15 +64,32 @@ public final class HandIns {
         return handIns;
     }
 
-    /** Stores what these submissions say. Results of a release that recorded no arrivals are kept as versions without a time. */
-    public void record(List<Intake> intakes, List<AttemptResult> earlier, Store store) throws IOException {
+    /**
+     * Stores what these submissions say. Results without a recorded arrival are kept as versions without a time, until a download of their
+     * assignment shows what was really uploaded. So deleting the file and grading each download again removes false arrivals.
+     *
+     * @param isDownloaded whether a key is that of a course site, and this run has a download of that exercise's assignment
+     */
+    public void record(
+            List<Intake> intakes, List<AttemptResult> earlier, BiPredicate<String, String> isDownloaded, Store store)
+            throws IOException {
         for (AttemptResult each : earlier) {
-            if (!each.submitted().isEmpty()
-                    && of(each.learner(), each.exercise()).isEmpty()) {
-                add(new HandIn(each.learner(), each.exercise(), each.submitted(), Arrival.UNKNOWN));
+            if (!each.submitted().isEmpty() && !versions.containsKey(List.of(each.learner(), each.exercise()))) {
+                add(new HandIn(
+                        each.learner(),
+                        each.exercise(),
+                        each.submitted(),
+                        Arrival.UNKNOWN,
+                        Optional.of(Origin.RECEIPT)));
             }
         }
-        intakes.forEach(intake -> intake.versions().forEach(each -> add(handIn(intake, each))));
+        Predicate<HandIn> hasDownload = each -> isDownloaded.test(each.learner(), each.exercise());
+        for (List<HandIn> own : versions.values()) {
+            own.replaceAll(each -> each.is(Origin.RECEIPT) && hasDownload.test(each) ? each.from(Origin.COPY) : each);
+        }
+        intakes.stream()
+                .flatMap(intake -> intake.versions().stream().map(each -> handIn(intake, each)))
+                .forEach(each -> add(hasDownload.test(each) ? each.from(Origin.DOWNLOAD) : each));
         FILE.write(
                 store,
                 new Content(
@@ -77,7 +98,8 @@ public final class HandIns {
     }
 
     private static HandIn handIn(Intake intake, Revision revision) {
-        return new HandIn(intake.learner(), revision.exercise(), revision.text().sha256(), revision.arrival());
+        return new HandIn(
+                intake.learner(), revision.exercise(), revision.text().sha256(), revision.arrival(), Optional.empty());
     }
 
     /** A known time replaces an unknown one of the same text, and is never replaced by one. */
@@ -86,13 +108,46 @@ public final class HandIns {
         List<HandIn> same = own.stream()
                 .filter(each -> each.submitted().equals(next.submitted()))
                 .toList();
-        HandIn added = next.undated() && !same.isEmpty() ? same.get(same.size() - 1) : next;
-        own.removeIf(each -> each.equals(added) || (each.undated() && same.contains(each)));
+        HandIn added = same.stream()
+                .filter(each -> next.undated() && !each.undated())
+                .reduce((older, newer) -> newer)
+                .orElse(next);
+        own.removeIf(each -> each.isSameAs(added) || (each.undated() && same.contains(each)));
         own.add(added);
     }
 
     private List<HandIn> of(String learner, String exercise) {
-        return versions.getOrDefault(List.of(learner, exercise), List.of());
+        return withCopies(learner, exercise)
+                .filter(each -> !each.is(Origin.COPY))
+                .toList();
+    }
+
+    private Stream<HandIn> withCopies(String learner, String exercise) {
+        return versions.getOrDefault(List.of(learner, exercise), List.of()).stream();
+    }
+
+    public boolean has(String learner, String exercise) {
+        return !of(learner, exercise).isEmpty();
+    }
+
+    /** The SHA-256 of each version. */
+    public Stream<String> texts(String learner, String exercise) {
+        return withCopies(learner, exercise).map(HandIn::submitted);
+    }
+
+    /** Whether its text was only uploaded to another assignment. */
+    public boolean isCopy(AttemptResult result) {
+        return withCopies(result.learner(), result.exercise())
+                .anyMatch(each -> each.is(Origin.COPY) && each.submitted().equals(result.submitted()));
+    }
+
+    /** Whether a version may count that no download of its own assignment is known to have. */
+    public boolean hasUnconfirmed(String learner, String exercise) {
+        return !candidates(of(learner, exercise)).stream().allMatch(each -> each.is(Origin.DOWNLOAD));
+    }
+
+    public Deadlines deadlines() {
+        return deadlines;
     }
 
     private Collection<HandIn> candidates(List<HandIn> own) {
@@ -106,14 +161,14 @@ public final class HandIns {
         return intake.versions().stream()
                 .filter(each -> deadlines.term().with(each.exercise()).isPresent())
                 .filter(each -> !each.text().equals(intake.exercises().get(each.exercise())))
-                .filter(each ->
-                        candidates(of(intake.learner(), each.exercise())).contains(handIn(intake, each)))
+                .filter(each -> candidates(of(intake.learner(), each.exercise())).stream()
+                        .anyMatch(handIn(intake, each)::isSameAs))
                 .toList();
     }
 
-    /** Whether an earlier run had assignments, and this one has none. */
-    public boolean hasLostItsTerm() {
-        return hadTerm && deadlines.term().equals(Term.NONE);
+    /** Whether any run into that folder had assignments. */
+    public static boolean hadTerm(Path out) {
+        return FILE.read(out).filter(Content::term).isPresent();
     }
 
     /** Whether an answer of this learner has a due time, and nothing says when it arrived. */

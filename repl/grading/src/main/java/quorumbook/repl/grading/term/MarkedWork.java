@@ -39,6 +39,10 @@ public record MarkedWork(Scored byGrader, List<AttemptResult> latest, Optional<M
         return mark.flatMap(Mark::points).map(Score::plain).orElse("");
     }
 
+    public String quotedMark() {
+        return mark.map(Mark::quoted).orElse("");
+    }
+
     public String comment() {
         return mark.map(Mark::comment).orElse("");
     }

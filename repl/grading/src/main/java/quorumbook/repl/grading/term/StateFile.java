@@ -11,14 +11,14 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A JSON file of the grades folder that carries facts from one run to the next. */
-record StateFile<T>(String name, Class<T> type) {
+public record StateFile<T>(String name, Class<T> type) {
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .build();
 
     /** @throws IllegalArgumentException if it is there and cannot be read */
-    Optional<T> read(Path out) {
+    public Optional<T> read(Path out) {
         Path file = out.resolve(name);
         try {
             return Files.exists(file) ? Optional.of(JSON.readValue(StoredFile.bytes(file), type)) : Optional.empty();
@@ -30,7 +30,7 @@ record StateFile<T>(String name, Class<T> type) {
         }
     }
 
-    void write(Store store, T content) throws IOException {
+    public void write(Store store, T content) throws IOException {
         store.keep(name, JSON.writerWithDefaultPrettyPrinter().writeValueAsString(content) + "\n");
     }
 }

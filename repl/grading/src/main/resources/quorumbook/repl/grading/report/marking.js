@@ -121,6 +121,7 @@ onClick("undo", button => {
   const { question } = button.dataset;
   if (!question || confirm(question)) send("undo", button.value);
 });
+onClick("accept", button => send("accept", button.value));
 onClick("restore", () => send("restore", ""));
 for (const button of document.querySelectorAll(".rescale")) {
   button.addEventListener("click", () => send("rescale", button.getAttribute("value") ?? ""));

@@ -1,0 +1,138 @@
+package quorumbook.repl.batch;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.classroom.room.ClassRecords;
+import quorumbook.repl.file.StoredFile;
+import quorumbook.repl.grading.gradebook.Entry;
+import quorumbook.repl.grading.intake.Learners;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.rubric.CheckPoints;
+import quorumbook.repl.grading.rubric.Points;
+import quorumbook.repl.grading.rubric.Score;
+import quorumbook.repl.grading.rubric.Scored;
+import quorumbook.repl.grading.term.HandIns;
+import quorumbook.repl.grading.term.MarkedWork;
+import quorumbook.repl.grading.term.StateFile;
+import quorumbook.repl.grading.term.Term;
+
+/**
+ * The points of a run and what they rest on, stored for the comparison with the next run.
+ *
+ * @param rubric its path
+ */
+record LastRun(boolean roster, boolean term, Optional<String> rubric, List<Row> rows) {
+    static final StateFile<LastRun> FILE = new StateFile<>("last-run.json", LastRun.class);
+
+    /**
+     * @param ids see {@link quorumbook.repl.grading.roster.LastingIds}
+     * @param extensions what the term's file calls this student
+     */
+    record Row(String key, List<String> ids, List<String> extensions, Map<String, Cell> exercises) {}
+
+    /**
+     * @param versions the SHA-256 of each text, and the attempt of each file that was not judged
+     * @param counted the SHA-256 of the text that counts
+     * @param byRubric the points before the late rule and the mark
+     * @param markFile the file of overrides that has the mark
+     */
+    record Cell(
+            String points,
+            List<String> versions,
+            String counted,
+            String attempt,
+            String byRubric,
+            String deadline,
+            String mark,
+            String markFile) {}
+
+    static LastRun of(ClassScores scores) {
+        GradeClass group = scores.group();
+        List<Row> rows = new ArrayList<>();
+        for (Entry entry : scores.grades().entries()) {
+            Map<String, Cell> cells = new TreeMap<>();
+            entry.of(scores.exercises().assigned())
+                    .forEach(each -> cells.put(each.result().exercise(), cell(entry, each, group)));
+            rows.add(new Row(
+                    entry.key(),
+                    group.ids().of(entry.person()),
+                    group.handIns().deadlines().namesOf(entry.person()),
+                    cells));
+        }
+        GradeRequest request = group.request();
+        return new LastRun(
+                request.roster().isPresent(),
+                !request.term().equals(Term.NONE),
+                request.rubric()
+                        .file()
+                        .map(file -> file.toAbsolutePath().normalize().toString()),
+                rows);
+    }
+
+    private static Cell cell(Entry entry, Scored scored, GradeClass group) {
+        String exercise = scored.result().exercise();
+        MarkedWork work = Objects.requireNonNull(entry.work().get(exercise));
+        Stream<String> texts =
+                entry.person().keys().stream().flatMap(key -> group.handIns().texts(key, exercise));
+        Stream<String> unjudged = work.latest().stream()
+                .filter(each -> each.submitted().isEmpty() && !each.nothingHandedIn())
+                .map(AttemptResult::attempt);
+        Points points = work.byGrader().points();
+        BigDecimal byRubric =
+                points.beforeLateRule().stream().map(CheckPoints::earned).reduce(BigDecimal.ZERO, BigDecimal::add);
+        return new Cell(
+                Score.of(scored).share(),
+                Stream.concat(texts, unjudged).toList(),
+                scored.result().submitted(),
+                scored.result().attempt(),
+                Score.plain(byRubric) + "/" + Score.plain(points.max()),
+                group.request()
+                        .term()
+                        .with(exercise)
+                        .map(each -> group.handIns()
+                                        .deadlines()
+                                        .due(entry.key(), each)
+                                        .toInstant() + " " + each.late().text())
+                        .orElse(""),
+                work.quotedMark(),
+                scored.adjustment().source().replaceFirst(":\\d+$", ""));
+    }
+
+    /** Releases up to 1.10.0 stored no points, but their files show which options they had. */
+    static LastRun in(GradeRequest request, List<ClassRecords> classes) throws IOException {
+        Path out = request.out();
+        Optional<LastRun> stored = FILE.read(out);
+        if (stored.isPresent()) {
+            return stored.get();
+        }
+        Path used = out.resolve("rubric-used.txt");
+        return new LastRun(
+                !Learners.in(out).students().isEmpty() || Files.exists(out.resolve("canvas/.needs-roster")),
+                HandIns.hadTerm(out),
+                Files.exists(used) ? Optional.of(StoredFile.text(used).strip()) : rubricOfRelease(request, classes),
+                List.of());
+    }
+
+    /** The grades may have been released from another folder. */
+    private static Optional<String> rubricOfRelease(GradeRequest request, List<ClassRecords> classes) {
+        return classes.stream()
+                .flatMap(classroom -> request.term().assignments().stream()
+                        .flatMap(each -> classroom.feedback().released(each.name()).stream()))
+                .flatMap(learner -> learner.grades().exercises().stream())
+                .filter(each ->
+                        !each.grade().max().equals(Score.plain(request.rubric().max(each.id()))))
+                .findFirst()
+                .map(each -> Message.of(
+                        "a maximum of {0} points for {1}", each.grade().max(), each.id()));
+    }
+}

@@ -1,0 +1,109 @@
+package quorumbook.repl.batch;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import quorumbook.repl.grading.gradebook.Entry;
+import quorumbook.repl.grading.roster.LastingIds;
+import quorumbook.repl.grading.store.Store;
+import quorumbook.repl.grading.term.Mark;
+import quorumbook.repl.grading.term.MarkedWork;
+import quorumbook.repl.grading.term.OverridesEditor.Change;
+import quorumbook.repl.grading.term.StateFile;
+
+/** A second copy of the marks that were saved in the page, because a spreadsheet may save an older {@code overrides.csv} over them. */
+final class PageMarks {
+    private static final StateFile<Content> FILE = new StateFile<>("page-marks.json", Content.class);
+
+    private final List<Saved> saved = new ArrayList<>();
+    private final Store store;
+
+    record Content(List<Saved> marks) {}
+
+    /**
+     * @param student see {@link LastingIds}
+     * @param mark empty if the page has removed it
+     * @param replaced the marks before it, quoted
+     */
+    record Saved(List<String> student, String exercise, Optional<Mark> mark, Set<String> replaced) {
+        String quoted() {
+            return mark.map(Mark::quoted).orElse("");
+        }
+    }
+
+    /** A saved mark beside the one that the overrides have now. */
+    private record Found(Saved saved, Change change, String present) {
+        boolean differs() {
+            return !present.equals(saved.quoted());
+        }
+
+        /** Any other difference is an edit by hand. */
+        boolean isLost() {
+            return differs() && (present.isEmpty() || saved.replaced().contains(present));
+        }
+    }
+
+    PageMarks(Path out, Store store) {
+        this.store = store;
+        FILE.read(out).ifPresent(content -> saved.addAll(content.marks()));
+    }
+
+    void add(List<Change> changes, ClassScores before) throws IOException {
+        LastingIds ids = before.group().ids();
+        Map<String, Entry> rows = before.rows();
+        for (Change change : changes) {
+            Predicate<Saved> isSameWork = each -> each.exercise().equals(change.exercise())
+                    && ids.find(each.student()).equals(Optional.of(change.person()));
+            Set<String> replaced = new TreeSet<>();
+            saved.stream().filter(isSameWork).forEach(each -> replaced.addAll(each.replaced()));
+            present(change, rows).ifPresent(replaced::add);
+            saved.removeIf(isSameWork);
+            saved.add(new Saved(ids.of(change.person()), change.exercise(), change.mark(), replaced));
+        }
+        FILE.write(store, new Content(saved));
+    }
+
+    /** The changes that save the lost marks again. */
+    List<Change> lost(ClassScores scores) {
+        return in(scores).filter(Found::isLost).map(Found::change).toList();
+    }
+
+    void forgetEdited(ClassScores scores) throws IOException {
+        forget(in(scores).filter(each -> each.differs() && !each.isLost()));
+    }
+
+    void forgetLost(ClassScores scores) throws IOException {
+        forget(in(scores).filter(Found::isLost));
+    }
+
+    private void forget(Stream<Found> found) throws IOException {
+        if (saved.removeAll(found.map(Found::saved).toList())) {
+            FILE.write(store, new Content(saved));
+        }
+    }
+
+    private Stream<Found> in(ClassScores scores) {
+        Map<String, Entry> rows = scores.rows();
+        return saved.stream()
+                .flatMap(each -> scores
+                        .group()
+                        .ids()
+                        .find(each.student())
+                        .map(person -> new Change(person, each.exercise(), each.mark()))
+                        .flatMap(change -> present(change, rows).map(present -> new Found(each, change, present)))
+                        .stream());
+    }
+
+    private static Optional<String> present(Change change, Map<String, Entry> rows) {
+        return Optional.ofNullable(rows.get(change.person().key()))
+                .map(row -> row.work().get(change.exercise()))
+                .map(MarkedWork::quotedMark);
+    }
+}

@@ -1,0 +1,46 @@
+package quorumbook.repl.batch;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.file.Sha256;
+
+/**
+ * How the points of unchanged work differ from those of the last run.
+ *
+ * @param differences their number, and then a sentence for each reason; empty if there are none
+ * @param losses a sentence for each thing that has gone, and that the teacher has to bring back or accept
+ */
+public record PointChanges(List<String> differences, List<String> losses) {
+    static final PointChanges NONE = new PointChanges(List.of(), List.of());
+
+    public boolean needTheTeacher() {
+        return !losses.isEmpty();
+    }
+
+    public Optional<String> advice() {
+        return Optional.of(
+                        Message.of(
+                                "Nothing is released, and no file for a course site is renewed, until you bring back what has gone. If it is meant to be gone, grade once with --accept-changes."))
+                .filter(any -> needTheTeacher());
+    }
+
+    /** What the terminal and the report begin with. */
+    public List<String> sentences() {
+        return Stream.of(differences, losses, advice().stream().toList())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    String version() {
+        return Sha256.of(losses.toString());
+    }
+
+    PointChanges accepted() {
+        return new PointChanges(
+                Stream.concat(differences.stream(), losses.stream().map(each -> Message.of("Accepted: {0}", each)))
+                        .toList(),
+                List.of());
+    }
+}

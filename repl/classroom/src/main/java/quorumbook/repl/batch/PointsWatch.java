@@ -1,0 +1,68 @@
+package quorumbook.repl.batch;
+
+import java.io.IOException;
+import java.util.List;
+import quorumbook.repl.classroom.room.ClassRecords;
+import quorumbook.repl.grading.store.Store;
+import quorumbook.repl.grading.term.OverridesEditor.Change;
+
+/** Compares each new state of the points with the last accepted one. So what has gone is reported until it is back, or is accepted. */
+final class PointsWatch {
+    private final PageMarks pageMarks;
+    private final Store store;
+    private LastRun accepted;
+    private boolean isUnsaved;
+    /** The last accepted differences, which stay on the report while the teacher marks. */
+    private PointChanges shown = PointChanges.NONE;
+
+    private boolean isChangedByPage;
+
+    PointsWatch(GradeRequest request, List<ClassRecords> classes, Store store) throws IOException {
+        this.store = store;
+        pageMarks = new PageMarks(request.out(), store);
+        accepted = LastRun.in(request, classes);
+    }
+
+    synchronized ClassScores compare(ClassScores scores) throws IOException {
+        pageMarks.forgetEdited(scores);
+        LastRun now = LastRun.of(scores);
+        PointChanges changes = new RunComparison(accepted, now, scores.group()).changes(pageMarks.lost(scores));
+        boolean isNews = !isChangedByPage && !changes.differences().isEmpty();
+        isChangedByPage = false;
+        if (changes.needTheTeacher()) {
+            return scores.with(changes);
+        }
+        return moveTo(now, isNews ? changes : shown, scores);
+    }
+
+    /** @param compared what {@link #compare} has returned */
+    synchronized ClassScores accept(ClassScores compared) throws IOException {
+        pageMarks.forgetLost(compared);
+        return moveTo(LastRun.of(compared), compared.changes().accepted(), compared);
+    }
+
+    private ClassScores moveTo(LastRun now, PointChanges changes, ClassScores scores) {
+        isUnsaved |= !now.equals(accepted);
+        accepted = now;
+        shown = changes;
+        return scores.with(changes);
+    }
+
+    synchronized void savedInPage(List<Change> changes, ClassScores before) throws IOException {
+        // While something was gone, the files may have had other changes too.
+        isChangedByPage = !before.changes().needTheTeacher();
+        pageMarks.add(changes, before);
+    }
+
+    synchronized List<Change> lostMarks(ClassScores scores) {
+        return pageMarks.lost(scores);
+    }
+
+    /** Call it after the report is written, so that an interrupted run hides no difference. */
+    synchronized void save() throws IOException {
+        if (isUnsaved) {
+            LastRun.FILE.write(store, accepted);
+            isUnsaved = false;
+        }
+    }
+}

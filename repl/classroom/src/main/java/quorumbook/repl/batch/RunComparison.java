@@ -1,0 +1,162 @@
+package quorumbook.repl.batch;
+
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.batch.LastRun.Cell;
+import quorumbook.repl.batch.LastRun.Row;
+import quorumbook.repl.grading.roster.Person;
+import quorumbook.repl.grading.term.Mark;
+import quorumbook.repl.grading.term.OverridesEditor.Change;
+
+/** Finds the {@link PointChanges} between two runs. */
+final class RunComparison {
+    private final LastRun before;
+    private final LastRun now;
+    private final GradeClass group;
+    /** By the template of their reason. */
+    private final Map<String, List<String>> differences = new LinkedHashMap<>();
+
+    private final Set<String> losses = new LinkedHashSet<>();
+
+    RunComparison(LastRun before, LastRun now, GradeClass group) {
+        this.before = before;
+        this.now = now;
+        this.group = group;
+    }
+
+    PointChanges changes(List<Change> lostMarks) {
+        compareOptions();
+        for (Change each : lostMarks) {
+            String quoted = each.mark().map(Mark::quoted).orElse("");
+            losses.add(
+                    quoted.isEmpty()
+                            ? Message.of(
+                                    "The mark of {0} for {1} was removed in the page, but the overrides have it again.",
+                                    each.person().name(), each.exercise())
+                            : lostMark(each.person().name(), each.exercise(), quoted));
+        }
+        Map<String, Row> rows = now.rows().stream().collect(Collectors.toMap(Row::key, row -> row));
+        boolean hasNewRow = before.rows().stream()
+                        .flatMap(old -> group.ids().find(old.ids()).stream())
+                        .distinct()
+                        .count()
+                < rows.size();
+        for (Row old : before.rows()) {
+            Optional<Person> person = group.ids().find(old.ids());
+            if (person.isPresent()) {
+                compare(
+                        old,
+                        Objects.requireNonNull(rows.get(person.get().key())),
+                        person.get().name());
+            } else if (hasNewRow) {
+                // The student may not have left, but be the new row under a corrected name.
+                old.exercises().forEach((exercise, cell) -> addLostMark(old.key(), exercise, cell));
+                addLostExtensions(old.key(), old.extensions());
+            }
+        }
+        List<String> sentences = new ArrayList<>();
+        differences.forEach((reason, results) -> sentences.add(Message.of(reason, Remarks.some(results))));
+        if (!sentences.isEmpty()) {
+            sentences.add(
+                    0,
+                    Message.of(
+                            "Results whose points differ from the last run, although nothing new was handed in: {0}.",
+                            differences.values().stream().mapToInt(List::size).sum()));
+        }
+        return new PointChanges(sentences, List.copyOf(losses));
+    }
+
+    /** These count even if no points differ, because they also decide the points of new work. */
+    private void compareOptions() {
+        if (before.roster() && !now.roster()) {
+            losses.add(Message.of("An earlier run had --roster, and this one does not."));
+        }
+        if (before.term() && !now.term()) {
+            losses.add(Message.of(
+                    "An earlier run had --term and this one does not, so no due time or late rule applies now."));
+        }
+        if (before.rubric().isPresent() && now.rubric().isEmpty()) {
+            losses.add(Message.of(
+                    "An earlier run used {0}, and this one has no --rubric, so all points are the default ones.",
+                    before.rubric().get()));
+        }
+    }
+
+    private void compare(Row old, Row row, String name) {
+        boolean hasLeft = group.people()
+                .matching()
+                .filter(each -> each.left().contains(row.key()))
+                .isPresent();
+        if (!hasLeft) {
+            addLostExtensions(
+                    name,
+                    old.extensions().stream()
+                            .filter(each -> !row.extensions().contains(each))
+                            .toList());
+        }
+        old.exercises().forEach((exercise, was) -> {
+            Cell is = row.exercises().get(exercise);
+            if (is == null) {
+                return;
+            }
+            boolean mayBeDeletedByHand = was.mark().isEmpty()
+                    || (old.ids().equals(row.ids())
+                            && Files.exists(group.request().out().resolve(was.markFile())));
+            if (is.mark().isEmpty() && !mayBeDeletedByHand) {
+                addLostMark(name, exercise, was);
+            }
+            if (was.versions().containsAll(is.versions()) && !was.points().equals(is.points())) {
+                differences
+                        .computeIfAbsent(reason(was, is), any -> new ArrayList<>())
+                        .add(Message.of("{0} ({1}) from {2} to {3}", name, exercise, was.points(), is.points()));
+            }
+        });
+    }
+
+    private static String reason(Cell was, Cell is) {
+        if (!was.mark().equals(is.mark())) {
+            return "The mark has changed: {0}.";
+        }
+        boolean isSameText = was.counted().equals(is.counted());
+        if (isSameText && !is.counted().isEmpty() && !was.attempt().equals(is.attempt())) {
+            return "The work was judged again: {0}.";
+        }
+        if (isSameText && !was.byRubric().equals(is.byRubric())) {
+            return "The rubric has changed: {0}.";
+        }
+        if (!was.deadline().equals(is.deadline())) {
+            return "The due time, the extension or the late rule has changed: {0}.";
+        }
+        return isSameText && !is.counted().isEmpty()
+                ? "The time of the hand-in is now a different one: {0}."
+                : "Another version or submission counts now, or none: {0}.";
+    }
+
+    /** An extension that the teacher has taken out of the term's file is not lost. */
+    private void addLostExtensions(String name, List<String> noLongerTheirs) {
+        group.request().term().assignments().stream()
+                .flatMap(each -> each.extensions().stream())
+                .filter(each -> noLongerTheirs.contains(each.student()))
+                .forEach(each -> losses.add(Message.of(
+                        "The extension for '{0}' in {1} no longer names {2}.", each.student(), each.where(), name)));
+    }
+
+    private void addLostMark(String name, String exercise, Cell was) {
+        if (!was.mark().isEmpty()) {
+            losses.add(lostMark(name, exercise, was.mark()));
+        }
+    }
+
+    private static String lostMark(String name, String exercise, String quoted) {
+        return Message.of("The overrides no longer have this mark of {0} for {1}: {2}.", name, exercise, quoted);
+    }
+}

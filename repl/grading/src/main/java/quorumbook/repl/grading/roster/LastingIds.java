@@ -1,0 +1,42 @@
+package quorumbook.repl.grading.roster;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds a person again in a later run, after a first hand-in or a corrected row of the roster has changed their key. */
+public final class LastingIds {
+    private final Map<String, List<Person>> owners = new HashMap<>();
+
+    public LastingIds(People people) {
+        people.all()
+                .forEach(person -> all(person)
+                        .forEach(id -> owners.computeIfAbsent(id, any -> new ArrayList<>())
+                                .add(person)));
+    }
+
+    /** What to store: the keys of their submissions, and digests of their name and ids, as far as nobody else has the same. */
+    public List<String> of(Person person) {
+        return all(person).filter(this::isUnique).toList();
+    }
+
+    public Optional<Person> find(List<String> stored) {
+        return stored.stream()
+                .filter(this::isUnique)
+                .flatMap(id -> owners.getOrDefault(id, List.of()).stream())
+                .findFirst();
+    }
+
+    private boolean isUnique(String id) {
+        return owners.getOrDefault(id, List.of()).size() == 1;
+    }
+
+    private static Stream<String> all(Person person) {
+        Stream<String> onRoster = person.student().stream()
+                .flatMap(each -> Stream.of(RosterHistory.digests(each).split(" ")));
+        return Stream.concat(person.keys().stream(), onRoster).distinct();
+    }
+}
