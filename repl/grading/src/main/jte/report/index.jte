@@ -9,7 +9,7 @@
         <p class="about">${page.about()}</p>
         @if(page.served().isPresent())
             !{var served = page.served().get();}
-            <div class="actions">${Texts.of("Download a gradebook:")}
+            <div class="actions">@if(!served.downloads().isEmpty())${Texts.of("Download a gradebook:")}@endif
                 @for(var format : served.downloads())<a class="button" href="download/${format}">${format}</a>@endfor
                 @if(!served.notes().isEmpty())
                     <details class="help"><summary>${Texts.of("Before you import it")}</summary>@for(var note : served.notes())<p class="about">${note}</p>@endfor</details>

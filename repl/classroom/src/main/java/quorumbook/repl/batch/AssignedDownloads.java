@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.grading.intake.Earlier;
@@ -15,7 +16,6 @@ import quorumbook.repl.grading.intake.Handed;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.intake.Intakes;
 import quorumbook.repl.grading.term.Assignment;
-import quorumbook.repl.grading.term.HandIns;
 import quorumbook.repl.grading.term.SiteDownload;
 import quorumbook.repl.grading.term.Term;
 
@@ -114,7 +114,7 @@ record AssignedDownloads(List<Assigned> all) {
     }
 
     /** Names what was assumed, and earlier work that gets no points because it was only uploaded later. */
-    List<String> remarks(GradeRequest request, HandIns handIns, List<String> graded) {
+    List<String> remarks(GradeRequest request, BiPredicate<String, String> hasWorkOrMark, List<String> graded) {
         List<String> remarks = new ArrayList<>();
         for (Assigned each : all) {
             Path path = each.download().path();
@@ -138,7 +138,7 @@ record AssignedDownloads(List<Assigned> all) {
             List<String> onlyCopies = each.download().uploads().stream()
                     .flatMap(upload -> earlier.stream()
                             .filter(id -> upload.exercises().get(id) instanceof Handed.Text
-                                    && !handIns.has(upload.learner(), id))
+                                    && !hasWorkOrMark.test(upload.learner(), id))
                             .map(id -> upload.learner() + " (" + id + ")"))
                     .toList();
             if (!onlyCopies.isEmpty()) {

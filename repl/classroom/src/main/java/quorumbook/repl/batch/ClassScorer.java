@@ -70,7 +70,7 @@ final class ClassScorer {
         findingsOfGrader = new ArrayList<>(MixedPoints.remarks(
                 unmarked.results().stream().map(Scored::result).toList()));
         findingsOfGrader.addAll(newerJava(unmarked));
-        findingsOfGrader.addAll(group.downloads().remarks(request, group.handIns(), named));
+
         group.doubtfulArrivals(results).ifPresent(findingsOfGrader::add);
         step.next("comparing the programs");
         review = new SubmissionReview(unmarked, new StoredAttempts(store, request.book()), rubric);
@@ -108,6 +108,7 @@ final class ClassScorer {
             }
         }
         GradeClass present = group.with(overrides);
+        findings.addAll(group.downloads().remarks(group.request(), present::hasWorkOrMark, named));
         boolean wantsAPerson = present.hasUnmatched()
                 || shown.stream().anyMatch(Scored::isForAPerson)
                 || !changed.isEmpty()

@@ -43,7 +43,9 @@ public record Exports(GradeRequest request, ClassScores scores, StoredAttempts a
                         .map(request.out().resolve(name)::resolve))
                 .filter(Files::exists)
                 .map(file -> Message.of(
-                        "{0} is outdated, so do not import it. To renew it, grade again with the options that it was written with.",
+                        scores.changes().needTheTeacher()
+                                ? "{0} is outdated, so do not import it."
+                                : "{0} is outdated, so do not import it. To renew it, grade again with the options that it was written with.",
                         file))
                 .toList();
     }

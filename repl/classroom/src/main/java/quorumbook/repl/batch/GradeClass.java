@@ -209,6 +209,12 @@ record GradeClass(
         return remarks;
     }
 
+    boolean hasWorkOrMark(String learner, String exercise) {
+        return people.owner(learner).stream()
+                .allMatch(person -> overrides.has(person, exercise)
+                        || person.keys().stream().anyMatch(key -> handIns.has(key, exercise)));
+    }
+
     boolean hasUnmatched() {
         return people.matching().filter(each -> !each.unmatched().isEmpty()).isPresent();
     }

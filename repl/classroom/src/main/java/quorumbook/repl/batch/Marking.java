@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.grading.gradebook.Entry;
 import quorumbook.repl.grading.report.ServedReport;
+import quorumbook.repl.grading.roster.LastingIds;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.term.Mark;
 import quorumbook.repl.grading.term.MarkedWork;
@@ -30,12 +31,12 @@ final class Marking {
 
     record Typed(String points, String comment) {}
 
-    private record Edit(String learner, String exercise, Optional<Mark> before, Optional<Mark> after) {
+    private record Edit(List<String> learnerIds, String exercise, Optional<Mark> before, Optional<Mark> after) {
         /** Empty unless the learner is still in the class, and still has this mark. */
-        Stream<Change> undo(Map<String, Entry> rows) {
-            return Stream.ofNullable(rows.get(learner))
-                    .filter(row -> markIn(rows, learner, exercise).equals(after))
-                    .map(row -> new Change(row.person(), exercise, before));
+        Stream<Change> undo(LastingIds ids, Map<String, Entry> rows) {
+            return ids.find(learnerIds).stream()
+                    .filter(person -> markIn(rows, person.key(), exercise).equals(after))
+                    .map(person -> new Change(person, exercise, before));
         }
     }
 
@@ -99,7 +100,7 @@ final class Marking {
         for (Change each : changes) {
             String learner = each.person().key();
             edits.add(new Edit(
-                    learner,
+                    live.lastValid().group().ids().of(each.person()),
                     each.exercise(),
                     markIn(before, learner, each.exercise()),
                     markIn(after, learner, each.exercise())));
@@ -131,7 +132,7 @@ final class Marking {
         List<Change> changes = live.change(scores -> {
             Map<String, Entry> rows = scores.rows();
             return history.getLast().edits().stream()
-                    .flatMap(edit -> edit.undo(rows))
+                    .flatMap(edit -> edit.undo(scores.group().ids(), rows))
                     .toList();
         });
         history.removeLast();

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.result.AttemptResult;
@@ -60,7 +61,7 @@ public record Remarks(Path file, List<String> lines) {
 
     static String some(List<String> names) {
         return names.size() <= MOST_NAMES
-                ? String.join(", ", names)
+                ? names.stream().collect(Texts.joining(", "))
                 : Message.of("{0} and {1} more", names.subList(0, MOST_NAMES), names.size() - MOST_NAMES);
     }
 }

@@ -257,15 +257,21 @@ class RandomTermsTest {
         Map<Path, String> before = outputs();
         try {
             grade();
+            if (hasNames || site != MadeUpSite.MOODLE) {
+                return;
+            }
+            // The times that have shown the week are in the worksheet, which later steps change.
+            compare();
         } catch (GradeRequest.UnclearException e) {
             assertThat(hasNames)
                     .as("the downloads are named after their assignments")
                     .isFalse();
             assertThat(outputs()).isEqualTo(before);
-            served.given = List.of(downloads.get(week));
-            served.asOf = Optional.empty();
-            grade();
         }
+        served.close();
+        served.given = List.of(downloads.get(week));
+        served.asOf = Optional.empty();
+        grade();
     }
 
     private void grade() throws Exception {
