@@ -62,7 +62,7 @@
         <tbody>
         @for(var learner : book.learners())
             <tr>
-                <th scope="row" class="who" title="${Plain.cut(book.name(learner), 200)} (${Plain.cut(learner, 80)})">
+                <th scope="row" class="who" title="${Plain.cut(book.name(learner), 200)}">
                     <a href="${page.link(learner)}"><bdi>${Plain.cut(book.name(learner), 80)}</bdi></a>
                     @if(book.hasNamesake(learner))<bdi class="key">${Plain.cut(learner, 80)}</bdi>@endif
                 </th>

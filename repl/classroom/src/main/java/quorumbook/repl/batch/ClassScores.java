@@ -39,7 +39,7 @@ public record ClassScores(
 
     /** The same exercises, of which only those for a course site's files are current. */
     GradebookFormat.Exercises forSites() {
-        List<Assignment> exported = group.forSites();
+        List<Assignment> exported = group.forSites().assignments();
         List<String> current = exercises.current().stream()
                 .filter(id -> request().term().with(id).stream().allMatch(exported::contains))
                 .toList();

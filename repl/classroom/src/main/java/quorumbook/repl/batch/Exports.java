@@ -67,8 +67,8 @@ public record Exports(GradeRequest request, ClassScores scores, StoredAttempts a
             return isRequested
                     && gradebook(name).filter(GradebookFormat::isForASite).isEmpty();
         }
-        boolean lacksAssignment =
-                name.equals(MOODLE) && scores.group().worksheetProblem().isPresent();
+        boolean lacksAssignment = name.equals(MOODLE)
+                && scores.group().forSites().worksheetProblem().isPresent();
         return !lacksAssignment && (isRequested || !lacksIds);
     }
 
@@ -97,7 +97,7 @@ public record Exports(GradeRequest request, ClassScores scores, StoredAttempts a
     private ClassGrades withoutEarlyZeros() {
         return new ClassGrades(
                 scores.grades().entries().stream()
-                        .map(entry -> entry.withAbsent(scores.group().unfinished(entry)))
+                        .map(entry -> entry.withAbsent(scores.group().forSites().unfinished(entry)))
                         .toList(),
                 request.roster());
     }

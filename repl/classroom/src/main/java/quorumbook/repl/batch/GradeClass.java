@@ -3,29 +3,22 @@ package quorumbook.repl.batch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
-import quorumbook.repl.grading.gradebook.Entry;
 import quorumbook.repl.grading.intake.Handed;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.roster.LastingIds;
 import quorumbook.repl.grading.roster.Matching;
 import quorumbook.repl.grading.roster.People;
-import quorumbook.repl.grading.roster.Roster;
-import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.store.Store;
-import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Deadlines;
 import quorumbook.repl.grading.term.HandIns;
 import quorumbook.repl.grading.term.Overrides;
-import quorumbook.repl.grading.term.SiteDownload;
 
 /**
  * Who is in the class that is graded, what they were given, and what the teacher has decided.
@@ -104,52 +97,8 @@ record GradeClass(
                 && people.isFromCourseSite(learner);
     }
 
-    /** The assignments for a course site's files. One that is not due is left out, unless it has a download or is the only one. */
-    List<Assignment> forSites() {
-        List<Assignment> wanted = request.assignments();
-        Optional<Roster> worksheet = request.roster().filter(Roster::isMoodleWorksheet);
-        if (worksheet.isPresent() && !downloads.all().isEmpty()) {
-            return wanted.stream()
-                    .filter(each -> downloadsOf(each).anyMatch(download -> download.fits(worksheet.get())))
-                    .toList();
-        }
-        List<Assignment> due = wanted.stream()
-                .filter(each ->
-                        request.isDue(each.due()) || downloadsOf(each).findAny().isPresent())
-                .toList();
-        return due.isEmpty() ? wanted : due;
-    }
-
-    private Stream<SiteDownload> downloadsOf(Assignment assignment) {
-        return assignment.exercises().stream().flatMap(downloads::of);
-    }
-
-    /** Present if the roster is Moodle's grading worksheet, and it is not clear which assignment's grade belongs into it. */
-    Optional<IllegalArgumentException> worksheetProblem() {
-        List<Assignment> candidates = forSites();
-        if (request.roster().filter(Roster::isMoodleWorksheet).isEmpty()
-                || request.assignments().isEmpty()
-                || candidates.size() == 1) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                candidates.isEmpty()
-                        ? new GradeRequest.InvalidException(
-                                "The grading worksheet and the download are of different assignments, because their participants' numbers differ. Give this assignment's worksheet as --roster.")
-                        : new GradeRequest.UnclearException(
-                                "A grading worksheet takes the grade of one assignment, and it is not clear which.",
-                                Map.of(request.submissions(), candidates.get(candidates.size() - 1))));
-    }
-
-    /** The exercises of the assignments that this learner has not completed, and still has time for. */
-    List<String> unfinished(Entry entry) {
-        return request.assignments().stream()
-                .filter(each -> !request.isDue(handIns.deadlines().due(entry.key(), each)))
-                .map(Assignment::exercises)
-                .filter(ids -> entry.of(ids)
-                        .anyMatch(each -> each.result().nothingHandedIn() && !each.is(Adjustment.Flag.OVERRIDDEN)))
-                .flatMap(List::stream)
-                .toList();
+    SiteSelection forSites() {
+        return new SiteSelection(request, downloads, handIns.deadlines());
     }
 
     /** Names the work whose arrival may be that of a later week's upload, as releases up to 1.10.0 stored it. */

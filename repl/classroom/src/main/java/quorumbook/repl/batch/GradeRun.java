@@ -68,7 +68,7 @@ public record GradeRun(GradeRequest request, GradeInput input, GradeListener lis
     public List<String> checkFiles() throws IOException {
         return listener.during("finding the students", step -> {
             GradeClass group = group(Store.learners(request.out()));
-            Optional<IllegalArgumentException> problem = group.worksheetProblem();
+            Optional<IllegalArgumentException> problem = group.forSites().worksheetProblem();
             if (problem.isPresent() && request.formats().names().contains(Exports.MOODLE)) {
                 throw problem.get();
             }

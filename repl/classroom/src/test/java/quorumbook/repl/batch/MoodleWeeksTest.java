@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,9 +61,23 @@ class MoodleWeeksTest {
         writeSecondWorksheet();
         served.given = List.of(first);
 
-        assertThat(served.serve().scores().group().worksheetProblem().orElseThrow())
+        assertThat(served.serve().scores().group().forSites().worksheetProblem().orElseThrow())
                 .hasMessageContaining("different assignments");
         assertThat(served.get("")).contains("download/csv").doesNotContain("download/moodle");
+    }
+
+    @Test
+    void aWorksheetForAFolderGetsTheOnlyAssignmentThatIsDue() throws Exception {
+        writeSecondWorksheet();
+        AtomicFiles.write(served.submissions.resolve("ana/tree.jsh"), "// 5");
+        served.exercises = List.of("zookeeper/tree", "zookeeper/acl");
+        served.asOf = Optional.of(Instant.parse("2097-03-06T12:00:00Z"));
+        served.serve();
+        assertThat(served.get("download/moodle")).contains("Ana,100.00,");
+
+        served.close();
+        served.asOf = Optional.of(Instant.parse("2097-03-13T12:00:00Z"));
+        assertThat(served.serve().written().notes()).last().asString().contains("worksheet.csv is outdated");
     }
 
     private void writeSecondWorksheet() throws IOException {

@@ -208,7 +208,6 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
                     "--release needs a classroom's folder of submissions, such as classroom/submissions. For a course site, hand out the learners' pages.");
         }
         termOption.requireLikelyDueTimes(term, run.intakes());
-
         FormatOption.requireIds(run);
         sandbox.word();
         if (web && dryRun) {
@@ -256,7 +255,6 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
             throws IOException, InterruptedException {
         Book book = run.request().book();
         try (Program program = Program.begin(Places.ofThisUser(), runtime.choice())) {
-
             Optional<String> rejudgingVersion = rejudge ? Optional.of(Version.own()) : Optional.empty();
             StoreLedger ledger =
                     new StoreLedger(store, book, sandbox.word(), Duration.ofSeconds(seconds), rejudgingVersion);
@@ -269,7 +267,6 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
     private int finish(GradeRun run, GradeRun.Finished finished, StoredAttempts attempts, ProgressScreen screen)
             throws IOException {
         screen.show(GradeSummary.page(finished, out, web));
-
         Optional<String> standstill = finished.judged().standstill();
         if (standstill.isPresent()) {
             throw new ClusterException(
