@@ -107,7 +107,10 @@ class RubricFileTest {
         Path file = Files.writeString(
                 folder.resolve("saved.yaml"), "# " + comment + "\r\npoints: 3\r\n", Charset.forName(encoding));
 
-        assertThat(Rubric.read(file, KNOWN)).usingRecursiveComparison().isEqualTo(read("points: 3"));
+        assertThat(Rubric.read(file, KNOWN))
+                .usingRecursiveComparison()
+                .ignoringFields("file")
+                .isEqualTo(read("points: 3"));
     }
 
     @Test
