@@ -85,9 +85,11 @@ final class MarkMemory {
 
     /** Whether the line and a new maximum appeared together, so that its points may already be for the new one. */
     boolean isMaximumAssumed(Line line) {
-        return basis(line.digest())
-                .filter(basis -> basis.max().equals(assumedMaxima.get(line.digest())))
-                .isPresent();
+        BigDecimal assumed = assumedMaxima.get(line.digest());
+        return assumed != null
+                && basis(line.digest())
+                        .filter(basis -> basis.max().compareTo(assumed) == 0)
+                        .isPresent();
     }
 
     void setShownMaximum(String exercise, BigDecimal max) {
