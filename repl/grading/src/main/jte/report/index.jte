@@ -9,7 +9,7 @@
         <p class="about">${page.about()}</p>
         @if(page.served().isPresent())
             !{var served = page.served().get();}
-            <div class="actions">${Texts.of("Download a gradebook:")}
+            <div class="actions">@if(!served.downloads().isEmpty())${Texts.of("Download a gradebook:")}@endif
                 @for(var format : served.downloads())<a class="button" href="download/${format}">${format}</a>@endfor
                 @if(!served.notes().isEmpty())
                     <details class="help"><summary>${Texts.of("Before you import it")}</summary>@for(var note : served.notes())<p class="about">${note}</p>@endfor</details>
@@ -17,9 +17,14 @@
                 <a href="#mistakes">${Texts.of("All groups of mistakes")}</a>
             </div>
         @endif
-        @for(var warning : page.book().warnings())
-            <p class="remark unknown" role="alert">${warning}</p>
-        @endfor
+        @if(!page.book().warnings().isEmpty())
+            <div class="remark unknown warnings" role="alert">
+                @for(var warning : page.book().warnings())<p>${warning}</p>@endfor
+                @for(var version : page.served().flatMap(each -> each.toAccept()).stream().toList())
+                    <button id="accept" value="${version}">${Texts.of("Accept the changes")}</button>
+                @endfor
+            </div>
+        @endif
     </header>
     <main>
         @if(page.book().learners().isEmpty())

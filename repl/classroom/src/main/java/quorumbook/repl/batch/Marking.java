@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.grading.gradebook.Entry;
+import quorumbook.repl.grading.report.ServedReport;
+import quorumbook.repl.grading.roster.LastingIds;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.term.Mark;
 import quorumbook.repl.grading.term.MarkedWork;
@@ -21,19 +21,22 @@ import quorumbook.repl.grading.term.OverridesEditor.Change;
 /** What a teacher does to the marks in the page. Each method returns its changes, which can be undone as one. */
 final class Marking {
     private final LiveScores live;
-    private final Deque<List<Edit>> history = new ArrayDeque<>();
+    private final Deque<Step> history = new ArrayDeque<>();
+    private int lastNumber;
+
+    private record Step(ServedReport.Undo shown, List<Edit> edits) {}
 
     /** @param learners for each, the {@link MarkedWork#version} that the page has shown */
     record Form(String exercise, Map<String, String> learners, Typed mark) {}
 
     record Typed(String points, String comment) {}
 
-    private record Edit(String learner, String exercise, Optional<Mark> before, Optional<Mark> after) {
-        /** Empty unless the learner is still in the class, and their present mark passes the test. */
-        Stream<Change> changeTo(Optional<Mark> mark, Map<String, Entry> rows, Predicate<Optional<Mark>> test) {
-            return Stream.ofNullable(rows.get(learner))
-                    .filter(row -> test.test(markIn(rows, learner, exercise)))
-                    .map(row -> new Change(row.person(), exercise, mark));
+    private record Edit(List<String> learnerIds, String exercise, Optional<Mark> before, Optional<Mark> after) {
+        /** Empty unless the learner is still in the class, and still has this mark. */
+        Stream<Change> undo(LastingIds ids, Map<String, Entry> rows) {
+            return ids.find(learnerIds).stream()
+                    .filter(person -> markIn(rows, person.key(), exercise).equals(after))
+                    .map(person -> new Change(person, exercise, before));
         }
     }
 
@@ -80,13 +83,13 @@ final class Marking {
         return scores.grades().entries().stream()
                 .flatMap(row -> Stream.ofNullable(row.work().get(exercise))
                         .filter(work -> work.rescaled().isPresent()
-                                && !scores.group().overrides().isSetByAssistant(work))
+                                && scores.group().overrides().mayRescale(work))
                         .map(work -> new Change(row.person(), exercise, work.rescaled())))
                 .toList();
     }
 
     List<Change> restore() throws IOException {
-        return change(this::overwritten);
+        return change(live.watch()::lostMarks);
     }
 
     private synchronized List<Change> change(Function<ClassScores, List<Change>> changesOf) throws IOException {
@@ -97,52 +100,42 @@ final class Marking {
         for (Change each : changes) {
             String learner = each.person().key();
             edits.add(new Edit(
-                    learner,
+                    live.lastValid().group().ids().of(each.person()),
                     each.exercise(),
                     markIn(before, learner, each.exercise()),
                     markIn(after, learner, each.exercise())));
         }
-        history.add(edits);
+        if (!changes.isEmpty()) {
+            List<String> names = changes.stream()
+                    .map(each -> each.person().name() + " (" + each.exercise() + ")")
+                    .sorted()
+                    .toList();
+            history.add(new Step(new ServedReport.Undo(++lastNumber, names), edits));
+        }
         return changes;
     }
 
-    synchronized int changes() {
-        return history.size();
+    synchronized Optional<ServedReport.Undo> nextUndo() {
+        return Optional.ofNullable(history.peekLast()).map(Step::shown);
     }
 
     /**
      * Takes back the last change, except where someone has edited its lines since.
      *
-     * @param seen the number of {@link #changes} that the page knew
+     * @param seen the number of the change that the page has named
      */
     synchronized List<Change> undo(int seen) throws IOException {
-        if (history.isEmpty() || seen != history.size()) {
+        if (nextUndo().filter(next -> next.number() == seen).isEmpty()) {
             throw new IllegalArgumentException(
                     Message.of("Another page has made a change meanwhile. Reload this one."));
         }
         List<Change> changes = live.change(scores -> {
             Map<String, Entry> rows = scores.rows();
-            return history.getLast().stream()
-                    .flatMap(edit -> edit.changeTo(edit.before(), rows, edit.after()::equals))
+            return history.getLast().edits().stream()
+                    .flatMap(edit -> edit.undo(scores.group().ids(), rows))
                     .toList();
         });
         history.removeLast();
-        return changes;
-    }
-
-    /** What restores the marks that have gone back to an earlier state, as when a spreadsheet saves an old copy of the file. */
-    synchronized List<Change> overwritten(ClassScores scores) {
-        Map<String, Entry> rows = scores.rows();
-        Map<List<String>, List<Edit>> bySubmission = history.stream()
-                .flatMap(List::stream)
-                .collect(Collectors.groupingBy(edit -> List.of(edit.learner(), edit.exercise())));
-        List<Change> changes = new ArrayList<>();
-        for (List<Edit> edits : bySubmission.values()) {
-            Edit last = edits.get(edits.size() - 1);
-            Predicate<Optional<Mark>> isEarlier = present -> !present.equals(last.after())
-                    && edits.stream().map(Edit::before).anyMatch(present::equals);
-            last.changeTo(last.after(), rows, isEarlier).forEach(changes::add);
-        }
         return changes;
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -71,6 +72,30 @@ class MarkingServerTest {
     }
 
     @Test
+    void undoNamesItsMarksAndRefusesAnotherTabsLaterChange() throws Exception {
+        save("7.5", "Close", "ana");
+        assertThat(get("")).contains("value=\"1\">Undo the change for Ana (zookeeper/tree)<");
+        post("undo", "1");
+        save("3", "", "ana", "ben");
+
+        assertThat(post("undo", "1")).contains("Another page has made a change");
+        assertThat(get("")).contains("Undo the change for Ana (zookeeper/tree), Ben (zookeeper/tree)?");
+    }
+
+    @Test
+    void marksThatWereDoubledByHandWithTheMaximumAreNotRescaledAgain() throws Exception {
+        save("4", "", "ana", "ben");
+        served.close();
+        Files.writeString(file, Files.readString(file).replace("ana," + TREE + ",4", "ana," + TREE + ",8"));
+        Files.writeString(served.rubric, "points: 20");
+        served.serve();
+
+        post("rescale", TREE);
+
+        assertThat(get("download/csv")).contains("ana,8.00", "ben,8.00");
+    }
+
+    @Test
     void aSpreadsheetsFileKeepsItsSeparatorItsColumnsAndItsLines() throws Exception {
         String kept = "Points;Student;Exercise;Comment;Who\r\n3,5;Ben;tree;\"two\r\nlines\";Kim\r\n";
         Files.writeString(file, kept + "1;Ana;tree;;Jo");
@@ -99,9 +124,57 @@ class MarkingServerTest {
     void marksThatAnOlderCopyHasReplacedCanBeSavedAgain() throws Exception {
         save("7.5", "Close", "ana");
         Files.writeString(file, HEADER + "ben,tree,3,\n");
-        assertThat(get("")).contains("no longer has them: Ana");
+        assertThat(get("")).contains("Save them again", "this mark of Ana for zookeeper/tree: 7.5 “Close”");
         post("restore", "");
         assertThat(get("download/canvas")).contains("ana,,7.50", "ben,,3.00");
+    }
+
+    @Test
+    void aLostMarkNeedsTheTeacherInEachRunUntilItIsAccepted() throws Exception {
+        save("7.5", "Close", "ana");
+        served.close();
+        Files.writeString(file, HEADER);
+        served.serve();
+
+        assertThat(served.serve().scores().changes().differences())
+                .last()
+                .isEqualTo("The mark has changed: Ana (zookeeper/tree) from 7.5/10 to 2/10.");
+        assertThat(get("download/canvas")).contains("7.5 “Close”", "--accept-changes");
+
+        served.acceptsChanges = true;
+        served.serve();
+        served.acceptsChanges = false;
+        assertThat(served.serve().scores().changes()).isEqualTo(PointChanges.NONE);
+    }
+
+    @Test
+    void anAssistantsFileThatHasGoneIsALossButADeletedLineIsNot() throws Exception {
+        Path kim = Files.writeString(out.resolve("overrides-kim.csv"), HEADER + "ben,tree,3,\n");
+        Files.writeString(file, HEADER + "ana,tree,4,\n");
+        served.close();
+        Files.delete(kim);
+        Files.writeString(file, HEADER);
+
+        assertThat(served.serve().scores().changes().losses())
+                .containsExactly("The overrides no longer have this mark of Ben for zookeeper/tree: 3.");
+    }
+
+    @Test
+    void aLateJoinersEarlierWorkIsOpenUntilItsExerciseIsGradedAgain() throws Exception {
+        AtomicFiles.write(served.submissions.resolve("cy/tree.jsh"), "// 5");
+        AtomicFiles.write(served.submissions.resolve("cy/acl.jsh"), "// 5");
+        served.close();
+        served.exercises = List.of("zookeeper/acl");
+
+        assertThat(served.serve().scores().wantsAPerson()).isTrue();
+        assertThat(get("learners/cy.html"))
+                .contains("has not been graded since")
+                .doesNotContain("nothing was handed in");
+
+        served.close();
+        served.exercises = List.of(TREE);
+        assertThat(served.serve().scores().changes()).isEqualTo(PointChanges.NONE);
+        assertThat(get("download/csv")).contains("cy,10.00,10.00");
     }
 
     @Test

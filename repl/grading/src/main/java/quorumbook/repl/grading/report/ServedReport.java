@@ -11,8 +11,8 @@ import quorumbook.repl.grading.term.MarkedWork;
  * The present state of a class that is marked in the browser.
  *
  * @param problem why the files in the grades folder lack the present marks
- * @param overwritten the names of those whose marks another program has reverted; empty if there are none
- * @param changes how many can be taken back
+ * @param hasLostMarks whether another program has reverted marks that were saved in the page
+ * @param toAccept identifies what has gone since the last run, if anything has
  * @param toRescale the exercises that have marks for another maximum
  * @param downloads the names of formats
  * @param notes what to know before a gradebook is imported
@@ -22,8 +22,17 @@ public record ServedReport(
         ClassInfo info,
         Function<AttemptResult, MarkedWork> work,
         Optional<String> problem,
-        String overwritten,
-        int changes,
+        boolean hasLostMarks,
+        Optional<String> toAccept,
+        Optional<Undo> undo,
         List<String> toRescale,
         List<String> downloads,
-        List<String> notes) {}
+        List<String> notes) {
+    /**
+     * The last change, which may be that of another tab.
+     *
+     * @param number is never used for another change
+     * @param marks the learner and exercise of each
+     */
+    public record Undo(int number, List<String> marks) {}
+}
