@@ -115,7 +115,7 @@ final class ClassSource extends SimpleJavaFileObject {
         if (part.isRecreation()) {
             edits.put(0, new Edit(Recreation.endOfType(part.text()), ""));
         }
-        generate(layout.madeStatic().contains(part) ? "static { try { " : "{ try { ");
+        generate((layout.madeStatic().contains(part) ? Modifier.STATIC.toString() : "") + "{ try { ");
         addPart(part, edits);
         generate("} catch (java.lang.Exception | java.lang.AssertionError $e) { %s.warnOfFailedSetUp(\"%s\", $e); } }\n"
                 .formatted(WorkerLogs.class.getName(), part.line().orElse(0) + 1));

@@ -70,8 +70,8 @@ final class SetUp {
     private boolean isSetUp(Part line, Set<Part> needed) {
         List<Part> changed = changedBy(line, needed);
         LineEffects effects = code.effects(line);
-boolean onlyStartsWork = !sharedBy(line).isEmpty() && effects.started.containsAll(effects.changed);
-boolean isInPlace = changed.isEmpty() || onlyStartsWork
+        boolean onlyStartsWork = !sharedBy(line).isEmpty() && effects.started.containsAll(effects.changed);
+        boolean isInPlace = changed.isEmpty() || onlyStartsWork
                 ? startsWorkInPlace(line)
                 : changed.stream().allMatch(variable -> isAboveTask(line) || isDirectlyBelow(line, variable));
         return isInPlace

@@ -242,7 +242,10 @@ final class ProgramLoader {
     /** These declarations are in the file, so the session's versions of them are no helpers. */
     private void noteDefined(LessonId lesson, List<ParsedInput> declarations) {
         // A line may have a variable together with its set-up, and then counts as no declaration.
-Predicate<ParsedInput> isAmong = each -> declarations.stream().anyMatch(input -> input.isDeclaration() ? each.redefines(input) : LessonDefinitions.isWrittenIn(input.text(), each.text()));
+        Predicate<ParsedInput> isAmong = each -> declarations.stream()
+                .anyMatch(input -> input.isDeclaration()
+                        ? each.redefines(input)
+                        : LessonDefinitions.isWrittenIn(input.text(), each.text()));
         fromFile(lesson).removeIf(isAmong);
         inSession().stream().filter(isAmong).forEach(fromFile(lesson)::add);
         // The session also remembers a declaration that did not compile, until its name is dropped.
