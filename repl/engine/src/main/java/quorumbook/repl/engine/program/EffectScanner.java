@@ -4,7 +4,6 @@ import com.sun.source.tree.ArrayAccessTree;
 import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.EnhancedForLoopTree;
-import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MemberReferenceTree;
@@ -32,6 +31,7 @@ import java.util.regex.Pattern;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.util.Types;
@@ -88,9 +88,19 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
         TreePath path = new TreePath(parent, tree);
         Assignments.target(tree).ifPresent(target -> noteAssignment(new TreePath(path, target)));
         if (tree instanceof MethodInvocationTree call) {
-            noteCall(path, call.getArguments());
+            noteCall(
+                    path,
+                    receiverOf(path),
+                    call.getArguments().stream()
+                            .map(each -> fieldsBehind(new TreePath(path, each)))
+                            .toList());
         } else if (tree instanceof MemberReferenceTree) {
-            noteCall(path, List.of());
+            // In threads.forEach(Thread::start), each element is the receiver.
+            boolean isUnbound = inner(path).map(trees::getElement).orElse(null) instanceof TypeElement;
+            noteCall(path, receiverOf(isUnbound ? parent : path), List.of(receiverOf(parent)));
+        } else if (tree instanceof LambdaExpressionTree lambda) {
+            lambda.getParameters()
+                    .forEach(each -> aliases.put(trees.getElement(new TreePath(path, each)), receiverOf(parent)));
         }
         return super.scan(tree, path);
     }
@@ -119,14 +129,14 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
         return element instanceof VariableElement && !element.getKind().isField();
     }
 
-    private void noteCall(TreePath call, List<? extends ExpressionTree> arguments) {
+    private Set<String> receiverOf(TreePath call) {
+        return inner(call).map(this::fieldsBehind).orElse(Set.of());
+    }
+
+    private void noteCall(TreePath call, Set<String> receiver, List<Set<String>> passed) {
         if (!(trees.getElement(call) instanceof ExecutableElement method)) {
             return;
         }
-        Set<String> receiver = inner(call).map(this::fieldsBehind).orElse(Set.of());
-        List<Set<String>> passed = arguments.stream()
-                .map(each -> fieldsBehind(new TreePath(call, each)))
-                .toList();
         boolean isOwn = trees.getTree(method) != null;
         if (isOwn && isTaskMethod.test(method.getSimpleName().toString())) {
             effects.callsTask = true;

@@ -57,6 +57,8 @@ final class SetUpTest {
                 QUEUE + ">zk.register(x::add);~TASK",
                 QUEUE + "Queue<Object> queue() { return x; }~>queue().add(1);~TASK",
                 QUEUE + ">for (var each : List.of(x)) each.add(1);~TASK",
+                QUEUE + ">List.of(x).forEach(each -> each.add(1));~TASK",
+                QUEUE + ">Stream.of(x).forEach(Queue::clear);~TASK",
                 QUEUE + "x.add(1);~>boolean added = x.add(2);~TASK",
                 QUEUE + "TASK~var t = new Thread(() -> { while (true) x.poll(); });~>t.start();",
                 QUEUE
