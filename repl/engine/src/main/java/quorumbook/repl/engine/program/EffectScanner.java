@@ -158,7 +158,17 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
                     index++) {
                 aliases.put(method.getParameters().get(index), passed.get(index));
             }
+            Set<String> before = Set.copyOf(effects.changed);
             scan(trees.getTree(method).getBody(), trees.getPath(method));
+            boolean getsAField = !receiver.isEmpty() || passed.stream().anyMatch(each -> !each.isEmpty());
+            Set<String> added = new HashSet<>(effects.changed);
+            added.removeAll(before);
+            // The outermost call decides.
+            if (isVoid(method) || getsAField) {
+                effects.changedAsSideEffect.removeAll(added);
+            } else {
+                effects.changedAsSideEffect.addAll(added);
+            }
             if (effects.startsWork) {
                 effects.changed.addAll(receiver);
             }

@@ -11,6 +11,9 @@ final class LineEffects {
     /** The program's fields, by name. A static field of one of its classes goes by the name of that class. */
     final Set<String> changed = new HashSet<>();
 
+    /** Those among them that a helper changes while it computes a result, as {@code nextId()} does. */
+    final Set<String> changedAsSideEffect = new HashSet<>();
+
     /** The queues that it takes from and the threads that it interrupts, which undoes what earlier lines did. */
     final Set<String> undone = new HashSet<>();
 

@@ -74,7 +74,10 @@ final class SetUp {
         boolean isInPlace = changed.isEmpty() || onlyStartsWork
                 ? startsWorkInPlace(line)
                 : changed.stream().allMatch(variable -> isAboveTask(line) || isDirectlyBelow(line, variable));
+        boolean onlyAsksHelper =
+                !changed.isEmpty() && effects.changedAsSideEffect.containsAll(effects.changed) && !givesOnlyValue(line);
         return isInPlace
+                && !onlyAsksHelper
                 && compilesInClass(line)
                 && !isUndoneAboveTask(line)
                 && reachedFrom(List.of(line)).stream()

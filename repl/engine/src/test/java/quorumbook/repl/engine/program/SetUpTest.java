@@ -94,6 +94,7 @@ final class SetUpTest {
     @ValueSource(
             strings = {
                 CURATOR + "TASK~>x.start();",
+                "int x = 1;~int next() { return ++x; }~>next()~TASK",
                 CURATOR + ">{ x.start(); x.create().forPath(\"/a\"); }~TASK",
                 QUEUE + "TASK~>x.add(1);~run();~TASK",
                 QUEUE + ">x.add(1);~x.take();~TASK",

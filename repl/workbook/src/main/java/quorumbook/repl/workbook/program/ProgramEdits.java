@@ -260,7 +260,6 @@ public final class ProgramEdits {
         if (additions.stream().anyMatch(each -> !each.setsUp().isEmpty())) {
             writer.addSetUp(additions, typed -> ProgramSource.commentsAbove(typed, typedMembers.text()));
             additions.forEach(each -> program.loader().noteTyped(lesson, each.input()));
-            program.loader().noteUnused();
             notices.noteChanged();
         }
         program.helpersOf(program.layout(program.saved()).declarations()).stream()

@@ -112,11 +112,6 @@ final class ProgramLoader {
         return loaded.filter(version::isSameAs).isPresent() && inSession().containsAll(fromFile(lesson));
     }
 
-    /** What was typed has become set-up, so loading the program again loses nothing of it. */
-    void noteUnused() {
-        wasUsed = false;
-    }
-
     void noteUsed() {
         wasUsed = true;
     }

@@ -147,12 +147,15 @@ class SameAsJShellIT extends AtThePrompt {
         return workbook.openProgram().map(each -> each.saved().text()).orElse("");
     }
 
-    /** The manual says that the next call loads an edited program, and that its fields are initialized again. */
+    /** The manual says that the next call loads an edited program, and that its fields and their set-up run again. */
     private void loadEditedProgram() {
         typeValid("plus(0)");
-        String initialization = RandomSitting.FIELD + " = " + RandomSitting.FIELD_VALUE;
-        if (programText().contains(initialization)) {
-            tellReference(initialization);
+        for (ParsedInput each : workbook.openProgram().orElseThrow().saved().inputs()) {
+            if (each.isVariable()) {
+                tellReference(each.text().replaceFirst("^[^=]* (\\w+ =)", "$1"));
+            } else if (!each.isDeclaration()) {
+                tellReference(each.text());
+            }
         }
     }
 
