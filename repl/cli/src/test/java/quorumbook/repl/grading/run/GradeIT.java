@@ -74,6 +74,21 @@ class GradeIT {
         assertThat(three).isEqualTo(one);
     }
 
+    @Test
+    void aPassWithCodeThatWasLeftOutIsOnTheTeachersList() throws Exception {
+        String answer = Files.readString(Checkout.HOME.resolve("answers/zookeeper/java-client/answer.jsh"));
+        Path ana = Files.createDirectory(handedIn.resolve("ana"));
+        Files.writeString(
+                ana.resolve("java-client.jsh"), "int any = -1;\n" + answer.replace("-1)", "any)") + "any = 5;\n");
+
+        GradeProcess graded = GradeProcess.start(folder, "grade", "--trust", ana.toString(), "--out", out().toString());
+
+        assertThat(graded.exitCode()).as(graded.said()).isZero();
+        assertThat(out().resolve(VerdictTable.FILE)).content().contains("ana,zookeeper/java-client,pass,");
+        assertThat(out().resolve("index.html")).content(UTF_8).contains("Read 1 submission", "code left out");
+        assertThat(out().resolve("learners/ana.html")).content(UTF_8).contains("The check does not run this code");
+    }
+
     private byte[] table(List<Path> learners, String jobs) throws Exception {
         Path out = folder.resolve("graded by " + jobs);
         List<String> arguments = new ArrayList<>(List.of("grade", "--trust"));

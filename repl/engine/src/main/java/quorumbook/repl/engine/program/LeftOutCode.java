@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.result.CompileProblem;
+import quorumbook.repl.page.look.ForeignText;
 
 /** What a verdict says first if the check has not run code that changes a variable of the program. */
 public final class LeftOutCode {
@@ -84,7 +85,6 @@ public final class LeftOutCode {
     }
 
     private static String shortened(String code) {
-        String first = code.strip().lines().findFirst().orElse("");
-        return first.length() > MAX_LENGTH ? first.substring(0, MAX_LENGTH) + "…" : first;
+        return ForeignText.cut(code.strip().lines().findFirst().orElse(""), MAX_LENGTH);
     }
 }

@@ -1,5 +1,7 @@
 package quorumbook.repl.engine.program;
 
+import com.sun.source.tree.PrimitiveTypeTree;
+import com.sun.source.tree.VariableTree;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -134,9 +136,18 @@ final class SetUp {
 
     private boolean isDirectlyBelow(Part line, Part variable) {
         Part latest = between(variable, line)
-                .filter(each -> each.isRecreation() && each.needs(variable))
+                .filter(each -> (each.isRecreation() && each.needs(variable)) || givesFirstObject(each, variable))
                 .reduce(variable, (upper, lower) -> lower);
         return between(latest, line).noneMatch(this::declaresOrCallsTask);
+    }
+
+    /** Until this line the variable is null, and the task's methods cannot work with it. So the line is no test data. */
+    private boolean givesFirstObject(Part line, Part variable) {
+        return variable.variables()
+                .filter(field -> isLeftUnassigned(field) && !(field.getType() instanceof PrimitiveTypeTree))
+                .flatMap(field ->
+                        candidates.stream().filter(each -> assigns(each, field)).limit(1))
+                .anyMatch(line::equals);
     }
 
     private boolean declaresOrCallsTask(Part part) {
@@ -182,13 +193,19 @@ final class SetUp {
 
     /** Without this line, a field of the task would have no value at all. */
     private boolean givesOnlyValue(Part line) {
-        Set<Part> run = reachedFrom(List.of(line));
         return ofTask.stream()
                 .flatMap(Part::variables)
-                .filter(field -> field.getInitializer() == null)
-                .map(field -> field.getName().toString())
-                .filter(code.effects(line).changed::contains)
-                .anyMatch(name -> isAssignedBy(run, name) && !isAssignedBy(ofTask, name));
+                .anyMatch(field -> isLeftUnassigned(field) && assigns(line, field));
+    }
+
+    private boolean isLeftUnassigned(VariableTree field) {
+        return field.getInitializer() == null
+                && !isAssignedBy(ofTask, field.getName().toString());
+    }
+
+    private boolean assigns(Part line, VariableTree field) {
+        String name = field.getName().toString();
+        return code.effects(line).changed.contains(name) && isAssignedBy(reachedFrom(List.of(line)), name);
     }
 
     private boolean isAssignedBy(Set<Part> users, String field) {

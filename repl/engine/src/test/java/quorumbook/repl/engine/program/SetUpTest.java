@@ -51,6 +51,8 @@ final class SetUpTest {
                 "var x = consumer(\"g\");~>x.subscribe(List.of(\"t\"))~TASK",
                 "var x = new Properties();~>try (var in = new StringReader(\"\")) { x.load(in); }~TASK",
                 "Watcher x;~>x = event -> run();~TASK",
+                "ZooKeeper x;~TASK~>x = new ZooKeeper(\"\", 1, null);",
+                "Properties x;~TASK~x = new Properties();~>x.put(1, 2);~run();",
                 "ZooKeeper x;~void open() throws Exception { x = new ZooKeeper(\"\", 1, null); x.exists(\"/\", false); }~>open();~TASK",
                 "class A { int n; void init() { n = 1; } void ask() throws Exception { zk.sync(\"/\"); } }~A x = new A();~>x.init();~TASK",
                 "class A { static int n; }~>A.n = 1;~int x = A.n;~TASK",
@@ -94,6 +96,9 @@ final class SetUpTest {
     @ValueSource(
             strings = {
                 CURATOR + "TASK~>x.start();",
+                "boolean x;~TASK~>x = true;",
+                "String x;~x = \"real\";~TASK~>x = \"test\";",
+                "String x;~void run() { x += 1; }~>x = \"test\";",
                 "int x = 1;~int next() { return ++x; }~>next()~TASK",
                 CURATOR + ">{ x.start(); x.create().forPath(\"/a\"); }~TASK",
                 QUEUE + "TASK~>x.add(1);~run();~TASK",

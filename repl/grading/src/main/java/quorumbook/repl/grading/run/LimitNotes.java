@@ -4,6 +4,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.labs.sandbox.ResourceLimit;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.page.look.ForeignText;
 import quorumbook.repl.runtime.JavaLevelNotes;
 
 /** The notes in a result that say which limit a submission has reached. */
@@ -33,8 +34,7 @@ public final class LimitNotes {
     }
 
     private static String quoted(String input) {
-        String first = input.lines().findFirst().orElse("");
-        return first.length() > MAX_QUOTED_LENGTH ? first.substring(0, MAX_QUOTED_LENGTH) + "…" : first;
+        return ForeignText.cut(input.lines().findFirst().orElse(""), MAX_QUOTED_LENGTH);
     }
 
     /**

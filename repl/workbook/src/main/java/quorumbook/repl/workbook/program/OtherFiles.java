@@ -61,8 +61,9 @@ public final class OtherFiles {
     /** Commands and experiments run once, and are left out. */
     private ProgramSource copyOf(ProgramSource opened) {
         ProgramLayout layout = program.layout(opened);
-        // After a syntax error, what looks like a statement may be part of a method. A statement that the check leaves
-        // out stays, so that the learner can move it, and without the calls around it, it could become set-up.
+        // After a syntax error, what looks like a statement may be part of a method.
+        // A statement that the check leaves out stays, so that the learner can move it.
+        // The calls around it stay too, because they are what marks it as test data.
         boolean keepsAllJava = isBroken(opened) || opened.placed().stream().anyMatch(layout::isLeftOut);
         Predicate<ProgramSource.Placed> stays = each -> layout.isLoaded(each)
                 || each.input().isInitializerBlock()

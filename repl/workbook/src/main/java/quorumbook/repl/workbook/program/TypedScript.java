@@ -99,7 +99,7 @@ final class TypedScript {
         lines.add(line);
         List<Line> related = related();
         if (related.contains(line)) {
-            ProgramLayout layout = layoutOf(savedFields(), savedMethods(), inputs(related));
+            ProgramLayout layout = layoutOf(savedFieldsBefore(related), savedMethods(), inputs(related));
             List<Placed> placed = layout.source().placed();
             if (layout.isLeftOut(placed.get(placed.size() - 1))) {
                 lines.remove(line);
@@ -134,7 +134,7 @@ final class TypedScript {
         if (related.stream().allMatch(each -> each.isInFile)) {
             return List.of();
         }
-        List<ParsedInput> above = savedFields();
+        List<ParsedInput> above = savedFieldsBefore(related);
         ProgramLayout layout = layoutOf(above, inputs(related), savedMethods());
         Map<Line, Set<String>> setUp = new HashMap<>();
         int start = above.stream().mapToInt(TypedScript::height).sum();
@@ -187,9 +187,14 @@ final class TypedScript {
         return open.stream().filter(each -> reached.contains(each.input)).toList();
     }
 
-    private List<ParsedInput> savedFields() {
+    /** With their set-up, except for the statements among those lines, which would stand there twice. */
+    private List<ParsedInput> savedFieldsBefore(List<Line> typed) {
+        List<String> repeated = typed.stream()
+                .filter(each -> each.isInFile && !each.input.isDeclaration())
+                .map(each -> each.input.terminated())
+                .toList();
         return program.layout(program.saved()).declarations().stream()
-                .filter(each -> !TypedMembers.isMethodOrType(each))
+                .filter(each -> !TypedMembers.isMethodOrType(each) && !repeated.contains(each.terminated()))
                 .toList();
     }
 

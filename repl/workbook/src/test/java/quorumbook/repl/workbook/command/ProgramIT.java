@@ -386,4 +386,25 @@ class ProgramIT extends AtThePrompt {
         type("/drop any");
         assertThat(file).content().startsWith("void put");
     }
+
+    @Test
+    void aPastedScriptKeepsATypedImportThatItNeeds() {
+        type("import java.text.ParsePosition;");
+        type("var any = new ParsePosition(0);\nany.setIndex(-1);\n" + PUT.replace("-1", "any.getIndex()") + READ);
+
+        assertThat(file)
+                .content()
+                .containsSubsequence("import java.text.ParsePosition;", "any.setIndex(-1);", "void put");
+        assertThat(type("/check")).contains("Solved");
+    }
+
+    @Test
+    void aFirstValueThatIsTypedAfterTheMethodsIsSetUp() {
+        type("int[] any");
+        type(PUT.replace("-1", "any[0]") + READ);
+        type("any = new int[1]");
+        type("any[0] = -1");
+
+        assertThat(type("/check")).contains("Solved").doesNotContain("does not run");
+    }
 }
