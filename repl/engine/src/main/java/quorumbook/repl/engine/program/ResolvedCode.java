@@ -120,6 +120,7 @@ final class ResolvedCode {
     private final Map<Part, Facts> whole = new HashMap<>();
     private final Map<Part, Facts> immediate = new HashMap<>();
     private final Map<Part, LineEffects> effects = new HashMap<>();
+    private final Set<String> settings = new HashSet<>();
     private final List<PartError> errors;
 
     ResolvedCode(ClassSource source, SourceCompiler compiler, Part first, ProgramDraft draft) {
@@ -169,6 +170,11 @@ final class ResolvedCode {
 
     LineEffects effects(Part line) {
         return effects.computeIfAbsent(line, any -> new LineEffects());
+    }
+
+    /** Whether that variable is a {@code Properties}, or another map from which a client is created. */
+    boolean holdsSettings(Part variable) {
+        return variable.input().names().stream().anyMatch(settings::contains);
     }
 
     List<PartError> errors() {
@@ -266,6 +272,7 @@ final class ResolvedCode {
                 member.ifPresent(each.used()::add);
                 member.filter(any -> isAssigned).ifPresent(each.assigned()::add);
             }
+            member.filter(any -> isSettings(path)).ifPresent(settings::add);
             if (!(element instanceof TypeElement)
                     && isAmong(trees.getTypeMirror(path), Predefined.CLIENT_TYPES, types)) {
                 add(Effect.USES_CLIENT);
@@ -282,6 +289,12 @@ final class ResolvedCode {
                     add(Effect.RUNS_CALLBACK);
                 }
             }
+        }
+
+        private boolean isSettings(TreePath use) {
+            boolean createsClient = isAmong(trees.getTypeMirror(use.getParentPath()), Predefined.CLIENT_TYPES, types);
+            return isAmong(
+                    trees.getTypeMirror(use), Set.of(createsClient ? "java.util.Map" : "java.util.Properties"), types);
         }
 
         private boolean isCallback(TypeMirror type) {

@@ -138,7 +138,10 @@ final class SetUp {
         Part latest = between(variable, line)
                 .filter(each -> (each.isRecreation() && each.needs(variable)) || givesFirstObject(each, variable))
                 .reduce(variable, (upper, lower) -> lower);
-        return between(latest, line).noneMatch(this::declaresOrCallsTask);
+        // Settings are no test data, so only a call of the task's methods ends their set-up.
+        return between(latest, line)
+                .noneMatch(each ->
+                        code.holdsSettings(variable) ? code.effects(each).callsTask : declaresOrCallsTask(each));
     }
 
     /** Until this line the variable is null, and the task's methods cannot work with it. So the line is no test data. */

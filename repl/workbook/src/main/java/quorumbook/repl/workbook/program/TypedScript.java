@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -31,6 +32,9 @@ final class TypedScript {
 
     /** The text of the program whose variables the statements in {@link #leftOut} have changed. */
     private String changedProgram = "";
+
+    /** Present if the task's methods were called since they last changed. */
+    private Optional<ParsedInput> lastCall = Optional.empty();
 
     private static final class Line {
         private final ParsedInput input;
@@ -72,7 +76,7 @@ final class TypedScript {
             line.isInFile = isForFile;
         }
         if (callsTask(variable)) {
-            noteTask();
+            noteCall(variable);
         } else {
             lines.add(line);
         }
@@ -92,14 +96,16 @@ final class TypedScript {
 
     void addStatement(ParsedInput statement) {
         if (callsTask(statement)) {
-            noteTask();
+            noteCall(statement);
             return;
         }
         Line line = new Line(statement, false);
         lines.add(line);
         List<Line> related = related();
         if (related.contains(line)) {
-            ProgramLayout layout = layoutOf(savedFieldsBefore(related), savedMethods(), inputs(related));
+            List<ParsedInput> task =
+                    Stream.concat(savedMethods().stream(), lastCall.stream()).toList();
+            ProgramLayout layout = layoutOf(savedFieldsBefore(related), task, inputs(related));
             List<Placed> placed = layout.source().placed();
             if (layout.isLeftOut(placed.get(placed.size() - 1))) {
                 lines.remove(line);
@@ -121,6 +127,12 @@ final class TypedScript {
     /** A method of the task was typed, edited or called. Later statements are no longer directly below the earlier variables. */
     void noteTask() {
         lines.forEach(each -> each.isRecent = false);
+        lastCall = Optional.empty();
+    }
+
+    private void noteCall(ParsedInput call) {
+        noteTask();
+        lastCall = Optional.of(call);
     }
 
     /** The statements that have changed a variable of that program at the prompt only. An edit initializes the variables again. */

@@ -407,4 +407,15 @@ class ProgramIT extends AtThePrompt {
 
         assertThat(type("/check")).contains("Solved").doesNotContain("does not run");
     }
+
+    @Test
+    void settingsThatAreTypedAfterTheMethodsCountUntilTheseAreCalled() {
+        type("var props = new Properties()");
+        type(PUT.replace("-1", "(int) props.get(0)") + READ);
+
+        assertThat(type("props.put(0, -1)")).contains("Added the set-up of props");
+        type("read(\"/none\")");
+        assertThat(type("props.put(0, 5)")).contains("does not run");
+        assertThat(type("/check")).contains("Solved");
+    }
 }
