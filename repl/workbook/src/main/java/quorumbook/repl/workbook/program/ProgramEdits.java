@@ -133,7 +133,9 @@ public final class ProgramEdits {
                 .filter(each -> !examples.contain(source) || !(each.isImport() || examples.declare(each)))
                 .toList();
         // A declaration may be the repair of the errors, and an import with a star may not be needed at all.
-        boolean runsDespiteErrors = belongsTo(saved, input) || used.stream().allMatch(ParsedInput::isImport);
+        // A variable that was just typed can be set up while a method still waits for the next one.
+        boolean runsDespiteErrors = belongsTo(saved, input)
+                || used.stream().allMatch(each -> each.isImport() || script.hasJustDeclared(each));
         if (used.isEmpty()
                 || (runsDespiteErrors && !program.compileErrors(saved).isEmpty())) {
             return true;

@@ -94,6 +94,11 @@ final class TypedScript {
         return lines.stream().anyMatch(each -> statement.needs(each.input));
     }
 
+    boolean hasJustDeclared(ParsedInput variable) {
+        return lines.stream()
+                .anyMatch(each -> each.isRecent && each.input.terminated().equals(variable.terminated()));
+    }
+
     void addStatement(ParsedInput statement) {
         if (callsTask(statement)) {
             noteCall(statement);

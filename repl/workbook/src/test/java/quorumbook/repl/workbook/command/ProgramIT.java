@@ -418,4 +418,12 @@ class ProgramIT extends AtThePrompt {
         assertThat(type("props.put(0, 5)")).contains("does not run");
         assertThat(type("/check")).contains("Solved");
     }
+
+    @Test
+    void aVariableCanBeSetUpWhileAMethodWaitsForAnother() {
+        type(PUT.replace("-1", "cells[0] + more") + READ);
+        List.of("int[] cells = {0}", "cells[0] = 1", "int more = -2 * cells[0]").forEach(this::type);
+
+        assertThat(type("/check")).contains("Solved").doesNotContain("does not run");
+    }
 }

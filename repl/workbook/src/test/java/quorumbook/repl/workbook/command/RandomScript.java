@@ -81,6 +81,10 @@ record RandomScript(List<String> lines, List<String> testData) {
         parts.add(random.nextInt(parts.size() + 1), LEFTOVERS.get(random.nextInt(LEFTOVERS.size())));
         String values = chosen.stream().map(Fragment::value).collect(Collectors.joining(" + \" \" + "));
         int placeOfRead = random.nextInt(4) > 0 ? parts.size() : random.nextInt(parts.size());
+        // Unlike JShell, the prompt runs none of the program's methods while one of them waits for a variable.
+        while (parts.stream().skip(placeOfRead).anyMatch(each -> each.contains("void ") || each.contains("static "))) {
+            placeOfRead++;
+        }
         parts.add(placeOfRead, "String read(String path) throws Exception { return path + " + values + "; }");
         parts.add(random.nextInt(parts.size() + 1), "void put(String path, String value) {}");
         parts.add(CALL);
