@@ -364,6 +364,9 @@ public sealed interface Event {
         String worker();
     }
 
+    /** The trial gave a worker this Java, which calls that method of the program. */
+    record CallStarted(Instant at, String worker, String method, String java) implements Diagnostic {}
+
     /** A worker printed a line or threw an exception. */
     record Output(Instant at, String worker, OutputEntry entry) implements Diagnostic {}
 

@@ -48,6 +48,7 @@ final class HistoryJson {
             Map.entry("violated", Event.Violated.class),
             Map.entry("writes-seen", Event.WritesSeen.class),
             Map.entry("output", Event.Output.class),
+            Map.entry("call-started", Event.CallStarted.class),
             Map.entry("client-created", Event.ClientCreated.class),
             Map.entry("client-called", Event.ClientCalled.class),
             Map.entry("thread-seen", Event.ThreadSeen.class),

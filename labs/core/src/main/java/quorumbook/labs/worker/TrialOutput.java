@@ -2,8 +2,10 @@ package quorumbook.labs.worker;
 
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,9 @@ import quorumbook.labs.output.ProgramLog;
 
 /** Collects the logs of the workers of a trial or case. They stay out of its journal, so that no scenario or check sees them. */
 public final class TrialOutput {
+    /** A trial may call a method in a loop, and a failure shows only the last calls. */
+    private static final int MAX_CALLS_OF_A_METHOD = 20;
+
     private final Clock clock;
     private final Map<Event, Integer> requestIds = new ConcurrentHashMap<>();
 
@@ -25,10 +30,21 @@ public final class TrialOutput {
     private final Map<String, Instant> killed = new HashMap<>();
     private final List<Event.Diagnostic> events = new ArrayList<>();
     private final Map<String, List<ProgramLog.Request>> requests = new HashMap<>();
+    private final Map<String, Deque<Event.CallStarted>> callsByMethod = new HashMap<>();
     private List<Event.Diagnostic> ofCase = List.of();
 
     public TrialOutput(Clock clock) {
         this.clock = clock;
+    }
+
+    synchronized void callStarted(String worker, Invocation call) {
+        if (!call.equals(Invocation.NOTHING)) {
+            Deque<Event.CallStarted> calls = callsByMethod.computeIfAbsent(call.method(), any -> new ArrayDeque<>());
+            calls.add(new Event.CallStarted(clock.instant(), worker, call.method(), call.java()));
+            if (calls.size() > MAX_CALLS_OF_A_METHOD) {
+                calls.remove();
+            }
+        }
     }
 
     /** Its log ends here, since what a program throws while it is being killed is not its mistake. */
@@ -82,7 +98,8 @@ public final class TrialOutput {
     }
 
     public synchronized List<Event.Diagnostic> events() {
-        return Stream.concat(events.stream(), ofCase.stream())
+        Stream<Event.CallStarted> calls = callsByMethod.values().stream().flatMap(Deque::stream);
+        return Stream.concat(calls, Stream.concat(events.stream(), ofCase.stream()))
                 .sorted(Comparator.comparing(Event::at))
                 .toList();
     }

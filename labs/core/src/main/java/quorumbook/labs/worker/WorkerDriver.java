@@ -92,6 +92,7 @@ public final class WorkerDriver implements AutoCloseable {
     public WorkerDriver start(Invocation next) throws NotRunnableException, InterruptedException {
         callCount.incrementAndGet();
         call = next;
+        context.output().callStarted(name, next);
         requestsBeforeCall = direct.isEmpty() ? requestCount() : 0;
         if (program.isPresent()) {
             program.get().call(next.java());

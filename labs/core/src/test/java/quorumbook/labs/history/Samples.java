@@ -52,6 +52,7 @@ final class Samples {
                 NOON, "a", new ClientSettings(ClientSettings.Type.PRODUCER, List.of(retries), line)));
         events.add(new Event.ClientCalled(
                 NOON, "a", new ClientCall("send", "a50", 1, 900, ClientCall.State.OK, "", sent, line)));
+        events.add(new Event.CallStarted(NOON, "a", "read", "read(\"/a\")"));
         events.add(new Event.ThreadSeen(
                 NOON, "a", new ThreadState("Object.wait", trace.get(0).frames())));
         events.add(new Event.Notified(NOON, "a", "NodeDeleted", "/a"));

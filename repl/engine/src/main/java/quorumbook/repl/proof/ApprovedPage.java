@@ -17,6 +17,8 @@ import quorumbook.repl.file.SavedText;
 final class ApprovedPage {
     private static final String NO_ERRORS = "All lines of the lesson work.";
 
+    private static final String CALL_ROW = "  called ";
+
     private ApprovedPage() {}
 
     static void write(Answer answer, AnswerRun run) {
@@ -30,7 +32,11 @@ final class ApprovedPage {
     /** The first line that differs from the approved page. Empty if none does, or no page is approved. */
     static Optional<String> difference(Answer answer, AnswerRun run) {
         return approved(answer).flatMap(approved -> {
-            List<String> seen = lines(answer, run);
+            // A page that was approved before failures named their calls stays valid.
+            boolean hasCalls = approved.stream().anyMatch(line -> line.startsWith(CALL_ROW));
+            List<String> seen = lines(answer, run).stream()
+                    .filter(line -> hasCalls || !line.startsWith(CALL_ROW))
+                    .toList();
             return lacksHeadlines(approved) && MistakeDigest.ofPage(approved).equals(MistakeDigest.ofPage(seen))
                     ? differenceInLessonErrors(answer, run)
                     : difference(answer, approved, seen);

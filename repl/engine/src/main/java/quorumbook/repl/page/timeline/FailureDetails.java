@@ -92,6 +92,8 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
         List<Event.Output> printed = lastPrinted(output, size);
         List<Row> rows = new ArrayList<>();
         exceptions.forEach(each -> addException(rows, each, events.get(last), size));
+        callsSince(phaseBegin, events.get(last), history)
+                .forEach(call -> rows.add(new Row(Message.of("called"), call)));
         addClients(rows, clients, example, size);
         addGroup(
                 rows,
@@ -105,6 +107,13 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
                         .map(Event.Output::worker)
                         .findFirst()
                         .or(clients::worker));
+    }
+
+    private static List<String> callsSince(Instant begin, Event failure, History history) {
+        List<Event> phase = history.events().stream()
+                .filter(event -> !event.at().isBefore(begin) && !event.at().isAfter(failure.at()))
+                .toList();
+        return new CheckCalls(new History(history.given(), phase), failure).lines();
     }
 
     private static Stream<Instant> phases(List<Event> events) {

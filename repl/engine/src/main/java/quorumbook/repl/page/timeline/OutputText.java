@@ -45,7 +45,9 @@ public final class OutputText {
             return lines(output.entry());
         }
         Stream<String> facts = Stream.empty();
-        if (event instanceof Event.ClientCreated created) {
+        if (event instanceof Event.CallStarted started) {
+            facts = Stream.of(Message.of("the check calls {0}", CheckCalls.text(started)));
+        } else if (event instanceof Event.ClientCreated created) {
             facts = ClientText.settings(List.of(created), given).stream();
         } else if (event instanceof Event.ClientCalled called && !called.call().is("report")) {
             facts = Stream.of(ClientText.call(called.call()));

@@ -87,4 +87,32 @@ class FailureDetailsTest {
         assertThat(FailureDetails.of(history, List.of(), FailureDetails.Size.PAGE))
                 .isEqualTo(FailureDetails.NONE);
     }
+
+    private static Event started(int second, String worker, String method, String java) {
+        return new Event.CallStarted(Instant.ofEpochSecond(second), worker, method, java);
+    }
+
+    @Test
+    void theLastCallOfEachMethodIsShownWithoutTheCodeAroundIt() {
+        assertThat(rows(
+                        called(4, Event.CallEnd.RETURNED),
+                        started(1, "client", "put", "put(\"/old\", 1)"),
+                        started(
+                                2,
+                                "client",
+                                "put",
+                                "{ int n = 0; put(\"café\", -2, java.util.Map.of(1, 2), x -> {}); }"),
+                        started(3, "client", "read", "String.join(\" \", read(\"/a-4f2a-1-7\").stream().toList())"),
+                        started(5, "client", "read", "read(\"/later\")")))
+                .containsExactly("called|read(\"/a\")", "called|put(\"café\", -2, Map.of(1, 2), …)");
+    }
+
+    @Test
+    void amongSeveralWorkersTheCallIsThatOfTheOneThatFailed() {
+        assertThat(rows(
+                        called(3, Event.CallEnd.RETURNED),
+                        started(1, "client", "put", "put(1)"),
+                        started(2, "rival", "put", "put(2)")))
+                .containsExactly("called|client: put(1)");
+    }
 }
