@@ -138,7 +138,19 @@ public final class CommandLineTools {
                 .map(Attempt::lab)
                 .filter(lab -> lab.programs() > 0)
                 .map(lab -> new ProgramDraft("", InputReader.write(java), RequiredMethods.ofAllChecks(lab), cluster));
-        return jobs.start(command, output -> new JavaJob(java, program, cluster, output));
+        return jobs.start(command, output -> new JavaJob(java, program, Optional.empty(), cluster, output));
+    }
+
+    /** Returns the job's number. */
+    public int startJob(ProgramCall call) {
+        Attempt attempt = connected.orElseThrow();
+        Connections cluster = Reach.of(attempt);
+        ProgramDraft program =
+                new ProgramDraft(call.fileName(), call.text(), RequiredMethods.ofAllChecks(attempt.lab()), cluster);
+        jobs.reuseNumbers();
+        return jobs.start(
+                call.java().replaceAll("\\s*\n\\s*", " "),
+                output -> new JavaJob(call.definitions(), Optional.of(program), Optional.of(call), cluster, output));
     }
 
     private String withBrokerFiles(String command) {

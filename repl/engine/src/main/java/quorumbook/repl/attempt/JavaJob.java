@@ -14,7 +14,7 @@ import quorumbook.repl.engine.snippet.LearnerJava;
 import quorumbook.repl.engine.tools.JobProcess;
 import quorumbook.repl.runtime.LearnerArchive;
 
-/** A file of Java that was opened with {@code &}. Like a program that {@code java} runs, it ends with its last thread. */
+/** A file of Java or a call that was started with {@code &}. Like a program that {@code java} runs, it ends with its last thread. */
 final class JavaJob implements JobProcess {
     private static final long POLL_MILLIS = 250;
 
@@ -22,10 +22,22 @@ final class JavaJob implements JobProcess {
     private final List<String> inputs;
     private final Output output;
     private final Optional<ProgramDraft> program;
+    private final Optional<ProgramCall> call;
+    private final boolean hasZooKeeper;
     private final CountDownLatch stop = new CountDownLatch(1);
 
-    /** @param program present in a programming exercise, whose files are the body of a class */
-    JavaJob(List<String> inputs, Optional<ProgramDraft> program, Connections cluster, Output output) {
+    /**
+     * @param program present in a programming exercise, whose files are the body of a class
+     * @param call runs after the inputs
+     */
+    JavaJob(
+            List<String> inputs,
+            Optional<ProgramDraft> program,
+            Optional<ProgramCall> call,
+            Connections cluster,
+            Output output) {
+        this.call = call;
+        this.hasZooKeeper = cluster.hasZooKeeper();
         this.inputs = inputs;
         this.output = output;
         this.program = program;
@@ -37,12 +49,15 @@ final class JavaJob implements JobProcess {
     @Override
     public void run() throws InterruptedException {
         program.ifPresent(java::declareProgram);
-        for (String input : inputs) {
-            if (stop.getCount() == 0 || !evaluate(input)) {
-                break;
-            }
+        boolean isLoaded = inputs.stream().allMatch(input -> evaluate(input, false));
+        boolean hasReturned =
+                isLoaded && call.isPresent() && evaluate(call.get().java(), true);
+        // A method may return, and leave the work to its watchers and ephemeral znodes.
+        boolean keepsSession = hasReturned && hasZooKeeper;
+        if (keepsSession) {
+            output.event(Texts.of("The call has returned. Its session and watchers stay until you stop the job."));
         }
-        while (java.hasThreads()) {
+        while (keepsSession || java.hasThreads()) {
             if (stop.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
                 java.stopThreads();
                 return;
@@ -51,7 +66,10 @@ final class JavaJob implements JobProcess {
     }
 
     /** A stop and {@code System.exit} are ordinary ends of a job. */
-    private boolean evaluate(String input) {
+    private boolean evaluate(String input, boolean showsValue) {
+        if (stop.getCount() == 0) {
+            return false;
+        }
         Evaluation evaluation = java.evaluate(input);
         evaluation.results().stream()
                 .filter(each -> !each.succeeded() || each instanceof Result.Note)
@@ -59,7 +77,16 @@ final class JavaJob implements JobProcess {
                         && List.of(Result.Cause.INTERRUPTED, Result.Cause.EXIT).contains(ended.cause())))
                 .flatMap(each -> each.shown().stream())
                 .forEach(line -> output.err(Texts.of("{0}\n", line)));
+        evaluation.results().stream()
+                .filter(each -> showsValue && each instanceof Result.Value)
+                .flatMap(each -> each.shown().stream())
+                .forEach(line -> output.out(line.replaceFirst("^\\$\\d+ ", "") + "\n"));
         return evaluation.succeeded();
+    }
+
+    @Override
+    public boolean isOutdated() {
+        return call.filter(each -> each.wasEdited().getAsBoolean()).isPresent();
     }
 
     @Override

@@ -128,8 +128,12 @@ public final class Reading {
     }
 
     Examples examples() {
+        List<String> toTry =
+                LinesToTry.of(english.filledWith(given)).map(LinesToTry::inputs).orElse(List.of());
         return new Examples(
-                steps.stream().flatMap(each -> each.offers().stream()).toList());
+                Stream.concat(steps.stream().flatMap(each -> each.offers().stream()), toTry.stream())
+                        .toList(),
+                toTry);
     }
 
     /** Whether the current step has the exercise's task. */
@@ -169,6 +173,7 @@ public final class Reading {
     public static Page task(Lesson lesson) {
         List<Block> blocks = lesson.blocks().stream()
                 .takeWhile(block -> !(block instanceof Block.CheckHints))
+                .map(LinesToTry::removedFrom)
                 .toList();
         String text = blocks.stream().map(Reading::markdown).collect(Collectors.joining());
         int heading = Math.max(

@@ -13,6 +13,11 @@ public interface CommandSet {
 
     Reply run(Command command, Words words) throws Exception;
 
+    /** Starts the saved program as a job that makes this call. Only the prompt has jobs. */
+    default Reply startJob(String call) throws InterruptedException {
+        throw new UnsupportedOperationException();
+    }
+
     /** A command has changed or shown the state of the cluster, and its output is on the screen. */
     default void afterClusterCommand() {}
 

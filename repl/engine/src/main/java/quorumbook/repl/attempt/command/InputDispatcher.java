@@ -20,6 +20,7 @@ import quorumbook.repl.attempt.Fact;
 import quorumbook.repl.attempt.StartDeclinedException;
 import quorumbook.repl.engine.Predefined;
 import quorumbook.repl.engine.result.Evaluation;
+import quorumbook.repl.input.BackgroundCall;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.input.ShellAssignment;
@@ -44,7 +45,21 @@ public final class InputDispatcher implements InputRunner {
 
     public InputDispatcher(CommandSet commands) {
         this.commands = commands;
-        this.reader = new InputReader(java -> commands.session().interpreters().isUnfinished(java));
+        this.reader = new InputReader(java -> backgroundCall(java).isEmpty()
+                && commands.session().interpreters().isUnfinished(java));
+    }
+
+    /** In a file, a final {@code &} continues an expression. */
+    private Optional<String> backgroundCall(String java) {
+        return BackgroundCall.of(java).filter(any -> isTypedForProgram());
+    }
+
+    private boolean isTypedForProgram() {
+        AttemptSession session = commands.session();
+        return !commands.isSubmission()
+                && runningScripts == 0
+                && session.hasLab()
+                && session.lab().programs() > 0;
     }
 
     public static InputDispatcher forSubmission(AttemptSession session) {
@@ -277,6 +292,12 @@ public final class InputDispatcher implements InputRunner {
     }
 
     private Turn javaOrShell(AttemptSession session, String input) throws Exception {
+        Optional<String> job = backgroundCall(input);
+        if (job.isPresent()) {
+            Reply reply = commands.startJob(job.get());
+            session.screen().show(reply.page());
+            return reply.scripts().isPresent() ? runAll(reply.scripts().get()) : reply.turn();
+        }
         Optional<ShellAssignment> assignment =
                 ShellAssignment.of(input).filter(each -> !Predefined.NAMES.contains(each.name()));
         if (assignment.isPresent()) {
@@ -340,7 +361,8 @@ public final class InputDispatcher implements InputRunner {
             ScratchFacts.noteUses(session, input);
         }
         zkSessions.get(1).ifPresent(id -> session.typed().note(new Fact.InSession(id)));
-        Evaluation evaluation = notingStop(session, () -> session.java(input));
+        Evaluation evaluation =
+                notingStop(session, () -> isTypedForProgram() ? JobHint.evaluate(session, input) : session.java(input));
         ScratchFacts.noteResults(session, evaluation);
         // The first mention of zk opens a session even so, and in an election that transaction counts.
         if (interrupts.get() == before

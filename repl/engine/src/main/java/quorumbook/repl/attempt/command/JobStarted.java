@@ -9,9 +9,13 @@ import quorumbook.repl.page.Span;
 public final class JobStarted {
     private JobStarted() {}
 
+    public static Page page(int number) {
+        return Page.of(Span.faint(Message.of("Job {0} runs in the background. /jobs stop {0} ends it.", number)));
+    }
+
+    /** For a job that a learner might take for a part of the solution. */
     public static Page page(AttemptSession session, int number) {
-        Page started =
-                Page.of(Span.faint(Message.of("Job {0} runs in the background. /jobs stop {0} ends it.", number)));
+        Page started = page(number);
         return session.hasExercise()
                 ? started.then(Page.of(Span.warning("Use it only to watch: it is not handed in, and /check ends it.")))
                 : started;

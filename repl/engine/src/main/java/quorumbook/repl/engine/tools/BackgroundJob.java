@@ -1,6 +1,7 @@
 package quorumbook.repl.engine.tools;
 
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
@@ -13,6 +14,8 @@ import quorumbook.repl.engine.Output;
 /** One consumer or program in a JVM of its own. Its output is shown in whole lines, after the job's number. */
 final class BackgroundJob {
     private static final long BETWEEN_INTERRUPTS_MILLIS = 100;
+
+    private static final long BETWEEN_LOOKS_MILLIS = 300;
 
     private final int number;
     private final String command;
@@ -30,6 +33,19 @@ final class BackgroundJob {
 
     void start() {
         thread.start();
+        DaemonThreads.start("background-job-edits", this::stopAfterEdit);
+    }
+
+    /** Any editor may save the file at any time. */
+    private void stopAfterEdit() {
+        try {
+            while (thread.isAlive() && !process.isOutdated()) {
+                thread.join(BETWEEN_LOOKS_MILLIS);
+            }
+            stop();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     String command() {
@@ -68,14 +84,24 @@ final class BackgroundJob {
             synchronized (this) {
                 process.close();
             }
-            screen.event(Message.of("Job {0} has ended.", number));
+            screen.event(Message.of(
+                    process.isOutdated()
+                            ? "Job {0} has ended, because you have edited your program. Repeat its line to run the new version."
+                            : "Job {0} has ended.",
+                    number));
         }
     }
 
     private final class NumberedOutput implements Output {
         private static final int LONGEST_LINE = 1 << 16;
 
+        private static final int MAX_REPEATS = 3;
+        private static final long REPEAT_NANOS = Duration.ofSeconds(2).toNanos();
+
         private final StringBuilder partialLine = new StringBuilder();
+        private String lastEvent = "";
+        private long lastEventNanos;
+        private long repeats;
 
         @Override
         public synchronized void out(String text) {
@@ -114,9 +140,18 @@ final class BackgroundJob {
             return true;
         }
 
+        /** A leader reports the same token ten times a second, which would leave no room to type. */
         @Override
-        public void event(String sentence) {
-            screen.event(Texts.of("[{0}] {1}", number, sentence));
+        public synchronized void event(String sentence) {
+            boolean isRepeat = sentence.equals(lastEvent) && System.nanoTime() - lastEventNanos < REPEAT_NANOS;
+            repeats = isRepeat ? repeats + 1 : 0;
+            lastEvent = sentence;
+            lastEventNanos = System.nanoTime();
+            if (repeats < MAX_REPEATS) {
+                screen.event(Texts.of("[{0}] {1}", number, sentence));
+            } else if (repeats == MAX_REPEATS) {
+                screen.event(Texts.of("[{0}] Further repeats of this line are not shown.", number));
+            }
         }
     }
 }

@@ -41,6 +41,13 @@ public final class BackgroundJobs implements AutoCloseable {
         return lastNumber;
     }
 
+    /** If no job runs, the next gets the number 1, so that a lesson's {@code kill %1} works each time. */
+    public synchronized void reuseNumbers() {
+        if (running().isEmpty()) {
+            lastNumber = 0;
+        }
+    }
+
     /** The command of each job, in the order of their numbers. */
     public synchronized Map<Integer, String> running() {
         jobs.values().removeIf(job -> !job.isRunning());

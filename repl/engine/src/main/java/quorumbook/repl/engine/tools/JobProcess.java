@@ -8,6 +8,11 @@ public interface JobProcess extends AutoCloseable {
     /** Asks it to end, as Ctrl-C does. Another thread calls this repeatedly. */
     void interrupt();
 
+    /** Whether the learner has edited the program that it runs. */
+    default boolean isOutdated() {
+        return false;
+    }
+
     @Override
     void close();
 }

@@ -35,7 +35,7 @@ final class JobsCommand implements CommandHandler<AttemptSession> {
             return Reply.done(
                     Page.of(
                             Span.faint(
-                                    "No job is running. To start one, put & after /open FILE or after a kafka-console-consumer line.")));
+                                    "No job is running. To start one, put & after a call of an exercise's program, after /open FILE, or after a kafka-console-consumer line.")));
         }
         Page.Writing page = Page.writing();
         if (words.isEmpty()) {

@@ -125,6 +125,11 @@ final class PromptCommands implements CommandSet, AutoCloseable {
         }
     }
 
+    @Override
+    public Reply startJob(String call) throws InterruptedException {
+        return new SavedProgram(workbook).startJob(call);
+    }
+
     List<String> choices(Command command, Words before) {
         return handler(command).choices(workbook, before);
     }

@@ -4,8 +4,10 @@ import java.util.Iterator;
 import java.util.List;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.CompileErrors;
 import quorumbook.repl.attempt.command.Command;
+import quorumbook.repl.attempt.command.JobStarted;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.input.InputReader;
@@ -15,6 +17,7 @@ import quorumbook.repl.input.ProgramSource;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
+import quorumbook.repl.workbook.LinesToTry;
 import quorumbook.repl.workbook.OpenLesson;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.program.LearnerProgram;
@@ -96,6 +99,9 @@ final class SavedProgram {
                 .show(Page.of(Span.good(Texts.of(
                         "{0} is saved and compiles. /check tests it.",
                         program.file().name()))));
+        if (LinesToTry.of(lesson.content()).isPresent()) {
+            lesson.session().screen().show(Page.of(Span.faint("/task has lines with which you can try it first.")));
+        }
         return run(
                 actions(true),
                 "",
@@ -128,6 +134,20 @@ final class SavedProgram {
                     return run.get();
                 },
                 atEnd);
+    }
+
+    Reply startJob(String call) throws InterruptedException {
+        AttemptSession session = lesson.session();
+        session.awaitReady();
+        List<CompileProblem> errors = program.compileErrors(source);
+        if (!errors.isEmpty()) {
+            return Reply.failed(CompileErrors.page(errors));
+        }
+        if (!program.errorsOfOtherFile("", call).isEmpty()) {
+            // Without the &, the prompt explains the error as usual.
+            return Reply.run(call);
+        }
+        return Reply.done(JobStarted.page(session.interpreters().tools().startJob(program.asJob(source, call))));
     }
 
     /** Loads the program and names it. Returns false if it has shown why it cannot. */

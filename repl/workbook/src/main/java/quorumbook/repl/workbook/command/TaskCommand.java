@@ -11,6 +11,7 @@ import quorumbook.repl.attempt.command.ScreenVerdict;
 import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
+import quorumbook.repl.workbook.LinesToTry;
 import quorumbook.repl.workbook.Reading;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.program.LearnerProgram;
@@ -37,6 +38,7 @@ final class TaskCommand implements CommandHandler<Workbook> {
             return Reply.refused("Type /task to see the task, or /task details to see how it is checked.");
         }
         Page.Writing page = Page.writing().page(workbook.lesson().reading().task());
+        LinesToTry.of(workbook.lesson().content()).ifPresent(lines -> page.gap().markdown(lines.markdown()));
         if (!session.given().values().isEmpty()) {
             page.gap().line(Span.title("Your values")).table(List.of(), VarsCommand.rows(session.given()));
         }

@@ -198,10 +198,10 @@ public final class Markdown {
             // A keyboard can scroll only what it can focus.
             writer.raw("<pre tabindex=\"0\"><code>%s</code></pre>\n"
                     .formatted(code(block.getInfo().strip(), block.getLiteral().stripTrailing())));
-            boolean isForShell = block.getInfo().strip().equals("sh");
-            if (hasPrompt
-                    && !isForShell
-                    && isCommand(block.getLiteral().lines().findFirst().orElse(""))) {
+            String language = block.getInfo().strip();
+            boolean beginsWithCommand = !language.equals("sh")
+                    && isCommand(block.getLiteral().lines().findFirst().orElse(""));
+            if (hasPrompt && (beginsWithCommand || language.equals("command"))) {
                 writer.raw(Templates.render("book/templateButton.jte", Texts.of("Copy to the prompt")));
             }
         }

@@ -15,6 +15,7 @@ import quorumbook.labs.text.Texts;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.CompileErrors;
+import quorumbook.repl.attempt.ProgramCall;
 import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.engine.Connections;
@@ -30,6 +31,7 @@ import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ProgramSource;
+import quorumbook.repl.input.SealedOrder;
 import quorumbook.repl.input.SubmittedProgram;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -224,12 +226,33 @@ public final class LearnerProgram {
 
     /** Whether the last result is about another text. Any thread may call it. */
     public boolean wasEditedSinceCheck() {
-        Optional<ProgramFile.Saved> last = checked;
+        return checked.filter(last -> differsFrom(last.text())).isPresent();
+    }
+
+    private boolean differsFrom(String text) {
         try {
-            return last.isPresent() && !last.get().text().equals(file.read().text());
+            return !text.equals(file.read().text());
         } catch (IOException unreadable) {
             return true;
         }
+    }
+
+    /** A job gets what a worker gets, and the helpers of the call. */
+    public ProgramCall asJob(ProgramSource program, String call) {
+        ProgramLayout layout = layout(program);
+        List<String> used =
+                ParsedInput.texts(helpersOf(Stream.concat(program.inputs().stream(), Stream.of(ParsedInput.of(call)))
+                        .toList()));
+        List<ParsedInput> members = layout.declarations().stream()
+                .filter(each -> !each.isVariable() || layout.hasMember(each))
+                .toList();
+        return new ProgramCall(
+                call,
+                file.name(),
+                new SubmittedProgram(program.text(), InputReader.write(used), "").code(),
+                Stream.concat(used.stream(), SealedOrder.parentsFirst(ParsedInput.texts(members)).stream())
+                        .toList(),
+                () -> differsFrom(program.text()));
     }
 
     /** For a command that shows the last result again. Empty if that is about the present text. */
@@ -313,7 +336,7 @@ public final class LearnerProgram {
         return errors.isEmpty() ? compiler().signatureErrors(file.name(), text, starter.code(), usable) : errors;
     }
 
-    List<CompileProblem> compileErrors(ProgramSource program) {
+    public List<CompileProblem> compileErrors(ProgramSource program) {
         return compileErrors(file.name(), program, List.of());
     }
 

@@ -144,7 +144,8 @@ public record ProgramSubmission(
 
     private boolean mayBeSetUp(String input) {
         return Language.of(input) == Language.COMMAND
-                || !(examples.contain(input) || ONLY_READS.matcher(input).lookingAt());
+                ? !examples.onlyTriesProgram(input)
+                : !(examples.contain(input) || ONLY_READS.matcher(input).lookingAt());
     }
 
     private boolean usesCluster(List<ParsedInput> java, ProgramSource code) {

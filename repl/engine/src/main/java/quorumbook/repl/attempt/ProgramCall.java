@@ -1,0 +1,14 @@
+package quorumbook.repl.attempt;
+
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/**
+ * A call of the saved program, to be run as a job.
+ *
+ * @param text the program with its helpers, as in a submission
+ * @param definitions the inputs that load it, without its experiments
+ * @param wasEdited whether the file has another text by now; any thread may ask
+ */
+public record ProgramCall(
+        String java, String fileName, String text, List<String> definitions, BooleanSupplier wasEdited) {}

@@ -1,0 +1,43 @@
+package quorumbook.repl.workbook;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import quorumbook.lessons.Block;
+import quorumbook.lessons.Lesson;
+import quorumbook.repl.i18n.Translator;
+
+/** The section after a programming task that shows how to run the program. Enter does not offer its lines, because trying is optional. */
+public record LinesToTry(String markdown) {
+    private static final String HEADING = "Try your program";
+    private static final Pattern FENCE = Pattern.compile("(?ms)^```command\n(.*?)\n```$");
+
+    public static Optional<LinesToTry> of(Lesson lesson) {
+        return lesson.blocks().stream()
+                .flatMap(block -> block instanceof Block.Prose prose ? Stream.of(prose.markdown()) : Stream.empty())
+                .filter(text -> start(text) < text.length())
+                .map(text -> new LinesToTry(text.substring(start(text))))
+                .findFirst();
+    }
+
+    static Block removedFrom(Block block) {
+        return block instanceof Block.Prose prose
+                ? new Block.Prose(
+                        prose.markdown().substring(0, start(prose.markdown())).stripTrailing(), prose.line())
+                : block;
+    }
+
+    /** The end of the text if it has no such section. */
+    private static int start(String text) {
+        int heading = Math.max(
+                text.indexOf("## " + HEADING + "\n"),
+                text.indexOf("## " + Translator.current().text(HEADING) + "\n"));
+        return heading < 0 ? text.length() : heading;
+    }
+
+    /** The text of each of its code blocks. */
+    public List<String> inputs() {
+        return FENCE.matcher(markdown).results().map(fence -> fence.group(1)).toList();
+    }
+}
