@@ -143,7 +143,9 @@ final class SavedProgram {
         if (!errors.isEmpty()) {
             return Reply.failed(CompileErrors.page(errors));
         }
-        if (!program.errorsOfOtherFile("", call).isEmpty()) {
+        // As a member, a block would be an initializer, which must not loop forever.
+String asMethod = "void backgroundCall() throws Throwable {" + ParsedInput.of(call).terminated() + "\n}";
+if (!program.errorsOfOtherFile("", asMethod).isEmpty()) {
             // Without the &, the prompt explains the error as usual.
             return Reply.run(call);
         }

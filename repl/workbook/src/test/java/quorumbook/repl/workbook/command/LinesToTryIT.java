@@ -52,7 +52,11 @@ class LinesToTryIT extends AtThePrompt {
     @MethodSource("tasks")
     void tryingTheStarterDoesNoHarmAndTryingCanBeRepeated(String lesson) throws Exception {
         type("/goto " + lesson);
-        lines().inputs().forEach(this::type);
+        for (String input : lines().inputs()) {
+type(input);
+// Most starters throw at once, and the others go on until a later line stops them.
+Eventually.holds(Duration.ofSeconds(5), () -> workbook.session().interpreters().tools().jobs().running().isEmpty());
+}
 
         assertThat(workbook.openProgram().orElseThrow().hasOwnCode())
                 .as(screen.text())
@@ -77,7 +81,7 @@ class LinesToTryIT extends AtThePrompt {
         }
         Files.writeString(
                 HOME.resolve("repl/workbook/target/tried-" + LessonId.of(lesson).name() + ".txt"), screen.text());
-        assertThat(workbook.lesson().submission()).isEqualTo(handIn);
+        assertThat(workbook.lesson().submission()).isEqualTo(handIn).doesNotContain("/try", "--topic try");
         assertThat(type("/check")).contains("Solved.");
     }
 
