@@ -29,7 +29,7 @@ public record LinesToTry(String markdown) {
     }
 
     /** The end of the text if it has no such section. */
-    private static int start(String text) {
+    public static int start(String text) {
         int heading = Math.max(
                 text.indexOf("## " + HEADING + "\n"),
                 text.indexOf("## " + Translator.current().text(HEADING) + "\n"));

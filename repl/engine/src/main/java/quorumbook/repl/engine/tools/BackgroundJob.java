@@ -2,10 +2,12 @@ package quorumbook.repl.engine.tools;
 
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import quorumbook.agent.protocol.Notice;
 import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.text.Texts;
@@ -95,6 +97,10 @@ final class BackgroundJob {
     private final class NumberedOutput implements Output {
         private static final int LONGEST_LINE = 1 << 16;
 
+        /** A job ends as a whole, so nothing of it is used again. */
+        private static final List<String> ONLY_FOR_THE_PROMPT =
+                List.of(Notice.FIELDS_RESET.template(), Notice.CLIENTS_CLOSED.template());
+
         private static final int MAX_REPEATS = 3;
         private static final long REPEAT_NANOS = Duration.ofSeconds(2).toNanos();
 
@@ -143,6 +149,9 @@ final class BackgroundJob {
         /** A leader reports the same token ten times a second, which would leave no room to type. */
         @Override
         public synchronized void event(String sentence) {
+            if (ONLY_FOR_THE_PROMPT.contains(sentence)) {
+                return;
+            }
             boolean isRepeat = sentence.equals(lastEvent) && System.nanoTime() - lastEventNanos < REPEAT_NANOS;
             repeats = isRepeat ? repeats + 1 : 0;
             lastEvent = sentence;

@@ -11,6 +11,7 @@ import quorumbook.repl.course.Book;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.net.http.Templates;
 import quorumbook.repl.page.figure.FigureView;
+import quorumbook.repl.workbook.LinesToTry;
 import quorumbook.repl.workbook.html.LessonLinks;
 import quorumbook.repl.workbook.html.Markdown;
 import quorumbook.repl.workbook.html.ReferencePage;
@@ -45,12 +46,21 @@ final class LessonHtml {
                 lastHtml.put(
                         block,
                         block instanceof Block.Prose prose
-                                ? markdown.html(adapter.apply(prose.markdown()))
+                                ? proseHtml(adapter.apply(prose.markdown()), markdown)
                                 : of(block, markdown));
             }
             lastLesson = Optional.of(lesson);
         }
         return lastHtml;
+    }
+
+    /** The main button leads to the end of the task, and not past the lines to try. */
+    private static String proseHtml(String text, Markdown markdown) {
+        int end = LinesToTry.start(text);
+        String html = markdown.html(text.substring(0, end));
+        return end == text.length()
+                ? html
+                : html + "<div class=\"to-try\">" + markdown.html(text.substring(end)) + "</div>";
     }
 
     static String of(Block block, Markdown markdown) {
