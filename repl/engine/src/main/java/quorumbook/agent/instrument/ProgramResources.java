@@ -12,28 +12,33 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import quorumbook.agent.protocol.GeneratedNames;
+import quorumbook.agent.thread.StoppableTask;
 
 /** The threads, executors, clients and shutdown hooks that the learner's code has created at the prompt. */
 public final class ProgramResources {
-    private static final ThreadLocal<ThreadGroup> SNIPPET = new InheritableThreadLocal<>();
+    private static final ThreadLocal<StoppableTask> SNIPPET = new InheritableThreadLocal<>();
 
     /** Is initialized once in each thread that runs the learner's code. */
     private static final ThreadLocal<Boolean> IS_TRACKED = ThreadLocal.withInitial(() -> {
         if (Thread.currentThread().getClass().getName().endsWith("VirtualThread")) {
             track(Thread.currentThread());
+        } else {
+            noteSnippetOfThread();
         }
         return true;
     });
 
-    // Both guarded by the class.
+    // All guarded by the class.
+    private static final IdentityHashMap<Thread, StoppableTask> SNIPPET_BY_THREAD = new IdentityHashMap<>();
     private static final IdentityHashMap<Object, Resource> ALL = new IdentityHashMap<>();
     private static int sizeAfterPruning;
 
     /**
-     * @param snippet the thread group of the snippet that has created it, on its own thread or on one that it has started
+     * @param snippet the snippet that has created it, on its own thread or on one that it has started
      * @param creators the owners of the code that was on the stack then; see {@link GeneratedNames#ownerOf}
      */
-    public record Resource(Object value, @Nullable ThreadGroup snippet, Set<String> creators, AtomicBoolean isClosed) {
+    public record Resource(
+            Object value, @Nullable StoppableTask snippet, Set<String> creators, AtomicBoolean isClosed) {
         /** Whether it would keep a program of its own from ending. */
         public boolean hasThreads() {
             if (value instanceof Thread thread) {
@@ -89,14 +94,25 @@ public final class ProgramResources {
         Optional.ofNullable(ALL.get(receiver)).ifPresent(each -> each.isClosed().set(true));
     }
 
-    /** Called at the start of each of the learner's methods, because the JDK has no list of virtual threads. */
+    /** Called at the start of each of the learner's methods, because the JDK neither lists virtual threads nor tells who created a thread. */
     public static void enter() {
         var unused = IS_TRACKED.get();
     }
 
     /** What this thread and its descendants create belongs to the snippet that it runs. */
-    public static void beginSnippet() {
-        SNIPPET.set(Thread.currentThread().getThreadGroup());
+    public static void beginSnippet(StoppableTask snippet) {
+        SNIPPET.set(snippet);
+        noteSnippetOfThread();
+    }
+
+    private static synchronized void noteSnippetOfThread() {
+        SNIPPET_BY_THREAD.keySet().removeIf(thread -> !thread.isAlive());
+        SNIPPET_BY_THREAD.put(Thread.currentThread(), SNIPPET.get());
+    }
+
+    /** It is known only for a thread that has run the learner's code. */
+    public static synchronized boolean belongsTo(Thread thread, StoppableTask snippet) {
+        return snippet.equals(SNIPPET_BY_THREAD.get(thread));
     }
 
     /** The owners of the learner's code that the thread is running. */

@@ -18,6 +18,7 @@ import quorumbook.agent.protocol.Notice;
 import quorumbook.agent.stdio.StandardInput;
 import quorumbook.agent.stdio.StandardOutput;
 import quorumbook.agent.thread.Daemons;
+import quorumbook.agent.thread.TaskThread;
 import quorumbook.agent.tunnel.TunnelListener;
 import quorumbook.agent.worker.ReportSender;
 import quorumbook.agent.worker.WorkerLogs;
@@ -145,6 +146,8 @@ public final class Agent {
     }
 
     private void onShutdown() {
+        // A hook of the learner's may wait for the main thread to end.
+        TaskThread.SHARED.end();
         try {
             stdout.drain(FINAL_OUTPUT_MILLIS);
             WorkerLogs.sendAll();

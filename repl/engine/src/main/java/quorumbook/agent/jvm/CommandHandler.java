@@ -14,6 +14,7 @@ import quorumbook.agent.protocol.Wire;
 import quorumbook.agent.snippet.SnippetRunner;
 import quorumbook.agent.stdio.StandardInput;
 import quorumbook.agent.thread.StoppableTask;
+import quorumbook.agent.thread.TaskThread;
 import quorumbook.agent.tools.ToolRunner;
 import quorumbook.agent.worker.WorkerInstance;
 import quorumbook.agent.worker.WorkerLogs;
@@ -30,9 +31,11 @@ final class CommandHandler {
     private final AtomicInteger number = new AtomicInteger();
     private volatile int stopped;
     private boolean guardsSockets;
+    private boolean isWorker;
 
     CommandHandler(Optional<WorkerInstance> instance, StandardInput stdin, Runnable onTaskEnded) {
         this.snippets = new SnippetRunner(instance);
+        this.isWorker = instance.isPresent();
         this.stdin = stdin;
         this.onTaskEnded = onTaskEnded;
     }
@@ -56,19 +59,26 @@ final class CommandHandler {
                 case INVOKE -> perform(snippets.snippet(Wire.readText(in), Wire.readText(in)));
                 case INVOKE_PROGRAM -> perform(snippets.program(Wire.readText(in), Wire.readText(in)));
                 case VALUE -> perform(snippets.value(Wire.readText(in), Wire.readText(in)));
-                case RUN -> perform(ToolRunner.task(Wire.readText(in), Wire.readList(in, Wire::readText), stdin));
+                case RUN ->
+                    perform(
+                            ToolRunner.task(Wire.readText(in), Wire.readList(in, Wire::readText), stdin),
+                            new TaskThread());
                 case END_VERSION ->
                     snippets.endVersion(Wire.readList(in, Wire::readText), Wire.readList(in, Wire::readText));
                 case END_SOURCES -> snippets.endSources(Wire.readList(in, Wire::readText));
                 case HAS_THREADS -> snippets.hasThreads();
                 case STOP_THREADS -> snippets.stopThreads();
+                case LEFT_SESSION -> snippets.leftSession();
                 case CONNECT -> connect(in);
                 case SESSION -> Payload.of(ReplyType.VALUE, Long.toString(Given.session()));
                 case OPEN_INSTANCE -> {
                     guardSockets();
                     yield InstanceCommands.open(in, stdin);
                 }
-                case OPEN_LOG -> WorkerLogs.openForJvm();
+                case OPEN_LOG -> {
+                    isWorker = true;
+                    yield WorkerLogs.openForJvm();
+                }
                 case CALL_INSTANCE -> InstanceCommands.call(in);
                 case STOP_INSTANCE -> InstanceCommands.stop(in);
                 case DELAY_RETURN -> {
@@ -89,13 +99,18 @@ final class CommandHandler {
         }
     }
 
-    private byte[] perform(StoppableTask task) throws InterruptedException {
+    /** A check makes each call on a new thread, and verdicts may depend on that. */
+    private byte[] perform(StoppableTask snippet) throws InterruptedException {
+        return perform(snippet, isWorker ? new TaskThread() : TaskThread.SHARED);
+    }
+
+    private byte[] perform(StoppableTask task, TaskThread thread) throws InterruptedException {
         running = Optional.of(task);
         if (stopped == number.get()) {
             task.stop();
         }
         try {
-            return task.run(snippets.loader());
+            return task.run(snippets.loader(), thread);
         } finally {
             running = Optional.empty();
             onTaskEnded.run();

@@ -42,5 +42,7 @@ public enum CommandType {
     /** Tell whether threads of earlier snippets still run. */
     HAS_THREADS,
     /** End those threads, and the clients of their snippets. */
-    STOP_THREADS
+    STOP_THREADS,
+    /** Tell whether the last {@link #INVOKE_PROGRAM} has left a ZooKeeper client open. */
+    LEFT_SESSION
 }

@@ -1,12 +1,13 @@
 package quorumbook.agent.snippet;
 
 import java.util.concurrent.Callable;
+import org.apache.zookeeper.ZooKeeper;
 import quorumbook.agent.instrument.ProgramResources;
 import quorumbook.agent.protocol.Notice;
 
 /** A snippet whose stop also ends the threads and clients that it has created. What earlier snippets have created stays. */
 final class ProgramTask extends SnippetTask {
-    private final Shutdown shutdown = Shutdown.ofSnippet(group());
+    private final Shutdown shutdown = Shutdown.ofSnippet(this);
 
     ProgramTask(Callable<String> snippet) {
         super(snippet);
@@ -14,7 +15,7 @@ final class ProgramTask extends SnippetTask {
 
     @Override
     protected byte[] work() throws Exception {
-        ProgramResources.beginSnippet();
+        ProgramResources.beginSnippet(this);
         return super.work();
     }
 
@@ -31,5 +32,13 @@ final class ProgramTask extends SnippetTask {
     @Override
     protected void afterStop() throws InterruptedException {
         shutdown.finish().forEach(Notice::send);
+    }
+
+    boolean hasOpenSession() {
+        return ProgramResources.select(each -> equals(each.snippet()) && each.isActive()).stream()
+                .map(ProgramResources.Resource::value)
+                .anyMatch(client -> client instanceof ZooKeeper zk
+                        ? zk.getState().isAlive()
+                        : client.getClass().getName().startsWith("org.apache.curator."));
     }
 }

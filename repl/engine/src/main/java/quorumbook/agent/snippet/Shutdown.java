@@ -18,6 +18,8 @@ import quorumbook.agent.instrument.ProgramResources;
 import quorumbook.agent.instrument.ProgramResources.Resource;
 import quorumbook.agent.protocol.Notice;
 import quorumbook.agent.thread.Daemons;
+import quorumbook.agent.thread.StoppableTask;
+import quorumbook.agent.thread.TaskThread;
 
 /** Ends some of the learner's code as Ctrl-C ends a program: its shutdown hooks run, then its threads end and its clients are closed. */
 final class Shutdown {
@@ -38,12 +40,15 @@ final class Shutdown {
         this.ownsThread = ownsThread;
     }
 
-    /** Not every thread of the group ends: an earlier consumer starts its heartbeat thread in the snippet that first polls it. */
-    static Shutdown ofSnippet(ThreadGroup group) {
+    /** Not every thread that it has created ends: an earlier consumer starts its heartbeat thread in the snippet that first polls it. */
+    static Shutdown ofSnippet(StoppableTask snippet) {
         return new Shutdown(
-                each -> group.equals(each.snippet()),
-                each -> group.parentOf(each.getThreadGroup())
-                        && !ProgramResources.ownersOn(each).isEmpty());
+                each -> snippet.equals(each.snippet()),
+                each -> ProgramResources.belongsTo(each, snippet) && runsLearnerCode(each));
+    }
+
+    static boolean runsLearnerCode(Thread thread) {
+        return !ProgramResources.ownersOn(thread).isEmpty();
     }
 
     boolean isAnythingRunning() {
@@ -64,6 +69,8 @@ final class Shutdown {
                 .filter(hook -> hook.getState() == Thread.State.NEW)
                 .toList();
         if (!hooks.isEmpty()) {
+            // A hook may wait for the main thread to end.
+            TaskThread.SHARED.end();
             hooks.forEach(Thread::start);
             threads.addAll(hooks);
             join(threads, FOR_HOOKS);

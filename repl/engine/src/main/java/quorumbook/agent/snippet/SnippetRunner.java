@@ -3,7 +3,6 @@ package quorumbook.agent.snippet;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +24,7 @@ import quorumbook.agent.worker.WorkerInstance;
 /** Defines the learner's classes, and creates the tasks that run their code. */
 public final class SnippetRunner {
     private volatile SnippetLoader loader;
+    private Optional<ProgramTask> lastProgram = Optional.empty();
 
     /** @param instance empty for code that has the JVM to itself */
     public SnippetRunner(Optional<WorkerInstance> instance) {
@@ -117,7 +117,7 @@ public final class SnippetRunner {
     }
 
     /** The snippets that have returned, and whose threads still run. */
-    private static List<ThreadGroup> snippetsWithThreads() {
+    private static List<StoppableTask> snippetsWithThreads() {
         return ProgramResources.select(ProgramResources.Resource::hasThreads).stream()
                 .flatMap(each -> Stream.ofNullable(each.snippet()))
                 .distinct()
@@ -129,12 +129,17 @@ public final class SnippetRunner {
                 ReplyType.VALUE, Boolean.toString(!snippetsWithThreads().isEmpty()));
     }
 
+    public byte[] leftSession() {
+        boolean isOpen = lastProgram.filter(ProgramTask::hasOpenSession).isPresent();
+        return Payload.of(ReplyType.VALUE, Boolean.toString(isOpen));
+    }
+
     public byte[] stopThreads() throws InterruptedException {
-        Set<Notice> notices = EnumSet.noneOf(Notice.class);
-        for (ThreadGroup each : snippetsWithThreads()) {
-            notices.addAll(Shutdown.ofSnippet(each).finish());
-        }
-        notices.forEach(Notice::send);
+        List<StoppableTask> snippets = snippetsWithThreads();
+        // An executor's thread may descend from any snippet that has submitted a task.
+        new Shutdown(each -> snippets.contains(each.snippet()), Shutdown::runsLearnerCode)
+                .finish()
+                .forEach(Notice::send);
         return Payload.done();
     }
 
@@ -144,7 +149,8 @@ public final class SnippetRunner {
 
     /** Stopping this task also ends the threads and clients that it has created. */
     public StoppableTask program(String className, String method) throws ReflectiveOperationException {
-        return new ProgramTask(call(className, method));
+        lastProgram = Optional.of(new ProgramTask(call(className, method)));
+        return lastProgram.get();
     }
 
     public StoppableTask value(String className, String fieldName) throws ReflectiveOperationException {

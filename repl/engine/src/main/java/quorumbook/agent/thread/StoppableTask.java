@@ -1,22 +1,19 @@
 package quorumbook.agent.thread;
 
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
 import quorumbook.agent.protocol.Payload;
 import quorumbook.agent.protocol.ReplyType;
 
 /**
- * Runs a snippet or a tool on its own thread, so that stopping that thread at any instruction cannot harm the agent.
+ * Runs a snippet or a tool on a {@link TaskThread}, so that stopping that thread at any instruction cannot harm the agent.
  */
-@SuppressWarnings("this-escape") // The thread gets this::body, but is not started during construction.
 public abstract class StoppableTask {
     private static final long STOP_INTERVAL_MILLIS = 50;
 
     private volatile byte[] reply = new byte[0];
-    private volatile boolean stopping;
-    // The group keeps the threads that the learner's code starts apart from ours.
-    private final ThreadGroup group = new ThreadGroup("learner");
-    private final Thread thread = new Thread(group, this::body, "main");
-    private final CountDownLatch started = new CountDownLatch(1);
+    private final CompletableFuture<Thread> thread = new CompletableFuture<>();
+    /** False if a stop came first. A later stop is ignored, because the thread may already run the next task. */
+    private final CompletableFuture<Boolean> hasReturned = new CompletableFuture<>();
 
     /** Computes the reply on the task's thread. */
     protected abstract byte[] work() throws Exception;
@@ -35,52 +32,51 @@ public abstract class StoppableTask {
     /** Called when the thread has ended after a stop, before the reply is sent. */
     protected void afterStop() throws InterruptedException {}
 
-    /** Runs to its end and returns the reply. */
-    public final byte[] run(ClassLoader loader) throws InterruptedException {
-        thread.setContextClassLoader(loader);
-        thread.start();
-        started.countDown();
-        thread.join();
-        if (stopping) {
+    /** Runs to its end and returns the reply. Only the shared thread outlives the task, and only if that was not stopped. */
+    public final byte[] run(ClassLoader loader, TaskThread runner) throws InterruptedException {
+        Thread running = runner.execute(() -> body(loader));
+        thread.complete(running);
+        boolean keepsThread = runner.equals(TaskThread.SHARED) && hasReturned.join();
+        if (!keepsThread) {
+            runner.end();
+            running.join();
+        }
+        if (isStopping()) {
             afterStop();
         }
         return reply.length > 0 ? reply : stopped();
     }
 
-    protected final ThreadGroup group() {
-        return group;
-    }
-
     protected final boolean isStopping() {
-        return stopping;
+        return !hasReturned.getNow(true);
     }
 
     /** Returns at once, and calls {@link #requestStop} until the thread ends. */
-    public final synchronized void stop() {
-        if (stopping) {
-            return;
+    public final void stop() {
+        if (hasReturned.complete(false)) {
+            Daemons.start("quorumbook-stop", () -> requestStopUntilEnded(thread.join()));
         }
-        stopping = true;
-        Daemons.start("quorumbook-stop", this::requestStopUntilEnded);
     }
 
-    private void requestStopUntilEnded() {
+    private void requestStopUntilEnded(Thread running) {
         try {
-            started.await();
-            for (int times = 0; thread.isAlive(); times++) {
-                requestStop(thread, times);
-                thread.join(STOP_INTERVAL_MILLIS);
+            for (int times = 0; running.isAlive(); times++) {
+                requestStop(running, times);
+                running.join(STOP_INTERVAL_MILLIS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void body() {
+    private void body(ClassLoader loader) {
         try {
+            Thread.currentThread().setContextClassLoader(loader);
             reply = work();
         } catch (Throwable thrown) { // everything that the learner's code may throw is a result here
             reply = failed(thrown);
+        } finally {
+            hasReturned.complete(true);
         }
     }
 }

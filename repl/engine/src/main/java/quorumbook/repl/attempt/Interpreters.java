@@ -270,11 +270,15 @@ public final class Interpreters implements AutoCloseable {
     public Evaluation java(String source) {
         Evaluation evaluation = define(source);
         show(evaluation);
-        if (screen.isAttended()
-                && MainMethod.Call.of(source).isPresent()
-                && javaWithThreads().isPresent()) {
+        boolean isMain = MainMethod.Call.of(source).isPresent();
+        if (isMain && screen.isAttended() && javaWithThreads().isPresent()) {
             screen.show(
                     Page.of(Span.faint("main has ended, but threads of your Java still run. /jobs stop ends them.")));
+        } else if (isMain && evaluation.succeeded() && openJava().hasLeftSessionOpen()) {
+            screen.show(
+                    Page.of(
+                            Span.faint(
+                                    "main has ended, but its ZooKeeper client is still open, so its ephemeral znodes stay. /java restart ends the client.")));
         }
         return evaluation;
     }

@@ -10,7 +10,6 @@ import quorumbook.agent.instrument.ProgramResources;
 
 /** Makes the learner's classes tell {@link ProgramResources} of each thread, client, executor and shutdown hook that they create. */
 final class ResourceTracking extends ClassVisitor {
-    private static final boolean HAS_VIRTUAL_THREADS = Runtime.version().feature() >= 21;
 
     private static final Set<String> CONSTRUCTED = Set.of(
             "org/apache/kafka/clients/consumer/KafkaConsumer",
@@ -41,10 +40,9 @@ final class ResourceTracking extends ClassVisitor {
             @Override
             public void visitCode() {
                 super.visitCode();
-                if (HAS_VIRTUAL_THREADS) {
-                    super.visitMethodInsn(
-                            Opcodes.INVOKESTATIC, Type.getInternalName(ProgramResources.class), "enter", "()V", false);
-                }
+
+                super.visitMethodInsn(
+                        Opcodes.INVOKESTATIC, Type.getInternalName(ProgramResources.class), "enter", "()V", false);
             }
 
             @Override

@@ -301,6 +301,12 @@ public final class LearnerJava implements AutoCloseable {
         return jvm.cpu();
     }
 
+    /** Whether the last snippet has left a ZooKeeper client open. It is known only with {@link #stopEndsProgram}. */
+    public boolean hasLeftSessionOpen() {
+        return jvm.stopEndsProgram()
+                && locked(() -> Boolean.parseBoolean(jvm.ask(Payload.of(CommandType.LEFT_SESSION))));
+    }
+
     /** Whether threads that earlier snippets have started still run. */
     public boolean hasThreads() {
         return locked(() -> Boolean.parseBoolean(jvm.ask(Payload.of(CommandType.HAS_THREADS))));

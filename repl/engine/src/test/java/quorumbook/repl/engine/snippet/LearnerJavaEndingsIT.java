@@ -11,6 +11,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.labs.await.Eventually;
 import quorumbook.repl.engine.Heard;
 import quorumbook.repl.engine.result.Evaluation;
@@ -207,5 +209,46 @@ final class LearnerJavaEndingsIT {
 
     private long pid() {
         return Long.parseLong(heard.out().strip());
+    }
+
+    @Test
+    void aStopEndsOnlyTheThreadsOfItsOwnStatement() throws Exception {
+        java.stopEndsProgram(true);
+        java.evaluate("""
+                var threads = new java.util.concurrent.CopyOnWriteArrayList<Thread>();
+                void spin() { threads.add(Thread.currentThread()); while (true) java.util.concurrent.locks.LockSupport.parkNanos(1_000_000); }
+                void startInLibrary(int count) { List.of(new Thread(() -> spin())).forEach(Thread::start); while (threads.size() < count); }
+                startInLibrary(1);""");
+        interrupted("{ startInLibrary(2); System.out.println(\"on\"); while (true); }", "on");
+        assertThat(java.evaluate("threads.get(1).join(); var earlier = threads.get(0).isAlive();")
+                        .shown())
+                .contains("earlier ==> true");
+    }
+
+    @Test
+    void stoppingThreadsEndsALaterTaskOfAnExecutorAndLetsAHookJoinMain() throws InterruptedException {
+        java.stopEndsProgram(true);
+        java.evaluate("""
+                var main = Thread.currentThread();
+                var hook = new Thread(() -> { try { main.join(); System.out.println("joined"); } catch (InterruptedException e) {} });
+                java.util.concurrent.ExecutorService pool;
+                { pool = java.util.concurrent.Executors.newCachedThreadPool(); Runtime.getRuntime().addShutdownHook(hook); }
+                var begun = new java.util.concurrent.CountDownLatch(1);
+                pool.submit(() -> { begun.countDown(); while (true); });
+                begun.await();""");
+        assertThat(java.hasThreads()).isTrue();
+        java.stopThreads();
+        assertThat(Eventually.holds(
+                        LONG, () -> !java.hasThreads() && heard.out().contains("joined")))
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLockOutlastsAnExceptionAndAnInterruptAtThePromptAndInASubmission(boolean isAtPrompt) {
+        java.stopEndsProgram(isAtPrompt);
+        java.evaluate("var lock = new java.util.concurrent.locks.ReentrantLock(); lock.lock();");
+        java.evaluate("{ Thread.currentThread().interrupt(); throw new Error(); }");
+        assertThat(java.evaluate("Thread.sleep(1); lock.unlock();").succeeded()).isTrue();
     }
 }
