@@ -3,7 +3,7 @@
 @param LogGrid grid
 <div class="records" role="table" aria-label="${Texts.of("The log of each replica")}" style="--columns: ${Math.max(1, grid.offsets().size())}">
     <div role="row">
-        <small role="columnheader">${Texts.of("offset")}</small>
+        <small role="columnheader">${Texts.of("offset →")}</small>
         @for(long offset : grid.offsets())<small role="columnheader">${grid.heading(offset)}</small>@endfor
     </div>
     @for(LogGrid.Row row : grid.rows())

@@ -17,8 +17,15 @@ import quorumbook.labs.text.Texts;
  * @param highWatermark the leader's, if it answers
  */
 public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWatermark) {
-    /** @param value its start, or the name of a tombstone or a transaction marker */
-    public record Cell(String value, int epoch, boolean isMissingOnLeader) {}
+    /** @param value its start and end, or the name of a tombstone or a transaction marker */
+    public record Cell(String value, int epoch, boolean isMissingOnLeader) {
+        private static final int MAX_SHORT_VALUE = 7;
+
+        boolean hasLongValue() {
+            boolean isName = value.matches("\\[\\w+]");
+            return value.length() > MAX_SHORT_VALUE && !isName;
+        }
+    }
 
     public enum Status {
         LEADER("★ leader"),
@@ -44,7 +51,7 @@ public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWater
         Row withoutLongValues() {
             Map<Long, Cell> shorter = new HashMap<>(cells);
             shorter.replaceAll((offset, cell) ->
-                    cell.value().endsWith("…") ? new Cell("", cell.epoch(), cell.isMissingOnLeader()) : cell);
+                    cell.hasLongValue() ? new Cell("", cell.epoch(), cell.isMissingOnLeader()) : cell);
             return new Row(broker, status, shorter);
         }
 
@@ -78,7 +85,7 @@ public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWater
         return new LogGrid(kept, narrow, highWatermark);
     }
 
-    /** Keeps as many columns as fit into that width. Where the replicas differ, the columns matter more than the starts of long values. */
+    /** Keeps as many columns as fit into that width. Where the replicas differ, the columns matter more than long values. */
     public LogGrid narrowedTo(int width, ToIntBiFunction<LogGrid, Long> widthAtOffset) {
         boolean fits = offsets.stream()
                         .mapToInt(offset -> widthAtOffset.applyAsInt(this, offset))
@@ -123,6 +130,12 @@ public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWater
         highWatermark.ifPresent(offset -> parts.add(Texts.of("| = high watermark ({0})", offset)));
         if (hasDiverged()) {
             parts.add("! = not in the leader's log");
+        }
+        boolean hasNumberedValues = rows.stream()
+                .flatMap(row -> row.cells().values().stream())
+                .anyMatch(cell -> cell.value().matches(".*….{3}#\\d+"));
+        if (hasNumberedValues) {
+            parts.add(Texts.of("#1, #2 = different values"));
         }
         return Texts.join(", ", parts);
     }

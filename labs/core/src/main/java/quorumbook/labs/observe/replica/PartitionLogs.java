@@ -2,6 +2,7 @@ package quorumbook.labs.observe.replica;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.observe.PartitionSight;
@@ -107,6 +109,7 @@ final class PartitionLogs {
         Optional<ReplicaSight> leader = answeringLeader(sight);
         Predicate<LogRecord> leaderLacks = record ->
                 leader.isPresent() && replica(leader.get().broker()).log.lacks(record);
+        Function<LogRecord, String> labels = distinctLabels();
         List<LogGrid.Row> rows = new ArrayList<>();
         for (ReplicaSight each : sight.replicas()) {
             NodeId broker = NodeId.kafka(each.broker());
@@ -122,19 +125,36 @@ final class PartitionLogs {
                     .isPresent();
             Map<Long, LogRecord> live =
                     isOfEarlierTopic ? Map.of() : own.log.records().tailMap(own.logStart);
-            rows.add(new LogGrid.Row(broker, status, cells(live, leaderLacks)));
+            rows.add(new LogGrid.Row(broker, status, cells(live, labels, leaderLacks)));
             if (!isOfEarlierTopic && !own.discarded.isEmpty()) {
-                rows.add(new LogGrid.Row(broker, LogGrid.Status.DISCARDED, cells(own.discarded, any -> true)));
+                rows.add(new LogGrid.Row(broker, LogGrid.Status.DISCARDED, cells(own.discarded, labels, any -> true)));
             }
         }
         OptionalLong highWatermark = leader.map(ReplicaSight::highWatermark).orElse(OptionalLong.empty());
         return new LogGrid(List.of(), rows, highWatermark).narrowedTo(COLUMNS);
     }
 
-    private static Map<Long, LogGrid.Cell> cells(Map<Long, LogRecord> records, Predicate<LogRecord> leaderLacks) {
+    /** Numbers the different values that have the same label, so that only duplicates look alike. */
+    private Function<LogRecord, String> distinctLabels() {
+        Map<String, Map<Long, Integer>> numbersByLabel = new HashMap<>();
+        replicas.values().stream()
+                .flatMap(each -> Stream.concat(each.log.records().values().stream(), each.discarded.values().stream()))
+                .sorted(Comparator.comparingLong(LogRecord::offset))
+                .forEach(record -> {
+                    Map<Long, Integer> numbers = numbersByLabel.computeIfAbsent(record.label(), any -> new HashMap<>());
+                    numbers.putIfAbsent(record.checksum(), numbers.size() + 1);
+                });
+        return record -> {
+            Map<Long, Integer> numbers = numbersByLabel.getOrDefault(record.label(), Map.of());
+            return numbers.size() > 1 ? record.label() + "#" + numbers.get(record.checksum()) : record.label();
+        };
+    }
+
+    private static Map<Long, LogGrid.Cell> cells(
+            Map<Long, LogRecord> records, Function<LogRecord, String> labels, Predicate<LogRecord> leaderLacks) {
         Map<Long, LogGrid.Cell> cells = new HashMap<>();
         records.forEach((offset, record) ->
-                cells.put(offset, new LogGrid.Cell(record.label(), record.epoch(), leaderLacks.test(record))));
+                cells.put(offset, new LogGrid.Cell(labels.apply(record), record.epoch(), leaderLacks.test(record))));
         return cells;
     }
 }

@@ -14,6 +14,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
@@ -32,10 +34,14 @@ record ReplicaLog(String topicId, NavigableMap<Long, LogRecord> records, long en
     static final ReplicaLog NONE = new ReplicaLog("", new TreeMap<>(), 0);
     private static final int MAX_SEGMENTS = 32;
     private static final int MAX_VALUE = 40;
-    private static final int LABEL_LENGTH = 7;
+    /** Numbered values differ at their ends, so a long value loses its middle. */
+    private static final Pattern LONG_VALUE = Pattern.compile("(?s)^(.{4}).{3,}(.{3})$");
 
-    /** @param label the start of the value, or else the name of a tombstone or a transaction marker */
-    record LogRecord(long offset, int epoch, long timestamp, String value, String label) {}
+    /**
+     * @param label the shortened value, or else the name of a tombstone or a transaction marker
+     * @param checksum of the whole value
+     */
+    record LogRecord(long offset, int epoch, long timestamp, String value, String label, long checksum) {}
 
     /**
      * @param folder the first {@link #MAX_BYTES} of a file in the partition's folder
@@ -95,9 +101,16 @@ record ReplicaLog(String topicId, NavigableMap<Long, LogRecord> records, long en
     }
 
     private static LogRecord logRecord(RecordBatch batch, Record record) {
-        String value = record.hasValue() && !batch.isControlBatch() ? Bytes.preview(record.value(), MAX_VALUE) : "";
+        ByteBuffer data = record.hasValue() && !batch.isControlBatch() ? record.value() : ByteBuffer.allocate(0);
+        CRC32 checksum = new CRC32();
+        checksum.update(data.slice());
         return new LogRecord(
-                record.offset(), batch.partitionLeaderEpoch(), record.timestamp(), value, label(batch, record));
+                record.offset(),
+                batch.partitionLeaderEpoch(),
+                record.timestamp(),
+                Bytes.preview(data, MAX_VALUE),
+                label(batch, record),
+                checksum.getValue());
     }
 
     /** The brackets tell these names from values. */
@@ -108,9 +121,10 @@ record ReplicaLog(String topicId, NavigableMap<Long, LogRecord> records, long en
         if (!record.hasValue()) {
             return Texts.of("[tombstone]");
         }
-        return record.valueSize() == 0
+        String whole = Bytes.preview(record.value(), Integer.MAX_VALUE);
+        return whole.isEmpty()
                 ? "\"\""
-                : Bytes.preview(record.value(), LABEL_LENGTH).replaceAll("\\p{C}", "?");
+                : LONG_VALUE.matcher(whole).replaceFirst("$1…$2").replaceAll("\\p{C}", "?");
     }
 
     private static String segmentName(long offset) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -23,6 +24,7 @@ class PartitionLogsTest {
     private final PartitionLogs logs = new PartitionLogs();
     private String topicId = "first";
     private long writtenAt = 1;
+    private List<String> values = List.of("v");
     private LogGrid grid = new LogGrid(List.of(), List.of(), OptionalLong.empty());
 
     /** Each digit is the epoch of a record, and a dot is an offset without one. */
@@ -38,7 +40,9 @@ class PartitionLogsTest {
                                 (long) offset,
                                 Compression.NONE,
                                 epochs.charAt(offset) - '0',
-                                new SimpleRecord(writtenAt, "v".getBytes(UTF_8)))
+                                new SimpleRecord(
+                                        writtenAt,
+                                        values.get(offset % values.size()).getBytes(UTF_8)))
                         .buffer());
             }
         }
@@ -137,5 +141,15 @@ class PartitionLogsTest {
                         OptionalLong.empty(),
                         ReplicaLog.NONE))
                 .isEmpty();
+    }
+
+    @Test
+    void onlyEqualValuesLookAlike() {
+        values = List.of("message-0", "idempotent 1", "idempotent 2", "order 7 paid", "order 8 paid", "order 7 paid");
+        see(1, 6, "000000", "000000");
+        assertThat(new TreeMap<>(grid.rows().get(1).cells()).values())
+                .extracting(LogGrid.Cell::value)
+                .containsExactly("message-0", "idem…t 1", "idem…t 2", "orde…aid#1", "orde…aid#2", "orde…aid#1");
+        assertThat(grid.legend()).contains("different values");
     }
 }

@@ -21,12 +21,12 @@ class ReplicasPageTest {
                 NodeId.kafka(1),
                 LogGrid.Status.LEADER,
                 offsets.stream()
-                        .collect(Collectors.toMap(offset -> offset, offset -> new LogGrid.Cell("Good mo…", 0, false))));
+                        .collect(Collectors.toMap(offset -> offset, offset -> new LogGrid.Cell("Good…ing", 0, false))));
         var behind = new LogGrid.Row(NodeId.kafka(2), LogGrid.Status.DOWN, Map.of());
 
         assertThat(ReplicasPage.of(new LogGrid(offsets, List.of(leader), OptionalLong.empty()))
                         .plainText())
-                .contains("Good mo…:e0");
+                .contains("Good…ing:e0");
         assertThat(ReplicasPage.of(new LogGrid(offsets, List.of(leader, behind), OptionalLong.empty()))
                         .plainText())
                 .containsIgnoringWhitespaces("e0".repeat(12));
