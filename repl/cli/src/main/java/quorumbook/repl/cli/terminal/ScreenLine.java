@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jline.keymap.KeyMap;
 import org.jline.reader.Binding;
 import org.jline.reader.Buffer;
@@ -16,6 +17,7 @@ import org.jline.terminal.Terminal;
 import org.jline.terminal.Terminal.Signal;
 import org.jline.utils.Display;
 import org.jline.utils.NonBlockingReader;
+import quorumbook.repl.cli.terminal.editor.KeyReader;
 import quorumbook.repl.page.RemoteCommands;
 import quorumbook.repl.page.look.Columns;
 import quorumbook.repl.page.timeline.State;
@@ -24,6 +26,7 @@ import quorumbook.repl.page.timeline.State;
 class ScreenLine extends LineReaderImpl implements Typing, TypedInput {
     static final String CONTINUED = "  ...> ";
     private static final String ACCEPT_REMOTE = "quorumbook-accept-remote";
+    private static final String SKIP_KEY = "quorumbook-skip-key";
     private static final char END_OF_QUEUE = '\uFFFF';
 
     private final BottomLine bottom;
@@ -43,6 +46,7 @@ class ScreenLine extends LineReaderImpl implements Typing, TypedInput {
         this.onResize = onResize;
         this.remoteCommands = remoteCommands;
         widgets.put(ACCEPT_REMOTE, this::acceptRemote);
+        widgets.put(SKIP_KEY, this::skipKey);
         widgets.put(CALLBACK_INIT, this::restoreUnfinished);
         variables.put(SECONDARY_PROMPT_PATTERN, "%P" + CONTINUED);
         variables.put(ERRORS, 0);
@@ -51,6 +55,7 @@ class ScreenLine extends LineReaderImpl implements Typing, TypedInput {
         option(Option.COMPLETE_MATCHER_TYPO, false);
         option(Option.HISTORY_REDUCE_BLANKS, false);
         bindCursorKeys(Objects.requireNonNull(keyMaps.get(MAIN)));
+        bindUnknownKeys(Objects.requireNonNull(keyMaps.get(MAIN)));
         keyMaps.values().forEach(ScreenLine::unbindBackslashSequences);
     }
 
@@ -85,9 +90,36 @@ class ScreenLine extends LineReaderImpl implements Typing, TypedInput {
                         FORWARD_CHAR,
                         List.of("[C", "OC"),
                         BACKWARD_CHAR,
-                        List.of("[D", "OD"))
+                        List.of("[D", "OD"),
+                        FORWARD_WORD,
+                        List.of("[1;3C", "[1;5C", "\u001b[C"),
+                        BACKWARD_WORD,
+                        List.of("[1;3D", "[1;5D", "\u001b[D"))
                 .forEach((widget, codes) ->
                         codes.forEach(code -> keys.bind(new Reference(widget), KeyMap.esc() + code)));
+    }
+
+    /** JLine types the rest of an escape sequence that it does not know, so each way to leave a known one gets a binding. */
+    private static void bindUnknownKeys(KeyMap<Binding> keys) {
+        List<String> prefixes = keys.getBoundKeys().keySet().stream()
+                .filter(known -> known.startsWith(KeyMap.esc()))
+                .flatMap(known -> IntStream.range(2, known.length()).mapToObj(end -> known.substring(0, end)))
+                .distinct()
+                .filter(prefix -> KeyReader.isUnfinished(prefix.substring(1)) && !prefix.endsWith(KeyMap.esc()))
+                .toList();
+        for (String prefix : prefixes) {
+            for (char next = ' '; next <= '~'; next++) {
+                if (!prefixes.contains(prefix + next)) {
+                    keys.bindIfNotBound(new Reference(SKIP_KEY), prefix + next);
+                }
+            }
+        }
+    }
+
+    private boolean skipKey() {
+        var unused =
+                new KeyReader(bindingReader).finishSequence(getLastBinding().substring(1));
+        return true;
     }
 
     @Override

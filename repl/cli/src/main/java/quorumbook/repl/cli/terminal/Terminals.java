@@ -54,12 +54,11 @@ final class Terminals {
         // Else JLine starts infocmp, which is a fifth of the time to the prompt.
         String capabilities = InfoCmp.getDefaultInfoCmp(SAME_CAPABILITIES.getOrDefault(type, type));
         if (capabilities != null) {
-            InfoCmp.setLoadedInfoCmp(type, capabilities);
-            return type;
+            return register(type, capabilities);
         }
         try {
             if (!type.isEmpty() && InfoCmp.getInfoCmp(type) != null) {
-                return type;
+                return register(type, InfoCmp.getInfoCmp(type));
             }
         } catch (IOException | IllegalArgumentException e) {
             LoggerFactory.getLogger(Terminals.class).debug("There is no terminfo for {}.", type, e);
@@ -67,6 +66,12 @@ final class Terminals {
             Thread.currentThread().interrupt();
         }
         return knownType("xterm-256color");
+    }
+
+    /** JLine would switch the application keypad on, in which the number pad sends escape sequences in place of digits. */
+    private static String register(String type, String capabilities) {
+        InfoCmp.setLoadedInfoCmp(type, capabilities.replaceAll("\\bsmkx=[^,]*,", ""));
+        return type;
     }
 
     private static Terminal built(TerminalProvider provider, String type) throws IOException {

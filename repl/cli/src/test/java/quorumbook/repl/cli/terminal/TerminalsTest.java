@@ -2,6 +2,7 @@ package quorumbook.repl.cli.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.jline.utils.InfoCmp;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -16,5 +17,13 @@ class TerminalsTest {
     @CsvSource({"xterm-of-tomorrow, xterm-256color", "'', xterm-256color", "tmux, tmux", "rxvt, rxvt"})
     void aTerminalWithoutTerminfoIsTakenForXterm(String term, String used) {
         assertThat(Terminals.knownType(term)).isEqualTo(used);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"xterm-256color", "tmux-256color"})
+    void jlineCannotSwitchTheApplicationKeypadOn(String term) throws Exception {
+        assertThat(InfoCmp.getInfoCmp(Terminals.knownType(term)))
+                .contains("rmkx=")
+                .doesNotContain("smkx=");
     }
 }

@@ -4,7 +4,7 @@ import org.jline.keymap.BindingReader;
 import org.jline.reader.EndOfFileException;
 
 /** Reads whole keys, whatever {@code TERM} says. A key map would type the rest of an escape sequence that it does not know. */
-record KeyReader(BindingReader reader) {
+public record KeyReader(BindingReader reader) {
     private static final int ESCAPE = 27;
     private static final int DELETE = 127;
     private static final int REST_OF_SEQUENCE_MILLIS = 100;
@@ -20,7 +20,7 @@ record KeyReader(BindingReader reader) {
     Keystroke next() {
         int first = read();
         String name = switch (first) {
-            case ESCAPE -> nameOf(sequence());
+            case ESCAPE -> nameOf(finishSequence(""));
             case '\r', '\n' -> "Enter";
             case '\t' -> "Tab";
             case '\b', DELETE -> "Backspace";
@@ -41,10 +41,15 @@ record KeyReader(BindingReader reader) {
         return next == ' ' || next == '\t';
     }
 
-    private String sequence() {
-        StringBuilder sequence = new StringBuilder();
-        while (sequence.toString().matches("\\e*(?:[\\[O][0-?]*|\\[\\[)?")
-                && reader.peekCharacter(REST_OF_SEQUENCE_MILLIS) >= 0) {
+    /** Whether more of an escape sequence must follow that text, which comes after its Escape. */
+    public static boolean isUnfinished(String sequence) {
+        return sequence.matches("\\e*(?:[\\[O][0-?]*|\\[\\[)?");
+    }
+
+    /** Reads the rest of an escape sequence, and returns all that follows its Escape. */
+    public String finishSequence(String begun) {
+        StringBuilder sequence = new StringBuilder(begun);
+        while (isUnfinished(sequence.toString()) && reader.peekCharacter(REST_OF_SEQUENCE_MILLIS) >= 0) {
             sequence.appendCodePoint(read());
         }
         return sequence.toString();
