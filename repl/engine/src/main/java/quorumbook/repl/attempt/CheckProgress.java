@@ -28,7 +28,9 @@ public final class CheckProgress {
     }
 
     /** Returns the lines that begin the result, and remembers it for the next one. */
-    public Page next(Report report, LastCase lastCase) {
+    public Page next(Report report, LastCase searched) {
+        // The judges may not accept a failure that the search has seen, as on an overloaded machine.
+        LastCase lastCase = report.outcome() == Verdict.Outcome.UNKNOWN ? LastCase.UNKNOWN : searched;
         if (report.seed() != seed) {
             // Another seed is another task, such as the next cause of a drill.
             seed = report.seed();

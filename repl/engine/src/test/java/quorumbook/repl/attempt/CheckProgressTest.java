@@ -46,7 +46,7 @@ class CheckProgressTest {
     @Test
     void aCheckWithoutAVerdictAndAnotherTaskAreNotCompared() {
         check(LastCase.UNKNOWN, PASS);
-        assertThat(check(LastCase.UNKNOWN, Verdict.unknown("no answer", "/check")))
+        assertThat(check(LastCase.FAILS_AGAIN, Verdict.unknown("no answer", "/check")))
                 .containsExactly("Checks passed: 0 of 1.");
         seed++;
         assertThat(check(LastCase.UNKNOWN, FAIL)).containsExactly("Checks passed: 0 of 1.");

@@ -69,6 +69,6 @@ public record Diagram(List<Lane> lanes, List<Row> rows) {
     public String pauseBefore(int row) {
         Duration pause = Duration.between(
                 rows.get(Math.max(0, row - 1)).at(), rows.get(row).at());
-        return pause.compareTo(LONG_PAUSE) < 0 ? "" : Texts.of("{0} s later", pause.toSeconds());
+        return pause.compareTo(LONG_PAUSE) < 0 ? "" : Texts.of("{0} s later", Math.round(pause.toMillis() / 1000.0));
     }
 }

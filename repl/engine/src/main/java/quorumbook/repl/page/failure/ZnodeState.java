@@ -2,6 +2,7 @@ package quorumbook.repl.page.failure;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +16,13 @@ import quorumbook.repl.page.failure.StateItem.Tag;
 
 /** Replays the writes of a case to its znodes, and its requests and watch events to the program's watches. */
 final class ZnodeState {
+    private static final Set<String> READS = Set.of("exists", "getData", "getChildren");
+
     private final Map<String, Znode> znodes = new HashMap<>();
     private final Set<Watch> watches = new LinkedHashSet<>();
+    /** The writes do not include every znode, so only a deletion or a reply shows that one is missing. */
+    private final Set<String> missing = new HashSet<>();
+
     private int created;
 
     /** @param order sorts a znode after its parent and its older siblings, which is the order of a queue */
@@ -40,7 +46,10 @@ final class ZnodeState {
             }
             case SET_DATA ->
                 znodes.computeIfPresent(path, (key, old) -> new Znode(old.order(), old.depth(), old.creation(), write));
-            case DELETE, DELETE_WITH_SESSION -> znodes.remove(path);
+            case DELETE, DELETE_WITH_SESSION -> {
+                znodes.remove(path);
+                missing.add(path);
+            }
             case END_SESSION -> watches.removeIf(watch -> watch.worker().equals(write.client()));
             default -> {}
         }
@@ -48,6 +57,11 @@ final class ZnodeState {
 
     /** A client keeps a watch only once it has the reply. */
     void replied(Event.Requested request) {
+        if (request.reply().equals("NoNode") && READS.contains(request.operation())) {
+            missing.add(request.path());
+        } else if (request.ok() && READS.contains(request.operation())) {
+            missing.remove(request.path());
+        }
         // Only exists watches a path that has no znode.
         if (request.watch() && (request.ok() || request.operation().equals("exists"))) {
             Scope scope = switch (request.operation()) {
@@ -77,12 +91,17 @@ final class ZnodeState {
         znodes.forEach((path, znode) -> items.put(znode.order(), item(path, znode)));
         for (Watch watch : watches) {
             if (!znodes.containsKey(watch.path())) {
-                List<Tag> tags = new ArrayList<>(List.of(new Tag("note", Texts.of("does not exist"))));
-                tags.addAll(watchers(watch.path()));
-                items.put("absent " + watch.path(), new StateItem(Kind.ABSENT, 0, watch.path(), "", tags));
+                items.put("absent " + watch.path(), unrecorded(watch.path()));
             }
         }
         return items;
+    }
+
+    private StateItem unrecorded(String path) {
+        List<Tag> tags = new ArrayList<>(watchers(path));
+        boolean isMissing = missing.contains(path);
+        tags.add(0, new Tag("note", isMissing ? Texts.of("does not exist") : Texts.of("not recorded")));
+        return new StateItem(isMissing ? Kind.ABSENT : Kind.ZNODE, 0, path, "", tags);
     }
 
     private StateItem item(String path, Znode znode) {

@@ -137,4 +137,18 @@ class FailurePageTest {
                                 "// lock\n//// file A.java\nclass A {}\n//// file B.java\nclass B {}\n//// end of files\n/check"))
                 .containsExactly(new SourceFile("A.java", "class A {}"), new SourceFile("B.java", "class B {}"));
     }
+
+    @Test
+    void aZnodeWithoutRecordedWritesIsMissingOnlyIfAReplySaysSo() {
+        FailurePage page = Cases.page(
+                List.of(
+                        request(10, "copy 1", "exists", "/price", "found", 3),
+                        request(20, "copy 1", "exists", "/gone", "NoNode", 3)),
+                List.of(write(1, Write.Kind.CREATE, "", "/lock", 0, "")),
+                "");
+        assertThat(Cases.states(page))
+                .last()
+                .asString()
+                .contains("/price[not recorded, watched", "/gone[does not exist, watched");
+    }
 }

@@ -121,9 +121,14 @@ function checkedLines() {
   return [...(name?.nextElementSibling?.children ?? [])];
 }
 
+/** @param {string} text a checked text ends with the helpers that the program borrows; see SubmittedProgram.java */
+function withoutHelpers(text) {
+  return text.split('\n//// used by the program\n')[0].trimEnd();
+}
+
 function noteEarlierText() {
   const checked = checkedLines().map(line => line.textContent).join('\n');
-  byId('earlier').hidden = !checked || checked.trimEnd() === editor.state.doc.toString().trimEnd();
+  byId('earlier').hidden = !checked || withoutHelpers(checked) === withoutHelpers(editor.state.doc.toString());
 }
 
 /** After an edit, a line is marked only if it is unchanged, and is either in its place or the only one with its text. */

@@ -28,6 +28,7 @@ class SolvingInBrowserIT extends PageInBrowser {
     @Tag("ci")
     void aProgramGoesFromACompileErrorOverAFailingCaseToAPass() throws Exception {
         LessonId lesson = LessonId.of("zookeeper/one-shot-watches");
+        dialogue.submitAll("/goto tree\nboolean borrowed() { return true; }");
         workbook.navigator().open(lesson);
         showPage();
         clickOn(".example button");
@@ -62,13 +63,13 @@ class SolvingInBrowserIT extends PageInBrowser {
         assertThat(text("#problems")).contains("Line 1", "declared again in line 2");
         picture("editor-warning", "light", 1366, 768);
 
-        write(READS_THEN_WATCHES);
+        write(READS_THEN_WATCHES.replace("while (true)", "while (borrowed())"));
         press("Enter", CTRL);
         assertThat(dialogue.submit(takeClick())).isEqualTo(Turn.FAILED);
         await(element(".failure"));
         clickOn(".controls button");
         awaitText(".step-line", "zk.getData");
-        await("earlier.hidden");
+        await("failure.textContent.includes('used by the program') && earlier.hidden");
         picture("editor-half", "dark", 960, 1080);
         picture("editor", "light", 1366, 768);
         clickOn("[data-line='/hint']");
