@@ -300,7 +300,7 @@ public final class AttemptSession {
 
     /** Says how the report differs from the one before. The {@link #lastResult} also has the news that the search has shown. */
     public Page compare(Report report, CheckProgress.LastCase lastCase, Page news) {
-        return checking.compare(report, lastCase, news);
+        return checking.compare(lab(), report, lastCase, news);
     }
 
     /** It stays after {@link #forgetReport}, to be shown as an older result. */

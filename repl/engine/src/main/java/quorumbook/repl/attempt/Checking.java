@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.ExtendedCheck;
+import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.RunningSystem;
@@ -84,9 +85,10 @@ final class Checking {
         return latestReport;
     }
 
-    Page compare(Report report, CheckProgress.LastCase lastCase, Page news) {
+    Page compare(Lab lab, Report report, CheckProgress.LastCase lastCase, Page news) {
         Page progress = host.progress(report.lab()).next(report, lastCase);
-        lastResult = Optional.of(new ComparedReport(report, news.then(progress)));
+        WrongPredictions wrong = WrongPredictions.of(lab, report);
+        lastResult = Optional.of(new ComparedReport(report, news.then(progress).then(wrong.page()), wrong.all()));
         return progress;
     }
 

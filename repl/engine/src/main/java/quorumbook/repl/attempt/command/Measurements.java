@@ -13,6 +13,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.kit.ExperimentResult;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.attempt.WrongPredictions;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -25,7 +26,9 @@ public final class Measurements {
 
     /** To go above the verdict; empty if nothing was measured. */
     public static Page of(Lab lab, Report report) {
-        return figures(lab, report).then(results(lab, report));
+        return figures(lab, report)
+                .then(results(lab, report))
+                .then(WrongPredictions.of(lab, report).page());
     }
 
     /** What the check measured for that question, whether the answer was right or wrong. Empty if it measured nothing. */

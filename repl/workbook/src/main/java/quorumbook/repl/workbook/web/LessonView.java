@@ -7,12 +7,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import quorumbook.labs.Report;
-import quorumbook.labs.Verdict;
-import quorumbook.labs.history.Event;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Exercise;
-import quorumbook.labs.kit.Headline;
 import quorumbook.lessons.Block;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.command.Measurements;
@@ -166,18 +162,8 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
                         .anyMatch(block -> block instanceof Block.Prose prose
                                 && prose.markdown().contains("`" + question + "`")),
                 session.lastResult().stream()
-                        .flatMap(last -> wrongAnswers(last.report()))
+                        .flatMap(last -> last.wrongAnswers().stream())
                         .anyMatch(wrong -> wrong.question().equals(question)
                                 && session.answerThatCounts(question).equals(Optional.of(wrong.answer())))));
-    }
-
-    private static Stream<Event.Predicted> wrongAnswers(Report report) {
-        return report.judged().stream()
-                .filter(each -> report.evidence(each).stream().anyMatch(Event.Predicted.class::isInstance))
-                .filter(each -> each.verdict() instanceof Verdict.Fail
-                        && !Headline.of(report, each).showsExpected())
-                .flatMap(each -> report.evidence(each).stream())
-                .filter(Event.Predicted.class::isInstance)
-                .map(Event.Predicted.class::cast);
     }
 }

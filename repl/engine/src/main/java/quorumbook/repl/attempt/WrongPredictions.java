@@ -1,0 +1,103 @@
+package quorumbook.repl.attempt;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import quorumbook.labs.Lab;
+import quorumbook.labs.Report;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
+import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Headline;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+
+/**
+ * The predictions that are wrong, for display only. A check ends at its first wrong answer, so this corrects that answer in a copy
+ * of the history, and judges the copy to find the next.
+ *
+ * @param hasUnnamed whether one of them is in no verdict of the report
+ */
+public record WrongPredictions(List<Event.Predicted> all, boolean hasUnnamed) {
+
+    private record Named(Event.Predicted answer, String actual) {}
+
+    public static WrongPredictions of(Lab lab, Report report) {
+        Map<String, Event.Predicted> found = new HashMap<>();
+        Deque<Named> waiting = new ArrayDeque<>(namedIn(report));
+        long named = waiting.stream()
+                .map(each -> each.answer().question())
+                .distinct()
+                .count();
+        Report copy = report;
+        while (!waiting.isEmpty()) {
+            Named wrong = waiting.remove();
+            if (found.putIfAbsent(wrong.answer().question(), wrong.answer()) == null) {
+                copy = corrected(lab, copy.history(), wrong).orElse(copy);
+                waiting.addAll(namedIn(copy));
+            }
+        }
+        return new WrongPredictions(
+                lab.questions().keySet().stream()
+                        .filter(found::containsKey)
+                        .map(found::get)
+                        .toList(),
+                found.size() > named);
+    }
+
+    /** Empty if the verdicts name them all. */
+    public Page page() {
+        List<String> questions = all.stream().map(Event.Predicted::question).toList();
+        return hasUnnamed
+                ? Page.of(Span.bad(Message.of("Your answers to these questions are wrong: {0}.", questions)))
+                : Page.empty();
+    }
+
+    private static List<Named> namedIn(Report report) {
+        List<Named> named = new ArrayList<>();
+        for (Report.Judged judged : report.judged()) {
+            for (Event event : report.evidence(judged)) {
+                if (event instanceof Event.Predicted answer
+                        && judged.verdict() instanceof Verdict.Fail fail
+                        && !Headline.of(report, judged).showsExpected()) {
+                    named.add(new Named(answer, fail.actual()));
+                }
+            }
+        }
+        return named;
+    }
+
+    /** Tries the question's choices, and the values in the verdict's explanation. */
+    private static Optional<Report> corrected(Lab lab, History history, Named wrong) {
+        String question = wrong.answer().question();
+        Stream<String> choices = lab instanceof Exercise exercise
+                ? exercise.possibleAnswers(history.given(), question).stream().flatMap(type -> type.choices().stream())
+                : Stream.empty();
+        Stream<String> values = Texts.sourceOf(wrong.actual()).stream().flatMap(source -> source.arguments().stream());
+        return Stream.concat(choices, values)
+                .filter(answer -> lab.isReadable(history.given(), question, answer))
+                .map(answer -> Report.of(lab, withAnswer(history, question, answer)))
+                .filter(report -> namedIn(report).stream()
+                        .noneMatch(each -> each.answer().question().equals(question)))
+                .findFirst();
+    }
+
+    private static History withAnswer(History history, String question, String answer) {
+        return new History(
+                history.given(),
+                history.events().stream()
+                        .map(event -> event instanceof Event.Predicted old
+                                        && old.question().equals(question)
+                                ? new Event.Predicted(old.at(), question, answer, old.situation())
+                                : event)
+                        .toList());
+    }
+}
