@@ -26,7 +26,7 @@
                         <button type="button" data-frame="${line.frame()}" aria-current="${line.position().equals("current") ? "step" : null}">
                             <time>${line.time()}</time>
                             <b aria-hidden="true">${line.caption().kind().symbol()}</b>
-                            <span>${line.caption().text()}</span>
+                            <span>${line.caption().times() > 1 ? Texts.of("{0} ({1} times)", line.caption().text(), line.caption().times()) : line.caption().text()}</span>
                         </button>
                     </li>
                 @else

@@ -41,8 +41,8 @@ final class ZooKeeperReadiness {
             try {
                 String answer = FourLetterWord.ask(cluster.client(server.id()), "srvr", PATIENCE);
                 if (FourLetterWord.mode(answer).isEmpty()) {
-                    return new Waiting(
-                            Texts.of("electing"), server.id(), Texts.of("to serve; it says: {0}", answer.strip()));
+                    String phase = voters == 1 ? Texts.of("starting {0}", server.id()) : Texts.of("electing");
+                    return new Waiting(phase, server.id(), Texts.of("to serve; it says: {0}", answer.strip()));
                 }
                 modes.add(FourLetterWord.mode(answer).get());
             } catch (IOException e) {

@@ -2,12 +2,20 @@ package quorumbook.repl.workbook.web;
 
 import java.util.Locale;
 
-/** One line in the list of what happened. */
-public record Caption(Kind kind, String text) {
+/** One line in the list of what happened, and how many times in a row. */
+public record Caption(Kind kind, String text, int times) {
     private static final int MAX_LENGTH = 160;
 
     public Caption {
         text = DisplayText.of(text, MAX_LENGTH);
+    }
+
+    Caption(Kind kind, String text) {
+        this(kind, text, 1);
+    }
+
+    Caption plus(int more) {
+        return new Caption(kind, text, times + more);
     }
 
     /** Each kind has a symbol, so that colour is not the only difference. */

@@ -2,6 +2,7 @@ package quorumbook.repl.workbook.web;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * One step of the attempt that the page can show.
@@ -13,5 +14,29 @@ record Frame(long id, Instant at, List<Caption> captions, ClusterState state) {
     /** Whether a fault, a vote, a change of roles or a check happened in it. */
     boolean isKey() {
         return captions.stream().anyMatch(caption -> caption.kind() != Caption.Kind.DATA);
+    }
+
+    /** Whether both have the same changes of data, however many times. */
+    boolean repeats(Frame other) {
+        return !isKey() && texts().equals(other.texts());
+    }
+
+    private List<String> texts() {
+        return captions.stream().map(Caption::text).toList();
+    }
+
+    /** This frame, which also counts the changes of one that {@link #repeats} it. */
+    Frame plus(Frame repetition) {
+        List<Caption> sums = IntStream.range(0, captions.size())
+                .mapToObj(index ->
+                        captions.get(index).plus(repetition.captions.get(index).times()))
+                .toList();
+        return new Frame(id, at, sums, state);
+    }
+
+    Frame without(String caption) {
+        List<Caption> others =
+                captions.stream().filter(each -> !each.text().equals(caption)).toList();
+        return new Frame(id, at, others, state);
     }
 }

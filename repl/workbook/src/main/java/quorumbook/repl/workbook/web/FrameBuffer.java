@@ -17,15 +17,18 @@ final class FrameBuffer {
     private final List<Frame> frames = new ArrayList<>();
     private long nextId = 1;
 
-    /** Adds a frame, unless nothing changed or it repeats the last one too soon. */
+    /** Adds a frame, unless nothing changed. One that repeats the last too soon is only counted in it. */
     void add(Instant at, List<Caption> captions, ClusterState state) {
         Frame frame =
                 new Frame(nextId, at, captions.stream().limit(MAX_CAPTIONS).toList(), state);
         if (!frames.isEmpty() && !frame.isKey()) {
             Frame last = frames.get(frames.size() - 1);
-            boolean repeats = captions.isEmpty() || captions.equals(last.captions());
-            if ((captions.isEmpty() && state.hasSameValues(last.state()))
-                    || (repeats && at.isBefore(last.at().plus(REPEAT_GAP)))) {
+            boolean isSoon = at.isBefore(last.at().plus(REPEAT_GAP));
+            if (captions.isEmpty() && (isSoon || state.hasSameValues(last.state()))) {
+                return;
+            }
+            if (isSoon && frame.repeats(last)) {
+                frames.set(frames.size() - 1, last.plus(frame));
                 return;
             }
         }
@@ -54,6 +57,10 @@ final class FrameBuffer {
             }
         }
         return false;
+    }
+
+    void removeAfter(Instant at, String caption) {
+        frames.replaceAll(frame -> frame.at().isAfter(at) ? frame.without(caption) : frame);
     }
 
     /** Of the last frame that is not later, or else of the first. */

@@ -83,8 +83,7 @@ final class Recording {
                 captions.add(0, down(now.node()));
             }
             servers.put(now.node(), before == null ? ServerState.of(now) : before.observed(now, observation.at()));
-            // A server that has only been started is expected not to answer.
-            if (before != null && !(before.sight().role() == Role.DOWN && now.role() == Role.SILENT)) {
+            if (before != null && isNews(before, now)) {
                 observation
                         .changesSince(new Observation(serversSeen, List.of(before.sight())))
                         .forEach(change -> captions.add(new Caption(Caption.Kind.ROLE, change)));
@@ -92,6 +91,19 @@ final class Recording {
         }
         serversSeen = observation.at();
         addFrame(observation.at(), captions);
+    }
+
+    /** A server that has only been started is expected not to answer. One that votes, or has no peers, is not said to look. */
+    private boolean isNews(ServerState before, ServerSight now) {
+        boolean hasPeers = servers.keySet().stream()
+                        .filter(node -> node.kind() == NodeId.Kind.ZK)
+                        .count()
+                > 1;
+        return switch (now.role()) {
+            case SILENT -> before.sight().role() != Role.DOWN;
+            case LOOKING -> hasPeers && before.vote().isEmpty();
+            default -> true;
+        };
     }
 
     /** A server is gone before its proof is complete, and the votes that follow must not come before that. */
@@ -122,6 +134,8 @@ final class Recording {
                             "{0} votes for zk{1}: epoch {2}, {3}",
                             vote.server(), vote.leader(), vote.epoch(), vote.zxid())
                     : Texts.of("{0} votes for zk{1}", vote.server(), vote.leader());
+            // A vote has the time of its log line, which is before any poll could see the election.
+            frames.removeAfter(vote.at(), Texts.of("{0} {1}", vote.server(), "looks for a leader"));
             note(vote.at(), Caption.Kind.VOTE, text);
         } else if (event instanceof Event.Done done) {
             done(done.proof());

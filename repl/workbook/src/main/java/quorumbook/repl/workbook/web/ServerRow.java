@@ -58,7 +58,8 @@ public record ServerRow(String name, String summary, Age age, List<ServerCard> c
         String state = inRole(servers, Role.LEADER)
                 .map(leader -> Texts.of("{0} leads", leader))
                 .or(() -> inRole(servers, Role.STANDALONE).map(node -> Texts.of("Standalone")))
-                .or(() -> inRole(servers, Role.LOOKING).map(node -> election))
+                .or(() -> inRole(servers, Role.LOOKING)
+                        .map(node -> servers.size() == 1 ? Texts.of("Standalone") : election))
                 .orElse("No leader");
         return Texts.of("{0} · {1}", state, running(servers));
     }

@@ -89,22 +89,25 @@ public record StageView(
         // Frames are in the order in which their events became known, and a search tells of a case only after it.
         captioned.sort(Comparator.comparing(Frame::at));
         List<EventLine> lines = new ArrayList<>();
-        List<Caption> newer = List.of();
+
         for (int at = captioned.size() - 1; at >= 0 && lines.size() < MAX_EVENTS; at--) {
             Frame frame = captioned.get(at);
             String position =
                     frame.id() > shown ? "later" : frame.id() == shown && mode == Mode.FROZEN ? "current" : "";
-            if (frame.isKey() || frame.id() == shown || !frame.captions().equals(newer)) {
-                for (int index = frame.captions().size() - 1; index >= 0; index--) {
-                    lines.add(new EventLine(
-                            frame.id() + "-" + index,
-                            frame.id(),
-                            time(frame.at()),
-                            frame.captions().get(index),
-                            position));
-                }
+            while (at > 0
+                    && captioned.get(at - 1).id() != shown
+                    && captioned.get(at - 1).repeats(frame)) {
+                at--;
+                frame = frame.plus(captioned.get(at));
             }
-            newer = frame.captions();
+            for (int index = frame.captions().size() - 1; index >= 0; index--) {
+                lines.add(new EventLine(
+                        frame.id() + "-" + index,
+                        frame.id(),
+                        time(frame.at()),
+                        frame.captions().get(index),
+                        position));
+            }
         }
         return lines;
     }

@@ -62,14 +62,19 @@ record ZnodeTree(String source, List<Row> rows) {
 
     /** What differs between two whole trees. */
     static List<Caption> changes(Map<String, StoredTree.Entry> before, Map<String, StoredTree.Entry> after) {
+        List<String> changed = after.keySet().stream()
+                .filter(path -> before.containsKey(path) && !Objects.equals(before.get(path), after.get(path)))
+                .toList();
+        // Several writes can fall between two readings.
+        int writes = changed.stream()
+                .mapToInt(path -> Objects.requireNonNull(after.get(path)).version()
+                        - Objects.requireNonNull(before.get(path)).version())
+                .min()
+                .orElse(1);
         return Stream.of(
                         caption(Texts.of("created"), after.keySet().stream().filter(path -> !before.containsKey(path))),
                         caption(Texts.of("deleted"), before.keySet().stream().filter(path -> !after.containsKey(path))),
-                        caption(
-                                Texts.of("changed"),
-                                after.keySet().stream()
-                                        .filter(path -> before.containsKey(path)
-                                                && !Objects.equals(before.get(path), after.get(path)))))
+                        caption(Texts.of("changed"), changed.stream()).map(once -> once.plus(Math.max(0, writes - 1))))
                 .flatMap(Optional::stream)
                 .toList();
     }

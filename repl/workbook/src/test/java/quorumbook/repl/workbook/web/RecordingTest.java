@@ -111,11 +111,7 @@ class RecordingTest {
         assertThat(row().votes()).isEmpty();
         assertThat(captions())
                 .containsExactly(
-                        "zk3 killed",
-                        "zk1 votes for zk2: epoch 1, 0x100000007",
-                        "zk1 looks for a leader",
-                        "zk1 now follows",
-                        "zk2 now leads");
+                        "zk3 killed", "zk1 votes for zk2: epoch 1, 0x100000007", "zk1 now follows", "zk2 now leads");
     }
 
     @Test
@@ -255,14 +251,18 @@ class RecordingTest {
                 history);
 
         assertThat(CheckView.of(
-                                new ComparedReport(report, Page.empty()),
+                                new ComparedReport(report, Page.empty(), List.of()),
                                 recording.frames(),
                                 Optional.of(at(1_000)),
                                 Optional.empty())
                         .claims())
                 .extracting(CheckView.Claim::frame)
                 .containsExactly(OptionalLong.of(2), OptionalLong.of(3));
-        assertThat(CheckView.of(new ComparedReport(report, Page.empty()), List.of(), Optional.empty(), Optional.empty())
+        assertThat(CheckView.of(
+                                new ComparedReport(report, Page.empty(), List.of()),
+                                List.of(),
+                                Optional.empty(),
+                                Optional.empty())
                         .claims())
                 .allMatch(claim -> claim.frame().isEmpty());
     }
@@ -287,5 +287,41 @@ class RecordingTest {
         observe(0, 7, Role.LOOKING, Role.DOWN, Role.DOWN);
 
         assertThat(row().summary()).isEqualTo("No majority, so no leader · 1 of 3 running");
+    }
+
+    @Test
+    void everyWriteToAZnodeIsCounted() {
+        observe(0, 7, Role.LEADER);
+        change(100, 0, 2);
+        change(200, 2, 3);
+        change(5_000, 3, 5);
+        assertThat(Templates.render("web/stage.jte", stage(6_000, StageView.Mode.LIVE)))
+                .containsOnlyOnce("/price changed")
+                .contains("/price changed (5 times)");
+    }
+
+    private void change(long millis, int fromVersion, int toVersion) {
+        recording.treeRead(
+                ZnodeTree.unavailable(""),
+                at(millis),
+                ZnodeTree.changes(
+                        Map.of("/price", new StoredTree.Entry("", 0, fromVersion, 0)),
+                        Map.of("/price", new StoredTree.Entry("", 0, toVersion, 0))));
+    }
+
+    @Test
+    void aVoteThatIsReadLateDoesNotComeBeforeTheStartOfItsElection() {
+        observe(0, 7, Role.FOLLOWER, Role.DOWN);
+        observe(200, 7, Role.LOOKING, Role.DOWN);
+        recording.happened(new Event.Voted(at(150), NodeId.zk(1), 1, 1, new Zxid(1, 7), 1));
+        assertThat(captions()).singleElement().asString().startsWith("zk1 votes");
+    }
+
+    @Test
+    void aStandaloneServerStartsWithoutAnElection() {
+        observe(0, 7, Role.DOWN);
+        observe(200, 7, Role.LOOKING);
+        assertThat(captions()).isEmpty();
+        assertThat(row().summary()).startsWith("Standalone");
     }
 }
