@@ -3,6 +3,7 @@ package quorumbook.repl.workbook;
 import java.util.Optional;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
+import quorumbook.labs.observe.Role;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.workbook.program.ProgramSubmission;
@@ -38,9 +39,25 @@ public final class LessonOffer {
                 || session.attemptNow()
                         .flatMap(attempt -> attempt.lockedIn(question))
                         .isPresent());
-        boolean needsCode = next.equals(Optional.of("/check"))
-                && lesson.program().filter(program -> !program.hasOwnCode()).isPresent();
-        return needsCode ? Optional.of("/edit") : next;
+        if (!next.equals(Optional.of("/check"))) {
+            return next;
+        }
+        boolean needsCode =
+                lesson.program().filter(program -> !program.hasOwnCode()).isPresent();
+        return needsCode ? Optional.of("/edit") : needsServers() ? Optional.of("/task") : next;
+    }
+
+    /** Some checks start the servers themselves, so it also matters whether the task asks the learner to do that. */
+    private boolean needsServers() {
+        AttemptSession session = lesson.session();
+        boolean areAllDown = session.observation()
+                .filter(now -> now.servers().stream().allMatch(server -> server.role() == Role.DOWN))
+                .isPresent();
+        boolean hasStartedOne =
+                session.typed().all().stream().anyMatch(line -> line.text().startsWith("/start"));
+        return areAllDown
+                && !hasStartedOne
+                && lesson.reading().task().plainText().contains("/start");
     }
 
     /** Enter runs this command, until the learner works on the exercise, checks it or turns to another part. */

@@ -102,6 +102,7 @@ public record PageView(
                 check.flatMap(CheckPanel::result).isPresent() ? Texts.of("Check again") : Texts.of("Check");
             case "/progress" -> Texts.of("Show my progress");
             case "/check extended" -> Texts.of("Extended check");
+            case "/task" -> Texts.of("Show the task");
             case "/edit" -> Texts.of("Edit your program");
             case "/restore" -> Texts.of("Run my earlier lines");
             default -> course.offered();

@@ -36,4 +36,16 @@ class ResetAdviceIT extends AtThePrompt {
 
         assertThat(outputOf(dialogue::submitAll, "/start zk1 zk2 zk5\n/await")).contains("zk5 was elected", ADVICE);
     }
+
+    @Test
+    void enterOffersTheTaskUntilAServerIsStarted() {
+        workbook.navigator().open(LessonId.of("zookeeper/first-start"));
+        workbook.session().lab().questions().keySet().forEach(id -> dialogue.submit("/predict " + id + " none"));
+        while (!workbook.lesson().reading().isAtTask()) {
+            dialogue.submit("/next");
+        }
+        assertThat(dialogue.offered()).contains("/task");
+        dialogue.submit("/start zk1");
+        assertThat(dialogue.offered()).contains("/check");
+    }
 }
