@@ -4,11 +4,18 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import quorumbook.labs.Lab;
 import quorumbook.labs.history.History;
 import quorumbook.labs.kit.Message;
+import quorumbook.lessons.Block;
+import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.EndMarks;
+import quorumbook.repl.attempt.Fact;
 import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.attempt.Typed;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Words;
@@ -74,7 +81,7 @@ final class CompareCommand implements CommandHandler<Workbook> {
                 .orElse(0L);
         RecordedAnswers answers = RecordedAnswers.of(book, id);
         Page.Writing page = Page.writing();
-        Optional<String> own = solution.map(text -> passedVersion(workbook, lab, text));
+        Optional<String> own = solution.map(text -> passedVersion(workbook, book.lesson(id), lab, text));
         page.line(Span.title("Your solution"));
         own.ifPresentOrElse(
                 code -> page.verbatim(Tone.CODE, code),
@@ -99,13 +106,38 @@ final class CompareCommand implements CommandHandler<Workbook> {
     }
 
     /** A stored solution may have every input of the attempt, because a grader repeats them all. */
-    private static String passedVersion(Workbook workbook, Lab lab, String solution) {
+    private static String passedVersion(Workbook workbook, Lesson lesson, Lab lab, String solution) {
         String code = SubmittedProgram.of(solution).code();
         List<String> inputs = new InputReader(workbook.session().interpreters()::isUnfinished).split(code);
-        List<String> current = ParsedInput.withoutReplaced(inputs, lab.programs() > 0);
+        List<String> own = lab.programs() > 0 ? inputs : ownWork(lesson, EndMarks.read(code, inputs));
+        List<String> current = ParsedInput.withoutReplaced(own, lab.programs() > 0);
         return current.equals(inputs)
                 ? (lab.programs() > 0 ? withoutHeader(lab, code) : OtherSolution.code(code))
                 : InputReader.write(current).stripTrailing();
+    }
+
+    /** Leaves out failed inputs and the first run of each example, except for declarations that the rest needs. */
+    private static List<String> ownWork(Lesson lesson, List<Typed> inputs) {
+        List<String> examples = lesson.blocks().stream()
+                .flatMap(block -> block instanceof Block.Run run ? Stream.of(run.source()) : Stream.empty())
+                .flatMap(source -> InputReader.FOR_VALID_JAVA.split(source).stream())
+                .map(CompareCommand::withoutPunctuation)
+                .collect(Collectors.toCollection(ArrayList::new));
+        List<ParsedInput> own = new ArrayList<>();
+        List<ParsedInput> ofExamples = new ArrayList<>();
+        for (Typed input : inputs) {
+            boolean isExample = examples.remove(withoutPunctuation(input.text()));
+            if (!input.has(Fact.Failed.class)) {
+                (isExample ? ofExamples : own).add(ParsedInput.of(input.text()));
+            }
+        }
+        own.addAll(0, ParsedInput.neededBy(own, ofExamples));
+        return ParsedInput.texts(own);
+    }
+
+    /** A stored input may have gained a semicolon, and braces around the name of a given value. */
+    private static String withoutPunctuation(String input) {
+        return input.replaceAll("[\\s;{}]", "");
     }
 
     private static String withoutHeader(Lab lab, String program) {

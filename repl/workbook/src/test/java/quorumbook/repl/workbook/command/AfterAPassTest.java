@@ -219,4 +219,19 @@ class AfterAPassTest extends AtThePrompt {
                 .contains("On real servers, this check fails: a write", "Choose callbacks", "does not show the code")
                 .doesNotContain("void follow");
     }
+
+    @Test
+    void compareLeavesOutExamplesAndFailedLines() throws IOException {
+        LessonId tree = LessonId.of("zookeeper/tree");
+        IdePasses.record(journal(), tree);
+        CapturingScreen shown = start(HOME, 0);
+        workbook.solutions().keep(tree, """
+                zk create /harbour
+                // failed at the prompt
+                zk create /no/parent
+                zk create ${shop}/mine
+                """);
+        dialogue.submit("/compare tree");
+        assertThat(shown.text()).contains("zk create ${shop}/mine").doesNotContain("/harbour", "/no/parent");
+    }
 }
