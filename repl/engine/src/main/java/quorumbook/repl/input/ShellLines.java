@@ -189,7 +189,10 @@ public final class ShellLines {
             rule(
                     "(?:cat|less|head|tail)" + NOT_JAVA + "[^<>]*",
                     line -> explain("At the prompt, cat FILE shows a file, and /logs shows a server's log.")),
-            rule("quit|exit|:q", line -> explain("Type /exit to leave.")),
+            rule(
+                    "quit",
+                    line -> explain("Type /exit to leave. With ZooKeeper, zk quit ends only the session of zkCli.")),
+            rule("exit|:q", line -> explain("Type /exit to leave.")),
             rule(
                     "(?:" + FILE_PROGRAMS + ")" + NOT_JAVA + ".*",
                     line -> explain(Message.of("{0}Use another terminal, or Files.writeString in Java.", NO_SHELL))),
@@ -297,7 +300,7 @@ public final class ShellLines {
     }
 
     private static Translation explainZk() {
-        return explain("zkCli is already connected here. Type zk before its commands: zk ls /");
+        return explain("zkCli is already connected: type zk ls /, or zk quit to end its session.");
     }
 
     private static Translation fourLetterWord(String word) {

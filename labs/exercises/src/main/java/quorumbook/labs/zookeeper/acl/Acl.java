@@ -173,7 +173,7 @@ public final class Acl extends Exercise {
                     .see("zk getAcl {0}", path);
             String rights = evidence.phase(PROBING)
                     .find(RIGHTS.of(goal.getKey() + " on " + path))
-                    .orElseThrow(() -> stopWith(failure.actual("the znode is missing; /reset brings it back")));
+                    .orElseThrow(() -> stopWith(failure.needsReset().actual("the znode is missing")));
             if (!rights.equals(goal.getValue())) {
                 return failure.actual("{0}", spelled(rights));
             }

@@ -121,8 +121,9 @@ public final class LanePage {
                 && moment.broken().equals(timeline.moments().get(pointed - 1).broken());
         if (repeatsClaims && !moment.broken().isEmpty()) {
             text.add(Span.bad(Texts.of(". Also broken")));
-        } else {
-            moment.broken().forEach(claim -> text.add(Span.bad(Texts.of(". Broken here: {0}", claim))));
+        } else if (!moment.broken().isEmpty()) {
+            // Each is a sentence with its own full stop.
+            text.add(Span.bad(Texts.of(". Broken here: {0}", Texts.join(" ", moment.broken()))));
         }
         List<Span> lead = cells.lead(moment, isPointed ? Tone.STRONG : Tone.FAINT);
         return new Part.LaneRow(lead, picture(List.of(moment)), below(moment.number()), text);

@@ -97,4 +97,11 @@ class SummaryPageTest {
     private static String text(Page page) {
         return new PageWriter(DRAWN).text(page, 80);
     }
+
+    @Test
+    void twoFailuresInOneMomentHaveOneFullStopEach() {
+        Story story = new Story().typed("zk create /a");
+        List<Break> breaks = List.of(new Break("One.", story.events()), new Break("Two.", story.events()));
+        assertThat(text(LanePage.of(Timeline.of(story.history(), breaks)))).contains("Broken here: One. Two.");
+    }
 }

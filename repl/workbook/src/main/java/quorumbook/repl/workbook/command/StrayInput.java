@@ -33,7 +33,8 @@ final class StrayInput {
         String line = text.strip();
         Matcher words = WORDS.matcher(line);
         boolean hasWords = words.matches();
-        if (LEAVE.matcher(line).matches()) {
+        // ShellLines answers quit, which is also a command of zkCli.
+        if (LEAVE.matcher(line).matches() && !line.equals("quit")) {
             return Optional.of(Message.of("Type /exit to leave."))
                     .filter(any -> !isDeclared.test(line.replaceAll("\\W", "")));
         }

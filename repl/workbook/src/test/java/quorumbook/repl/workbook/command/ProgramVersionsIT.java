@@ -189,4 +189,14 @@ class ProgramVersionsIT extends AtThePrompt {
                 .doesNotContain("first", "second", "third");
         assertThat(ownThreads()).contains("==> 0");
     }
+
+    @Test
+    void theLearnerIsToldHowToEndASession() {
+        type("""
+                /goto tree
+                class Visitor { public static void main(String[] args) throws Exception { var client = new ZooKeeper(connectString(), 4000, event -> {}); if (args.length > 0) client.close(); } }""");
+        assertThat(type("Visitor.main(new String[0]);")).contains("still open", "/java restart");
+        assertThat(type("Visitor.main(new String[] {\"close\"});")).doesNotContain("still open");
+        assertThat(type("quit")).contains("/exit", "zk quit");
+    }
 }

@@ -60,6 +60,17 @@ final class ZkDialect {
         return Texts.of("Use zk {0}.", command);
     }
 
+    /** Whether {@code create} would take the second word of a value for an ACL, and refuse it. */
+    static boolean takesValueForAcl(List<String> words) {
+        List<String> operands =
+                words.stream().dropWhile(word -> !word.startsWith("/")).toList();
+        boolean hasLaterOption = operands.stream().anyMatch(word -> word.startsWith("-"));
+        return words.get(0).equals("create")
+                && !hasLaterOption
+                && operands.size() > 2
+                && !operands.get(2).contains(":");
+    }
+
     /** A sentence if the command has more words after its value, and these are probably not meant as zkCli takes them. */
     static Optional<String> surplusWords(List<String> words) {
         List<String> operands = new ArrayList<>();

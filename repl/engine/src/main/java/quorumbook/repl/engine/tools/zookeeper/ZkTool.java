@@ -315,6 +315,9 @@ public final class ZkTool implements AutoCloseable {
                 // Its own exec does not say whether a server has heard of it, and waits for a tenth of a second longer.
                 return end();
             }
+            if (ZkDialect.takesValueForAcl(words)) {
+                return failed(Texts.of("The znode was not created."));
+            }
             parsed.exec();
         } catch (CliException e) {
             if (e.getCause() instanceof InterruptedException) {

@@ -235,4 +235,12 @@ final class ZkToolIT {
         assertThat(refused("ls /")).isEqualTo("This cluster has no ZooKeeper.\n");
         assertThat(zk.children("/")).isEmpty();
     }
+
+    @Test
+    void anUnquotedValueIsRefusedWithoutAWordAboutAcls() throws InterruptedException {
+        assertThat(refused("create -e /unquoted two words"))
+                .contains("needs quotes: \"two words\"")
+                .doesNotContainIgnoringCase("acl", "scheme");
+        assertThat(refused("create /unquoted value world:anyone")).contains("scheme:id:perm");
+    }
 }
