@@ -134,7 +134,7 @@ final class Recording {
                             "{0} votes for zk{1}: epoch {2}, {3}",
                             vote.server(), vote.leader(), vote.epoch(), vote.zxid())
                     : Texts.of("{0} votes for zk{1}", vote.server(), vote.leader());
-            // A vote has the time of its log line, which is before any poll could see the election.
+            // A vote has the time of its log line, which may be before a poll saw the election.
             frames.removeAfter(vote.at(), Texts.of("{0} {1}", vote.server(), "looks for a leader"));
             note(vote.at(), Caption.Kind.VOTE, text);
         } else if (event instanceof Event.Done done) {

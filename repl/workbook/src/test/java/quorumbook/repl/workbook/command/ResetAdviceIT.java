@@ -2,8 +2,11 @@ package quorumbook.repl.workbook.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import quorumbook.labs.await.Eventually;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.command.InputDispatcher;
 import quorumbook.repl.page.Conversation.Turn;
@@ -38,12 +41,13 @@ class ResetAdviceIT extends AtThePrompt {
     }
 
     @Test
-    void enterOffersTheTaskUntilAServerIsStarted() {
+    void enterOffersTheTaskUntilAServerIsStarted() throws InterruptedException {
         workbook.navigator().open(LessonId.of("zookeeper/first-start"));
         workbook.session().lab().questions().keySet().forEach(id -> dialogue.submit("/predict " + id + " none"));
         while (!workbook.lesson().reading().isAtTask()) {
             dialogue.submit("/next");
         }
+        Eventually.holds(Duration.ofMinutes(2), () -> dialogue.offered().equals(Optional.of("/task")));
         assertThat(dialogue.offered()).contains("/task");
         dialogue.submit("/start zk1");
         assertThat(dialogue.offered()).contains("/check");
