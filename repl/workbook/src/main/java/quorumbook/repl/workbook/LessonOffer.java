@@ -44,7 +44,10 @@ public final class LessonOffer {
         }
         boolean needsCode =
                 lesson.program().filter(program -> !program.hasOwnCode()).isPresent();
-        return needsCode ? Optional.of("/edit") : needsServers() ? Optional.of("/task") : next;
+        if (needsCode) {
+            return Optional.of("/edit");
+        }
+        return needsServers() ? Optional.of("/task") : next;
     }
 
     /** Some checks start the servers themselves, so it also matters whether the task asks the learner to do that. */

@@ -77,8 +77,8 @@ function nextStep() {
   const block = slot ? byId(slot) : null;
   if (block instanceof HTMLFormElement && block.matches(':valid')) return scrollTowards(block) ?? { label: 'answer', take: () => block.requestSubmit() };
   if (block) return scrollTowards(block.querySelector('.input') ?? block);
-  const task = line === '/edit' || line === '/task' || line === '/check' ? [...part.querySelectorAll('h2')].at(-1) : undefined;
-  const rest = scrollTowards(part.lastElementChild, task);
+  const task = line === '/edit' || line === '/task' || line === '/check' ? [...part.querySelectorAll('h2:not(.to-try *)')].at(-1) : undefined;
+  const rest = scrollTowards(part.querySelector('.to-try')?.previousElementSibling ?? part.lastElementChild, task);
   hasSeenEnd ||= rest?.label !== 'down';
   // Predictions and examples may come before the task of a program that is not begun.
   return (isWorking && line !== '/edit') || hasSeenEnd ? undefined : rest;
