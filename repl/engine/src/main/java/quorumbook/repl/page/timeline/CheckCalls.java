@@ -3,6 +3,7 @@ package quorumbook.repl.page.timeline;
 import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.Tree;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -37,22 +38,23 @@ final class CheckCalls {
         this.calls = phase.all(Event.CallStarted.class);
     }
 
-    /** The last call of each method, the latest first. Names are shortened as in the steps, unless the program has used another. */
+    /** The last call of each method, with its names shortened as in the steps; or else the one call that ignored its argument. */
     List<String> lines() {
-        Optional<String> example = exampleInPlaceOfArgument();
-        boolean hasSeveralWorkers =
-                calls.stream().map(Event.CallStarted::worker).distinct().count() > 1;
-        List<String> lines = new ArrayList<>();
-        for (Event.CallStarted each : lastCalls()) {
-            String call = example.isPresent() ? text(each) : ExampleText.brief(text(each));
-            lines.add(hasSeveralWorkers ? Message.of("{0}: {1}", OutputText.worker(each.worker()), call) : call);
-        }
-        example.ifPresent(name -> lines.set(
-                0,
-                Message.of(
-                        "{0}, but your code used {1} from the lesson. Use the method's parameter instead.",
-                        lines.get(0), name)));
-        return lines;
+        return calls.stream()
+                .flatMap(call -> exampleInPlaceOfArgument(call).stream()
+                        .map(name -> Message.of(
+                                "{0}, but your code used {1} from the lesson. Use the method's parameter instead.",
+                                withWorker(call, text(call)), name)))
+                .findFirst()
+                .map(List::of)
+                .orElseGet(() -> lastCalls().stream()
+                        .map(call -> withWorker(call, ExampleText.brief(text(call))))
+                        .toList());
+    }
+
+    private String withWorker(Event.CallStarted call, String text) {
+        boolean isOnlyWorker = calls.stream().allMatch(each -> each.worker().equals(call.worker()));
+        return isOnlyWorker ? text : Message.of("{0}: {1}", OutputText.worker(call.worker()), text);
     }
 
     private List<Event.CallStarted> lastCalls() {
@@ -72,26 +74,40 @@ final class CheckCalls {
     }
 
     /** A check names its paths and topics after those of the lesson, with a suffix. */
-    private Optional<String> exampleInPlaceOfArgument() {
-        List<String> passed = calls.stream().map(Event.CallStarted::java).toList();
-        List<String> used = Stream.of(
-                        phase.all(Event.Requested.class).stream().map(Event.Requested::path),
-                        phase.all(Event.ClientCalled.class).stream()
-                                .map(each -> each.call().details()),
-                        phase.all(Event.ClientCalled.class).stream()
-                                .flatMap(each -> each.call().records().stream())
-                                .map(ClientCall.Item::topic))
-                .flatMap(names -> names)
-                .toList();
+    private Optional<String> exampleInPlaceOfArgument(Event.CallStarted call) {
         return phase.given().values().values().stream()
-                .filter(name -> passed.stream().anyMatch(java -> java.contains('"' + name + '-')))
-                .filter(name -> isNamedIn(used, name) && !isNamedIn(passed, name))
+                .filter(name -> call.java().contains('"' + name + '-'))
+                .filter(name -> isNamedIn(namesUsedIn(call), name)
+                        && !isNamedIn(calls.stream().map(Event.CallStarted::java), name))
                 .findFirst();
     }
 
-    private static boolean isNamedIn(List<String> texts, String name) {
-        return texts.stream()
-                .anyMatch(Pattern.compile(Pattern.quote(name) + "(?![\\w-])").asPredicate());
+    /** Until the same worker's next call. */
+    private Stream<String> namesUsedIn(Event.CallStarted call) {
+        Instant end = calls.stream()
+                .filter(each -> each.worker().equals(call.worker()) && each.at().isAfter(call.at()))
+                .map(Event::at)
+                .findFirst()
+                .orElse(Instant.MAX);
+        return phase.events().stream()
+                .filter(event -> event.at().isAfter(call.at()) && event.at().isBefore(end))
+                .flatMap(event -> namesIn(event, call.worker()));
+    }
+
+    private static Stream<String> namesIn(Event event, String worker) {
+        if (event instanceof Event.ClientCalled called && called.worker().equals(worker)) {
+            return Stream.concat(
+                    Stream.of(called.call().details()),
+                    called.call().records().stream().map(ClientCall.Item::topic));
+        }
+        return event instanceof Event.Requested request && request.worker().equals(worker)
+                ? Stream.of(request.path())
+                : Stream.empty();
+    }
+
+    private static boolean isNamedIn(Stream<String> texts, String name) {
+        return texts.anyMatch(
+                Pattern.compile(Pattern.quote(name) + "(?![\\w-])").asPredicate());
     }
 
     /** Without the code that the check has put around the call. */

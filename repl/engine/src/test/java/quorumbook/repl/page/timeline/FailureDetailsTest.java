@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.history.Event;
@@ -114,5 +115,30 @@ class FailureDetailsTest {
                         started(1, "client", "put", "put(1)"),
                         started(2, "rival", "put", "put(2)")))
                 .containsExactly("called|client: put(1)");
+    }
+
+    @Test
+    void theCallThatUsedTheLessonsPathIsNamedEvenIfALaterOneFails() {
+        List<Event> events = List.of(
+                new Event.Requested(
+                        Instant.ofEpochSecond(2),
+                        "client",
+                        "create",
+                        "/a-4f2a/b",
+                        "",
+                        false,
+                        true,
+                        "ok",
+                        Optional.empty()),
+                called(4, Event.CallEnd.RETURNED),
+                started(1, "client", "put", "put(\"/a-4f2a-1-7\")"),
+                started(3, "client", "read", "read(\"/a-4f2a-1-7\")"));
+        History history = new History(new Given(1, Map.of("app", "/a-4f2a")), events);
+
+        assertThat(FailureDetails.of(history, List.of(1), FailureDetails.Size.SCREEN)
+                        .rows())
+                .singleElement()
+                .asString()
+                .contains("put(\"/a-4f2a-1-7\"), but your code used /a-4f2a from");
     }
 }

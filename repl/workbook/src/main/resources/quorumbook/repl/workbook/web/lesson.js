@@ -42,7 +42,7 @@ function showCurrentPart() {
 
 /** When the lesson has become narrower, the task's rules are what the learner needs beside the failing case. */
 export function showTask() {
-  [...(byId(workbook.place ?? '')?.querySelectorAll('h2') ?? [])].at(-1)?.scrollIntoView();
+  [...(byId(workbook.place ?? '')?.querySelectorAll('h2:not(.to-try *)') ?? [])].at(-1)?.scrollIntoView();
   noteReadingPosition();
 }
 
