@@ -1,10 +1,10 @@
 package quorumbook.repl.input;
 
 import com.sun.source.tree.BlockTree;
+import com.sun.source.tree.EmptyStatementTree;
 import com.sun.source.tree.ExpressionStatementTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.StatementTree;
-import com.sun.source.tree.Tree;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,7 +25,7 @@ public final class BackgroundCall {
         ParsedMembers parsed = ParsedMembers.of("{" + java + "\n;}");
         List<? extends StatementTree> statements = parsed.first(BlockTree.class).stream()
                 .flatMap(block -> block.getStatements().stream())
-                .filter(each -> each.getKind() != Tree.Kind.EMPTY_STATEMENT)
+                .filter(each -> !(each instanceof EmptyStatementTree))
                 .toList();
         return !parsed.hasErrors() && statements.size() == 1 && isCallOrBlock(statements.get(0));
     }
