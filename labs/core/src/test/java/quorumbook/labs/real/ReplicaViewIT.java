@@ -175,7 +175,7 @@ class ReplicaViewIT {
     private Optional<Map<Long, String>> expected(
             KafkaConsumer<String, String> consumer, TopicPartition log, Map<Long, String> markers) throws Exception {
         NavigableMap<Long, String> cells = new TreeMap<>(markers);
-        Map<String, String> labels = Map.of("", "\"\"", "Good morning", "Good mo…");
+        Map<String, String> labels = Map.of("", "\"\"", "Good morning", "Good…ing");
         long end = offset(log, OffsetSpec.latest());
         consumer.seekToBeginning(List.of(log));
         while (consumer.position(log) < end) {
