@@ -72,22 +72,27 @@ final class DryShell implements AutoCloseable {
 
     /** Afterwards the shell has this program, whose helpers and Java are these inputs, and nothing else. */
     void load(ProgramDraft draft, List<String> inputs) {
-        if (program.equals(Optional.of(draft))) {
-            return;
-        }
-        // An import makes JShell compile all predefined snippets again, so those that have not changed are kept.
-        loadImports(inputs);
-        List<Step> imports = List.copyOf(steps);
-        beginProgram();
-        shell.state().ifPresent(SessionState::retireClasses);
-        shell.declareProgram(draft);
-        for (String input : inputs) {
+        declare(draft, inputs);
+        List<Step> imports = List.copyOf(steps.subList(0, preliminarySteps));
+        for (String input :
+                inputs.stream().skip(steps.size() - preliminarySteps).toList()) {
             imports.stream()
                     .filter(each -> each.input().equals(input))
                     .findFirst()
                     .ifPresentOrElse(steps::add, () -> addStep(input));
         }
-        program = Optional.of(draft);
+    }
+
+    /** Compiles only the program's class, which tells its trial lines and its set-up. Each other input would be a run of javac. */
+    void declare(ProgramDraft draft, List<String> inputs) {
+        if (!program.equals(Optional.of(draft))) {
+            // An import makes JShell compile all predefined snippets again, so those that have not changed are kept.
+            loadImports(inputs);
+            beginProgram();
+            shell.state().ifPresent(SessionState::retireClasses);
+            shell.declareProgram(draft);
+            program = Optional.of(draft);
+        }
     }
 
     /** The program's declarations as members of a class, for completion. The shell must have its imports. */

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -70,16 +71,16 @@ public final class ProgramCompiler {
 
     /** The Java of the text that no worker runs. */
     public List<TrialLine> trialLines(String text, List<String> helpers) {
-        return afterLoading(text, helpers, DryShell::trialLines);
+        return afterDeclaring(text, helpers, DryShell::trialLines);
     }
 
     public List<SetUpLine> setUpLines(String text, List<String> helpers) {
-        return afterLoading(text, helpers, DryShell::setUpLines);
+        return afterDeclaring(text, helpers, DryShell::setUpLines);
     }
 
-    private <T> List<T> afterLoading(String text, List<String> helpers, Function<DryShell, List<T>> question) {
+    private <T> List<T> afterDeclaring(String text, List<String> helpers, Function<DryShell, List<T>> question) {
         return factory.submit(cluster, shell -> {
-                    load(shell, ProgramText.of(text, shell.reader()), helpers);
+                    load(shell::declare, ProgramText.of(text, shell.reader()), helpers);
                     return question.apply(shell);
                 })
                 .join();
@@ -91,7 +92,7 @@ public final class ProgramCompiler {
                 "A Java class cannot have this code. Your program still runs, but by the rules of JShell, which ignores modifiers and has no \"this\".");
         return in(fileName, shell -> {
             ProgramText program = ProgramText.of(text, shell.reader());
-            int first = load(shell, program, helpers);
+            int first = load(shell::load, program, helpers);
             return located(shell.refusals(), program, first).stream()
                     .map(each -> each.asWarning().withAdvice(advice))
                     .toList();
@@ -133,9 +134,9 @@ public final class ProgramCompiler {
     }
 
     /** Returns the number of helpers, which come before the program's inputs. */
-    private int load(DryShell shell, ProgramText program, List<String> helpers) {
+    private int load(BiConsumer<ProgramDraft, List<String>> loading, ProgramText program, List<String> helpers) {
         List<String> used = program.usedAmong(helpers, required::contains);
-        shell.load(
+        loading.accept(
                 draft(program.text(), used),
                 Stream.concat(used.stream(), program.sources().stream()).toList());
         return used.size();
@@ -157,7 +158,7 @@ public final class ProgramCompiler {
 
     /** If neither a class nor snippets can have the declarations, javac's errors count. JShell would also blame valid Java. */
     private List<CompileProblem> allErrors(DryShell shell, ProgramText program, List<String> helpers) {
-        int first = load(shell, program, helpers);
+        int first = load(shell::load, program, helpers);
         List<CompileProblem> errors = located(shell.errors(), program, first);
         List<CompileProblem> refusals = located(shell.refusals(), program, first);
         Predicate<CompileProblem> isAboutAMember = error -> program.at(error.from())

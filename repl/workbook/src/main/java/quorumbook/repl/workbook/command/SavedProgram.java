@@ -144,8 +144,9 @@ final class SavedProgram {
             return Reply.failed(CompileErrors.page(errors));
         }
         // As a member, a block would be an initializer, which must not loop forever.
-String asMethod = "void backgroundCall() throws Throwable {" + ParsedInput.of(call).terminated() + "\n}";
-if (!program.errorsOfOtherFile("", asMethod).isEmpty()) {
+        String asMethod = "void backgroundCall() throws Throwable {"
+                + ParsedInput.of(call).terminated() + "\n}";
+        if (!program.errorsOfOtherFile("", asMethod).isEmpty()) {
             // Without the &, the prompt explains the error as usual.
             return Reply.run(call);
         }

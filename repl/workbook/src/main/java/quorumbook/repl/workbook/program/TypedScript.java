@@ -177,7 +177,23 @@ final class TypedScript {
                                         .anyMatch(typed -> typed.terminated().equals(other.text()))));
             }
         }
+        lines.removeAll(related.stream().filter(this::staysAnExperiment).toList());
         return additions;
+    }
+
+    /** Only the first use of one of its variables can make a statement set-up. Keeping the others would slow down every later input. */
+    private boolean staysAnExperiment(Line line) {
+        if (line.isInFile || line.input.isDeclaration()) {
+            return false;
+        }
+        List<ParsedInput> declared = Stream.concat(
+                        program.saved().declarations().stream(),
+                        inputs(lines).stream().filter(ParsedInput::isVariable))
+                .toList();
+        List<ParsedInput> inUse = ParsedInput.neededBy(savedMethods(), declared);
+        return ParsedInput.neededBy(List.of(line.input), declared).stream()
+                .filter(ParsedInput::isVariable)
+                .allMatch(inUse::contains);
     }
 
     /** The lines that share names with the program, also through each other. The others need not be compiled. */
