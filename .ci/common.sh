@@ -106,7 +106,24 @@ prepare_tester() {
     as_root chown -R $tester: $tester_home
 }
 
-prepare() {
+official_images() {
+    sed -n -E -e 's|.*<zookeeper.version>(.*)</.*|zookeeper:\1|p' -e 's|.*<kafka(-zk)?.version>(.*)</.*|apache/kafka:\2|p' pom.xml
+}
+
+# Images cannot be pulled everywhere, so the tests can use stand-ins with the official images' layout.
+choose_images() { # "stand-in", or "official" to use those if all of them are present
+    images=stand-in
+    if [ "$1" = official ] && official_images | xargs docker image inspect >/dev/null 2>&1; then
+        images=official
+        unset "${!QUORUMBOOK_IMAGE_@}"
+    else
+        "$temp/source/.ci/stand-in-images" >"$temp/images"
+        eval "$(cat "$temp/images")"
+    fi
+    echo "The tests use the $images images for $(official_images | paste -s -d ' ')."
+}
+
+prepare() { # the preferred images
     install_programs git pgrep:procps
     # The steps that do not run as the tester use this copy, so the working tree may be edited meanwhile.
     copy_working_tree "$temp/source"
@@ -120,11 +137,9 @@ prepare() {
     [ -f /usr/include/dlfcn.h ] || install_programs libc6-dev
     docker version >/dev/null 2>&1 || started_docker=yes
     .ci/docker 9>&- # The daemon must not keep the lock.
-    # Images cannot be pulled everywhere, so the tests use stand-ins with the official images' layout.
-    "$temp/source/.ci/stand-in-images" >"$temp/images"
+    choose_images "$1"
     wait $!
 
-    eval "$(cat "$temp/images")"
     export QUORUMBOOK_REQUIRE=processes,containers,browser,registry
     export TESTCONTAINERS_RYUK_DISABLED=true
     export TESTCONTAINERS_HOST_OVERRIDE=localhost

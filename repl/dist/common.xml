@@ -34,6 +34,7 @@
             </includes>
             <excludes>
                 <exclude>docs/sample/**</exclude>
+                <exclude>docs/teaching/guide*.md</exclude>
                 <exclude>lessons/pom.xml</exclude>
                 <exclude>lessons/README.md</exclude>
                 <exclude>lessons/src/**</exclude>

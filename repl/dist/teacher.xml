@@ -25,9 +25,13 @@
             <fileMode>0644</fileMode>
         </fileSet>
         <fileSet>
-            <!-- The sample class has solutions, so the student edition lacks it. -->
-            <directory>${root}/docs/sample</directory>
-            <outputDirectory>docs/sample</outputDirectory>
+            <!-- The sample class and the teaching guide have solutions, so the student edition lacks them. -->
+            <directory>${root}/docs</directory>
+            <outputDirectory>docs</outputDirectory>
+            <includes>
+                <include>sample/**</include>
+                <include>teaching/guide*.md</include>
+            </includes>
             <fileMode>0644</fileMode>
         </fileSet>
         <fileSet>
