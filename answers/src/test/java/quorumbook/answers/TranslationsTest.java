@@ -7,9 +7,11 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -21,6 +23,9 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.command.Measurements;
+import quorumbook.repl.attempt.command.NextSteps;
+import quorumbook.repl.attempt.command.ScreenVerdict;
 import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
@@ -32,8 +37,12 @@ import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.run.Spent;
 import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.failure.FailurePage;
 import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.PageWriter;
+import quorumbook.repl.page.timeline.SummaryPage;
+import quorumbook.repl.page.timeline.Timeline;
 import quorumbook.repl.proof.Answer;
 
 /**
@@ -102,6 +111,49 @@ class TranslationsTest {
                     "%d of %d pages have English phrases.\n%s\n"
                             .formatted(each.getValue().size(), wrong, String.join("\n", each.getValue())));
         }
+    }
+
+    /** A catalogue shows no sentence as it is put together, so this also writes the lines for a translator to read. */
+    @Test
+    void noPageHasAnUnfilledPlaceholder() throws IOException {
+        for (String language : CataloguesTest.TAGS) {
+            Set<String> seen = new HashSet<>();
+            List<String> lines = new ArrayList<>();
+            try (Translator.Scope ignored =
+                    Answers.BOOK.languages().load(language).selectForThread()) {
+                for (Answer answer : Answers.sample()) {
+                    lines.add("# " + answer.id());
+                    pages(answer)
+                            .flatMap(String::lines)
+                            .map(String::strip)
+                            .filter(line -> seen.add(withoutValues(line)))
+                            .forEach(lines::add);
+                }
+            }
+            AtomicFiles.write(CataloguesTest.LISTS.resolve(language + "-lines.txt"), String.join("\n", lines));
+            assertThat(lines)
+                    .filteredOn(Pattern.compile("\\{\\d}").asPredicate())
+                    .isEmpty();
+        }
+    }
+
+    /** The measurements, the verdict, the timeline and the failure's page. */
+    private static Stream<String> pages(Answer answer) throws IOException {
+        Report report = Report.of(answer.lab(), Answers.recording(answer).run().history());
+        Stream<Page> atPrompt = Stream.of(
+                Measurements.of(answer.lab(), report),
+                Verdicts.page(report),
+                ScreenVerdict.of(report, any -> List.of(), NextSteps.USUAL, Page.empty()),
+                SummaryPage.of(Timeline.of(report.history(), List.of())));
+        return Stream.concat(
+                atPrompt.map(Page::translatedText),
+                FailurePage.of(report, List.of()).stream()
+                        .map(page -> page.fragment().replaceAll("<[^>]*>", "\n")));
+    }
+
+    /** Lines that differ only in their numbers, paths and layout count as one. */
+    private static String withoutValues(String line) {
+        return line.replaceAll("/[\\w/.-]+|[\\w-]*\\d[\\w-]*|\\P{L}", "");
     }
 
     private static Optional<String> englishOn(Report report) {
