@@ -9,6 +9,7 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -63,13 +64,31 @@ class PointsIT {
             Map.entry("kafka/dead-letters/gives-the-next-offset", "7"),
             Map.entry("kafka/transactions/sends-the-records-own-offset", "8.33"));
 
-    private record Submission(Lab lab, String name, String text, String points) {}
+    private static final List<String> WITHOUT_LAST_STEP =
+            List.of("zookeeper/missing-server/does-not-start-the-server", "kafka/n-minus-one/leaves-a-broker-down");
+
+    private record Submission(Lab lab, String name, String text, String points) {
+        boolean isInGate() {
+            return WITHOUT_LAST_STEP.contains(lab.id() + "/" + name);
+        }
+    }
+
+    @TestFactory
+    @Tag("ci")
+    Stream<DynamicTest> aForgottenLastStepKeepsThePointsForTheWorkBeforeIt() throws Exception {
+        return tests(Submission::isInGate);
+    }
 
     @TestFactory
     Stream<DynamicTest> doingNothingEarnsNothingAndAMistakeCostsWhatItBreaks() throws Exception {
+        return tests(each -> !each.isInGate());
+    }
+
+    private static Stream<DynamicTest> tests(Predicate<Submission> filter) throws Exception {
         List<String> only = List.of(System.getProperty("answers", "").split(","));
         List<Submission> submissions = Answers.selectedLabs().stream()
                 .flatMap(lab -> Stream.concat(withoutWork(lab).stream(), wrongAnswers(lab)))
+                .filter(filter)
                 .filter(each -> only.contains("") || only.contains(each.name()))
                 .toList();
         List<AttemptResult> results = submissions.isEmpty() ? List.of() : grade(submissions);

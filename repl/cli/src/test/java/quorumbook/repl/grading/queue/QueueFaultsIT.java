@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.repl.grading.run.GradeProcess;
@@ -32,6 +33,7 @@ class QueueFaultsIT {
     }
 
     @Test
+    @Tag("ci")
     void theJobOfAKilledWorkerGoesToAnother() throws Exception {
         GradeProcess grade = grade();
         GradeProcess killed = workerAtBensJob(1);
