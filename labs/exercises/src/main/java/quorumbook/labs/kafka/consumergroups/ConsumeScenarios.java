@@ -196,7 +196,7 @@ final class ConsumeScenarios {
                 .filter(Event.Requested::ok)
                 .flatMap(commit -> Stream.of(commit.details().split(" ")))
                 .filter(offset -> offset.startsWith("p" + partition + "="))
-                .reduce("none", (earlier, later) -> later);
+                .reduce(Message.of("none"), (earlier, later) -> later);
         run.expect(
                 false,
                 "a new owner continues where the old one was",

@@ -12,6 +12,7 @@ import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.WorkerGroup;
@@ -176,6 +177,6 @@ final class CommitScenarios {
 
     private String committed() throws Exception {
         OptionalLong offset = group.state().committed(new TopicPartition(topic, 0));
-        return offset.isPresent() ? Long.toString(offset.getAsLong()) : "none";
+        return offset.isPresent() ? Long.toString(offset.getAsLong()) : Message.of("none");
     }
 }

@@ -71,7 +71,7 @@ final class OrderChecks {
                                 "the records with key {0} in one partition before partitions were added",
                                 half.key())
                         .needsReset()
-                        .actual("they are in {0}: was one chosen by hand?", partitionsOf(half.before()));
+                        .actual("they are in {0} partitions: was one chosen by hand?", partitionsOf(half.before()));
             }
             Failure failure =
                     inLog(evidence, "the records with key {0} count 1, 2, 3 and so on, in this order", half.key());

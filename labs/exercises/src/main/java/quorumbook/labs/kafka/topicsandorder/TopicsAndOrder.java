@@ -285,7 +285,7 @@ public final class TopicsAndOrder extends Exercise {
                         .onFailure("The records of a key were not written as the task describes.")
                         .onFailure("{0} of them", "A key has too few records.")
                         .onFailure(
-                                "they are in {0}: was one chosen by hand?",
+                                "they are in {0} partitions: was one chosen by hand?",
                                 "The records of one key are in several partitions.")
                         .onFailure("in partition {0}, {1} comes after {2}", "The values of a key are out of order.")
                         .after(added),
