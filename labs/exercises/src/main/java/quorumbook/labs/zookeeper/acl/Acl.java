@@ -19,6 +19,7 @@ import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Typos;
@@ -29,11 +30,6 @@ public final class Acl extends Exercise {
     private static final String APP = "app";
     private static final String ANYONE = "an anonymous client";
     private static final Map<String, String> LOGINS = Map.of(OPS, "ops:blue", APP, "app:green");
-
-    /** The subject is a user and a path. Absent if the znode is. */
-    private static final Note<String> RIGHTS = Note.text("rights of ");
-    /** The same subject. Absent if that user cannot read the znode. */
-    private static final Note<String> VALUE = Note.text("value read by ");
 
     /** The subject is a path. Absent if there is no such id. */
     private static final Note<String> OTHER_ID = Note.text("another id with too many rights on ");
@@ -83,7 +79,7 @@ public final class Acl extends Exercise {
     private static boolean secretHasItsValue(Evidence evidence) {
         return LOGINS.keySet().stream()
                 .flatMap(user ->
-                        evidence.find(VALUE.of(user + " on " + evidence.given().fill("$vault/secret"))).stream())
+                        evidence.find(valueNote(user, evidence.given().fill("$vault/secret"))).stream())
                 .allMatch(evidence.given("key")::equals);
     }
 
@@ -92,7 +88,17 @@ public final class Acl extends Exercise {
     }
 
     private static Optional<String> rights(Evidence evidence, String user, String path) {
-        return evidence.find(RIGHTS.of(user + " on " + evidence.given().fill(path)));
+        return evidence.find(rightsNote(user, evidence.given().fill(path)));
+    }
+
+    /** Absent if the znode is. */
+    private static Note<String> rightsNote(String user, String path) {
+        return Note.text(Message.of("rights of {0} on {1}", user, path));
+    }
+
+    /** Absent if that user cannot read the znode. */
+    private static Note<String> valueNote(String user, String path) {
+        return Note.text(Message.of("value read by {0} on {1}", user, path));
     }
 
     private static String id(String login) {
@@ -116,9 +122,9 @@ public final class Acl extends Exercise {
             }
             for (String path : List.of(vault, vault + "/secret", vault + "/public")) {
                 if (AccessProbe.exists(client, path)) {
-                    trial.note(RIGHTS.of(user + " on " + path), AccessProbe.rights(client, path));
+                    trial.note(rightsNote(user, path), AccessProbe.rights(client, path));
                     AccessProbe.read(client, path)
-                            .ifPresent(value -> trial.note(VALUE.of(user + " on " + path), value));
+                            .ifPresent(value -> trial.note(valueNote(user, path), value));
                 }
             }
         }
@@ -158,7 +164,7 @@ public final class Acl extends Exercise {
         Failure failure =
                 evidence.expected("{0} reads {1} from {2}", user, value, path).see("zk getAcl {0}", path);
         String read = evidence.phase(PROBING)
-                .find(VALUE.of(user + " on " + path))
+                .find(valueNote(user, path))
                 .orElseThrow(() -> stopWith(failure.actual("the znode is missing, or {0} may not read it", user)));
         return read.equals(value)
                 ? pass("{0} reads {1}", user, path)
@@ -172,7 +178,7 @@ public final class Acl extends Exercise {
                             "on {0}, {1} has these rights: {2}", path, goal.getKey(), spelled(goal.getValue()))
                     .see("zk getAcl {0}", path);
             String rights = evidence.phase(PROBING)
-                    .find(RIGHTS.of(goal.getKey() + " on " + path))
+                    .find(rightsNote(goal.getKey(), path))
                     .orElseThrow(() -> stopWith(failure.needsReset().actual("the znode is missing")));
             if (!rights.equals(goal.getValue())) {
                 return failure.actual("{0}", spelled(rights));

@@ -19,6 +19,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Idle;
+import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Recovery;
 import quorumbook.labs.kit.ReportOrder;
@@ -338,7 +339,7 @@ final class ConfigScenarios {
     }
 
     private String lastReport() {
-        return subscriber.lastReport(CONFIG).orElse("nothing");
+        return subscriber.lastReport(CONFIG).orElse(Message.of("no such report"));
     }
 
     private String current() {

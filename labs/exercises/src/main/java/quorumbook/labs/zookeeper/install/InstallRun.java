@@ -99,7 +99,7 @@ final class InstallRun {
 
     /** What {@code srvr} said after the first or the second start. */
     static Note<Role> role(NodeId server, int start) {
-        return new Note<>("role of " + server + " after start " + start, Role::valueOf, Role::name);
+        return new Note<>(Message.of("role of {0} after start {1}", server, start), Role::valueOf, Role::name);
     }
 
     private void twice() throws InterruptedException, KeeperException, IOException {
