@@ -17,7 +17,10 @@ import quorumbook.repl.classroom.protocol.HelpRequest;
 import quorumbook.repl.classroom.protocol.ProgressUpdate;
 import quorumbook.repl.classroom.room.Curriculum;
 
-/** Thirty made-up learners, twelve minutes into an exercise. They send real requests, with made-up progress. */
+/**
+ * Thirty made-up learners, twelve minutes into an exercise. They send real requests, with made-up progress. The manual shows this class,
+ * so its mistakes must not reveal a prediction.
+ */
 final class MadeUpClass {
     static final String SURNAME = "Example";
 
@@ -49,18 +52,18 @@ final class MadeUpClass {
         for (int learner = 0; learner < learners.size(); learner++) {
             begin(learner);
         }
-        fail(1, "more-data-wins");
+        fail(1, "starts-the-second");
         teacher.clock.advance(Duration.ofMinutes(4));
-        fail(13, "logged-means-safe");
-        fail(21, "more-data-wins");
+        fail(13, "answers-afterwards");
+        fail(21, "starts-the-second");
         teacher.clock.advance(Duration.ofMinutes(5));
         learners.get(13)
-                .raiseHand(new HelpRequest(
-                        "zk3 had logged the write. Where did it go?", List.of("/start zk1", "/start zk3")));
+                .raiseHand(
+                        new HelpRequest("Where can I see how each server voted?", List.of("/start zk1", "/start zk3")));
         for (int learner : List.of(5, 9, 17, 25)) {
-            fail(learner, "more-data-wins");
+            fail(learner, "starts-the-second");
         }
-        fail(29, "logged-means-safe");
+        fail(29, "answers-afterwards");
         teacher.clock.advance(Duration.ofMinutes(3));
         learners.get(6).raiseHand(new HelpRequest("What is an epoch?", List.of()));
         for (int learner = 0; learner < learners.size(); learner++) {
@@ -106,7 +109,7 @@ final class MadeUpClass {
     /** Opens the exercise anew, so that its time counts from now. */
     private void fail(int learner, String wrongAnswer) throws IOException, InterruptedException {
         Optional<CheckSummary> check = Optional.of(mistake(EXERCISE, wrongAnswer));
-        Map<String, String> predictions = predictions(!wrongAnswer.equals("more-data-wins"), false);
+        Map<String, String> predictions = predictions(learner > 15, learner < 15);
         learners.get(learner)
                 .report(new ProgressUpdate(
                         EXERCISE,

@@ -128,7 +128,7 @@ class TeacherPageIT {
                     assertThat(value("document.querySelectorAll('tbody tr').length"))
                             .isEqualTo("30");
                     assertThat(value("document.body.textContent"))
-                            .contains("not grades", "more-data-wins", "Which one leads?");
+                            .contains("not grades", "starts-the-second", "Which one leads?");
                     assertThat(value("document.documentElement.outerHTML").contains(MadeUpClass.SURNAME))
                             .isEqualTo(mode.equals("teacher"));
                 }
