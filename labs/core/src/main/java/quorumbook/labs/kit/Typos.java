@@ -9,7 +9,7 @@ public final class Typos {
     /** The text between quotes, with spaces at its ends and line ends made visible. */
     public static String visible(String text) {
         if (text.isEmpty()) {
-            return "nothing";
+            return Message.of("nothing");
         }
         StringBuilder shown = new StringBuilder();
         int first = text.length() - text.stripLeading().length();

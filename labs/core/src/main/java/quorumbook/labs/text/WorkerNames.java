@@ -22,15 +22,19 @@ public final class WorkerNames {
             "worker {0}");
 
     private static final List<String> WORDS = List.of(
+            Texts.of("cache"),
             Texts.of("caller"),
             Texts.of("client"),
             Texts.of("instance"),
+            Texts.of("mirror"),
             Texts.of("monitor"),
+            Texts.of("program"),
             Texts.of("publisher"),
             Texts.of("reader"),
             Texts.of("replacement"),
             Texts.of("subscriber"),
             Texts.of("successor"),
+            Texts.of("teller"),
             Texts.of("writer"));
 
     private WorkerNames() {}

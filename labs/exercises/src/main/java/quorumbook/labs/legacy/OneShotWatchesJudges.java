@@ -85,7 +85,7 @@ record OneShotWatchesJudges(Evidence trial, List<String> written, List<Event.Not
                 samples.add(new Sample(
                         (Event.Noted) event,
                         changes,
-                        last(written).orElse("nothing"),
+                        last(written).orElse(Message.of("nothing")),
                         last(reports).map(Event.Noted::value)));
             }
         }

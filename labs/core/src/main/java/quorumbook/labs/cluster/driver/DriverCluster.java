@@ -144,7 +144,7 @@ public final class DriverCluster implements Cluster {
     public Proof truncate(NodeId node, String path, int length) {
         Truncation.Overwrite overwrite = shorter -> files(node).write(path, shorter);
         return operations.run(
-                "truncated", node, rules::mustNotRun, id -> Truncation.of(this, id, path, length, overwrite));
+                Texts.of("truncated"), node, rules::mustNotRun, id -> Truncation.of(this, id, path, length, overwrite));
     }
 
     @Override
@@ -263,7 +263,7 @@ public final class DriverCluster implements Cluster {
 
     @Override
     public Proof configure(NodeId node, String text) {
-        return operations.run("configured", node, IN_ANY_CONDITION, id -> {
+        return operations.run(Texts.of("configured"), node, IN_ANY_CONDITION, id -> {
             files(id).configure(text);
             return List.of(Texts.of("{0} was written", files(id).original().name()));
         });

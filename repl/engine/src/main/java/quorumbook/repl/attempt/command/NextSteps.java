@@ -25,6 +25,6 @@ public record NextSteps(boolean needsReset, boolean hasNextButton) {
     Span afterFailure(Report report) {
         boolean cannotBeUndone =
                 report.judged().stream().map(Report.Judged::verdict).anyMatch(Failure::suggestsReset);
-        return Span.code(needsReset || cannotBeUndone ? "/reset" : "/hint");
+        return Span.plain(needsReset || cannotBeUndone ? " /reset helps." : " /hint helps.");
     }
 }

@@ -157,14 +157,7 @@ public final class ScreenVerdict {
                 .filter(each -> each.verdict() instanceof Verdict.Fail
                         && !Verdicts.heading(report, each).equals(Verdicts.heading(report, failed)))
                 .forEach(each -> heading(page, each));
-        return page.line(
-                        Verdicts.outcome(report),
-                        Span.plain(" "),
-                        next.afterFailure(report),
-                        Span.plain(" helps."),
-                        Span.plain(" "),
-                        Span.code("/check details"),
-                        Span.plain(Message.of(" shows more.")))
+        return page.line(Verdicts.outcome(report), next.afterFailure(report), Span.plain(" /check details shows more."))
                 .done();
     }
 }

@@ -234,7 +234,7 @@ public final class Verdicts {
                         ? Page.of(outcome(report))
                         : Page.of(outcome(report), Span.plain(" Type /next to continue."));
             case FAIL:
-                return Page.of(outcome(report), Span.plain(" "), next.afterFailure(report), Span.plain(" helps."));
+                return Page.of(outcome(report), next.afterFailure(report));
             default:
                 return Page.of(outcome(report));
         }

@@ -120,13 +120,13 @@ final class Clients {
                             .strip()));
         }
         if (event instanceof Event.Called call) {
+            String end = Message.of(call.end().name().toLowerCase(Locale.ROOT).replace('_', ' '));
+            // The value of an exit already says that the JVM exited.
+            String outcome =
+                    call.end() == Event.CallEnd.EXITED ? call.value() : Message.of("{0} {1}", end, call.value());
             String words = Message.of(
-                            call.value().isEmpty() ? "{0}: {1} {2}" : "{0}: {1} {2} {3}",
-                            call.worker(),
-                            call.method(),
-                            Message.of(
-                                    call.end().name().toLowerCase(Locale.ROOT).replace('_', ' ')),
-                            call.value())
+                            "{0}: {1} {2}",
+                            call.worker(), call.method(), call.value().isEmpty() ? end : outcome)
                     .strip();
             return Optional.of(Mark.of(
                     Lane.client(call.worker()),
@@ -189,7 +189,10 @@ final class Clients {
         }
         if (event instanceof Event.Gone gone) {
             return Optional.of(turned(
-                    gone.client(), State.GONE, Sign.GONE, Message.of("{0} is gone: {1}", gone.client(), gone.why())));
+                    gone.client(),
+                    State.GONE,
+                    Sign.GONE,
+                    Message.of("{0} is gone: {1}", gone.client(), Message.of(gone.why()))));
         }
         return event instanceof Event.Used used
                 ? Optional.of(Mark.of(

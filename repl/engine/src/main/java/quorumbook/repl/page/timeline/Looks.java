@@ -157,7 +157,11 @@ final class Looks {
                 partition.partition(),
                 leader,
                 partition.leaderEpoch(),
-                inSync.stream().map(each -> Integer.toString(each.broker())).collect(Collectors.joining(" ")),
+                inSync.isEmpty()
+                        ? Texts.of("none")
+                        : inSync.stream()
+                                .map(each -> Integer.toString(each.broker()))
+                                .collect(Collectors.joining(" ")),
                 partition.replicas().stream().map(Looks::words).collect(Texts.joining("")));
     }
 
