@@ -78,6 +78,11 @@ public final class Texts {
         return Collectors.collectingAndThen(Collectors.toList(), items -> join(separator, items));
     }
 
+    /** An equal text that is shown as it is in every language, because the copy is no literal and has no template. */
+    public static String untranslated(String text) {
+        return new String(text);
+    }
+
     public static Optional<Source> sourceOf(String text) {
         return SOURCES.get(text);
     }

@@ -92,7 +92,7 @@ public record CheckView(String outcome, String summary, List<Span> progress, Lis
             return new Claim("pass", "~", late, List.of(), OptionalLong.empty(), false);
         }
         List<Map.Entry<String, Span>> results = ExperimentResult.in(verdict).stream()
-                .map(result -> Map.entry(result.question(), Span.plain(result.text())))
+                .map(result -> Map.entry(Texts.untranslated(result.question()), Span.plain(result.text())))
                 .toList();
         return new Claim("pass", "✓", text, results, OptionalLong.empty(), false);
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.look.Ink;
 import quorumbook.repl.page.look.Look;
@@ -21,6 +22,11 @@ import quorumbook.repl.workbook.html.Markdown;
 public record Piece(Ink ink, String text, boolean isSuggestion) {
     static final Look LOOK = new Look(Look.Colours.ON, Look.Signs.GLYPHS, Look.Motion.REPAINTS);
     private static final Pattern HYPHENATED = Pattern.compile("(?<!\\p{Graph})[\\p{Graph}&&[^-]]*+-\\p{Graph}++");
+
+    public Piece {
+        // A template would translate it a second time, and take an id such as "lost" for a word.
+        text = Texts.untranslated(text);
+    }
 
     /** Cuts the span around the commands that it suggests. */
     public static List<Piece> of(Span span) {
