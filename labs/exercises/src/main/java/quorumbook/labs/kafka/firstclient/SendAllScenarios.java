@@ -104,7 +104,7 @@ final class SendAllScenarios {
         run.expect(
                 found.equals(expected) || hasEnough,
                 "after sendAll the topic has {0}",
-                "it has {1}",
+                found.isEmpty() ? "the topic is empty" : "it has {1}",
                 expected,
                 found.stream()
                         .sorted(Comparator.comparing(each -> values.indexOf(value(each))))

@@ -78,8 +78,7 @@ public final class Acl extends Exercise {
 
     private static boolean secretHasItsValue(Evidence evidence) {
         return LOGINS.keySet().stream()
-                .flatMap(user ->
-                        evidence.find(valueNote(user, evidence.given().fill("$vault/secret"))).stream())
+                .flatMap(user -> evidence.find(valueNote(user, evidence.given().fill("$vault/secret"))).stream())
                 .allMatch(evidence.given("key")::equals);
     }
 
@@ -123,8 +122,7 @@ public final class Acl extends Exercise {
             for (String path : List.of(vault, vault + "/secret", vault + "/public")) {
                 if (AccessProbe.exists(client, path)) {
                     trial.note(rightsNote(user, path), AccessProbe.rights(client, path));
-                    AccessProbe.read(client, path)
-                            .ifPresent(value -> trial.note(valueNote(user, path), value));
+                    AccessProbe.read(client, path).ifPresent(value -> trial.note(valueNote(user, path), value));
                 }
             }
         }
