@@ -149,6 +149,8 @@ final class Looks {
         String leader = partition.leader().isPresent()
                 ? Texts.of("leader {0}", partition.leader().getAsInt())
                 : "no leader";
+        // A probe records -1 if the broker's answer had no epoch.
+        String epoch = partition.leaderEpoch() < 0 ? "?" : Integer.toString(partition.leaderEpoch());
         List<Event.Replica> inSync =
                 partition.replicas().stream().filter(Event.Replica::inSync).toList();
         return Texts.of(
@@ -156,7 +158,7 @@ final class Looks {
                 partition.topic(),
                 partition.partition(),
                 leader,
-                partition.leaderEpoch(),
+                epoch,
                 inSync.isEmpty()
                         ? Texts.of("none")
                         : inSync.stream()

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.cluster.NodeId;
@@ -69,6 +70,15 @@ class TimelineTest {
 
         assertThat(Timeline.of(history, List.of()).moments().get(0).words())
                 .isEqualTo("the lab created " + given.value("jobs") + "/report");
+    }
+
+    @Test
+    void anUnknownLeaderEpochIsNotShownAsANumber() {
+        Event seen = new Event.PartitionSeen(Instant.EPOCH, "orders", 0, OptionalInt.of(1), -1, List.of());
+        History history = new History(Given.from(1).done(), List.of(seen));
+
+        assertThat(Timeline.of(history, List.of()).moments().get(0).words())
+                .isEqualTo("orders-0: leader 1, leader epoch ?, ISR none");
     }
 
     @Test
