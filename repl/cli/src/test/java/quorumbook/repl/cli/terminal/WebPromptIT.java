@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.await.Eventually;
@@ -133,6 +134,7 @@ class WebPromptIT {
     }
 
     @Test
+    @Tag("ci")
     void withoutAnyInputThePageIsServedUntilItsExit() throws Exception {
         Path output = folder.resolve("output");
         Process process = start("", output, "--web");
