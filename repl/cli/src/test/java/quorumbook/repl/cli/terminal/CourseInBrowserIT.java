@@ -5,13 +5,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
@@ -44,12 +42,9 @@ class CourseInBrowserIT implements PageActions {
 
     @AfterEach
     void end() throws InterruptedException {
-        try (Browser unused = browser;
-                Tmux window = tmux) {
-            if (window != null) {
-                window.process().destroy();
-                assertThat(Eventually.holds(Duration.ofMinutes(1), window::hasEnded))
-                        .isTrue();
+        try (Browser unused = browser) {
+            if (tmux != null) {
+                tmux.close();
             }
         }
     }

@@ -5,13 +5,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.cluster.RuntimeChoice;
 
@@ -57,14 +54,11 @@ class ProgramFileIT {
             see(tmux.enter("/edit"), "my   note");
             see(tmux, ": illegal start of expression");
             see(tmux.press("End").type(" // crash").press("C-s"), "Saved.");
-            end(tmux, () -> tmux.process().destroyForcibly());
+            tmux.endBy(() -> tmux.process().destroyForcibly());
         }
-        Tmux closed = start();
-        try {
+        try (Tmux closed = start()) {
             see(closed.enter("/edit"), BROKEN + " // crash");
             see(closed.press("End").type(" closed").press("C-s"), "Saved.");
-        } finally {
-            end(closed, closed::close);
         }
         assertThat(file).hasContent(written.replace(BROKEN, BROKEN + " // crash closed"));
 
@@ -73,8 +67,8 @@ class ProgramFileIT {
             run(first, "int fromFirst() { return 1; }");
             run(second, "int fromSecond() { return 2; }");
             run(first, "/edit --starter");
-            end(first, () -> first.enter("/exit"));
-            end(second, () -> second.enter("/exit"));
+            first.endBy(() -> first.enter("/exit"));
+            second.endBy(() -> second.enter("/exit"));
         }
         assertThat(file).content().contains("TODO").doesNotContain(NOTE);
         assertThat(file.resolveSibling("java-client.1.jsh"))
@@ -104,7 +98,7 @@ class ProgramFileIT {
             assertThat(run(tmux, "bytes(\"ab\").length")).contains("==> 3");
             assertThat(run(tmux, "new Crate(1)")).contains("cannot find symbol");
             assertThat(file).hasContent(edited);
-            end(tmux, () -> tmux.enter("/exit"));
+            tmux.endBy(() -> tmux.enter("/exit"));
         }
     }
 
@@ -146,19 +140,5 @@ class ProgramFileIT {
 
     private static void see(Tmux tmux, String text) {
         tmux.see(text, rows -> rows.stream().anyMatch(row -> row.contains(text)));
-    }
-
-    /** Waits for the workbook's processes too, which would otherwise write to the folder while it is deleted. */
-    private static void end(Tmux tmux, Runnable ending) throws InterruptedException {
-        List<ProcessHandle> all = Stream.concat(
-                        Stream.of(tmux.process()), tmux.process().descendants())
-                .toList();
-        ending.run();
-        // A zombie counts as alive, but has no command.
-        assertThat(Eventually.holds(
-                        Duration.ofMinutes(2),
-                        () -> all.stream()
-                                .allMatch(each -> each.info().command().isEmpty())))
-                .isTrue();
     }
 }

@@ -11,8 +11,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.repl.testing.Checkout;
@@ -104,8 +108,13 @@ final class Tmux implements AutoCloseable {
 
     /** The program in the window: no shell is left between. */
     ProcessHandle process() {
-        return ProcessHandle.of(Long.parseLong(run("display-message", "-p", "#{pane_pid}")))
-                .orElseThrow();
+        return program().orElseThrow();
+    }
+
+    private Optional<ProcessHandle> program() {
+        return hasEnded()
+                ? Optional.empty()
+                : ProcessHandle.of(Long.parseLong(run("display-message", "-p", "#{pane_pid}")));
     }
 
     /** Whether that program has ended. For the system it may go on as a zombie: tmux collects its children in its own time. */
@@ -158,15 +167,20 @@ final class Tmux implements AutoCloseable {
 
     /** Waits for a screen; shows the last one if it does not come. */
     List<String> see(String what, Predicate<List<String>> wanted) {
+        return await(
+                this::screen, wanted, last -> "not seen: " + what + "; the screen was\n" + String.join("\n", last));
+    }
+
+    private static <T> T await(Supplier<T> probe, Predicate<T> wanted, Function<T, String> failure) {
         try {
-            Eventually.Sight<List<String>> sight = Eventually.look(PATIENCE, this::screen, wanted);
+            Eventually.Sight<T> sight = Eventually.look(PATIENCE, probe::get, wanted);
             if (!sight.satisfied()) {
-                fail("not seen: " + what + "; the screen was\n" + String.join("\n", screen()));
+                fail(failure.apply(probe.get()));
             }
             return sight.value();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while looking at the screen", e);
+            throw new IllegalStateException("interrupted while waiting for the window", e);
         }
     }
 
@@ -197,8 +211,24 @@ final class Tmux implements AutoCloseable {
         }
     }
 
+    /** Ends the program in the given way, and waits for it and for the processes that it has started. */
+    void endBy(Runnable ending) {
+        List<ProcessHandle> all = program().stream()
+                .flatMap(program -> Stream.concat(Stream.of(program), program.descendants()))
+                .toList();
+        ending.run();
+        // A zombie counts as alive, but has no command.
+        await(
+                () -> all.stream()
+                        .filter(each -> each.info().command().isPresent())
+                        .toList(),
+                List::isEmpty,
+                left -> "these processes have not ended: " + left);
+    }
+
+    /** Closes the window. It waits because a workbook still writes to the test's folder while it ends. */
     @Override
     public void close() {
-        run("kill-server");
+        endBy(() -> run("kill-server"));
     }
 }

@@ -44,18 +44,12 @@ public final class WorkbookWindow implements AutoCloseable {
         return String.join(" ", tmux.screen()).replaceAll("\\s+", " ");
     }
 
-    /** Ends the workbook with SIGTERM, on which it ends its servers. */
     @Override
-    public void close() throws InterruptedException {
+    public void close() {
         if (closed) {
             return;
         }
         closed = true;
-        try (tmux) {
-            if (!tmux.hasEnded()) {
-                tmux.process().destroy();
-                Eventually.holds(PATIENCE, tmux::hasEnded);
-            }
-        }
+        tmux.close();
     }
 }
