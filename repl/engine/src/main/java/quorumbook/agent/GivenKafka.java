@@ -21,7 +21,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import quorumbook.agent.client.KafkaSettings;
 import quorumbook.agent.instrument.ProgramResources;
 import quorumbook.agent.snippet.SnippetRunner;
-import quorumbook.agent.trace.AckTrackingProducer;
+import quorumbook.agent.trace.SendOutcomes;
 import quorumbook.agent.trace.TracedConsumer;
 import quorumbook.agent.trace.TracedProducer;
 import quorumbook.agent.worker.WorkerInstance;
@@ -37,17 +37,18 @@ public final class GivenKafka {
 
     private GivenKafka() {}
 
-    /** Caps these numeric settings of every later producer, and makes those producers track their acknowledgements. */
+    /** Caps these numeric settings of every later {@link #producer}, and tracks the outcomes of all sends, for {@link #fates}. */
     public static void atMost(Map<String, Integer> settings) {
         limits = Map.copyOf(settings);
+        SendOutcomes.track(!settings.isEmpty());
     }
 
     /**
      * Among the records whose values have that prefix, how many sends completed and how many were acknowledged: {@code
-     * "300 214"}. Empty if no send completed, as in a program that creates its own producers.
+     * "300 214"}. Empty if no send was tracked, as in a program that uses transactions.
      */
     public static String fates(String prefix) {
-        return AckTrackingProducer.outcomes(prefix);
+        return SendOutcomes.count(prefix);
     }
 
     public static Admin admin() {
@@ -77,11 +78,7 @@ public final class GivenKafka {
     }
 
     private static KafkaProducer<String, String> producerOfText(Map<String, ?> more) {
-        // All records of a transaction have the same outcome, which no callback reports.
-        if (!limits.isEmpty() && !more.containsKey("transactional.id")) {
-            return new AckTrackingProducer(configuration(more));
-        }
-        return WorkerLogs.isCapturing()
+        return WorkerLogs.isCapturing() || !limits.isEmpty()
                 ? new TracedProducer<>(configuration(more), new StringSerializer(), new StringSerializer())
                 : new KafkaProducer<>(configuration(more), new StringSerializer(), new StringSerializer());
     }

@@ -3,7 +3,9 @@ package quorumbook.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import quorumbook.agent.protocol.Environment;
 import quorumbook.agent.worker.Workers;
+import quorumbook.labs.await.Eventually;
 
 /** Producers of brokers that do not exist: what can be told of their configuration without any. */
 class GivenKafkaTest {
@@ -45,7 +48,16 @@ class GivenKafkaTest {
     }
 
     @Test
-    void remembersWhatBecameOfRecords() {
+    void remembersWhatBecameOfRecords() throws InterruptedException {
+        GivenKafka.atMost(Map.of("max.block.ms", Integer.MAX_VALUE));
+        try (KafkaProducer<String, String> waiting = GivenKafka.producer(Map.of())) {
+            var unused = CompletableFuture.supplyAsync(() -> waiting.send(new ProducerRecord<>("nowhere", "c-0")));
+            assertThat(Eventually.holds(
+                            Duration.ofMinutes(1), () -> GivenKafka.fates("c-").equals("0 0")))
+                    .as("a send is known before any has completed")
+                    .isTrue();
+        }
+
         GivenKafka.atMost(Map.of("max.block.ms", 1));
         KafkaProducer<String, String> producer = GivenKafka.producer(Map.of());
         Future<RecordMetadata> refused = producer.send(new ProducerRecord<>("nowhere", "a-0"));

@@ -20,6 +20,9 @@ import quorumbook.agent.worker.ClientTrace;
 public class TracedProducer<K, V> extends KafkaProducer<K, V> {
     private final ClientTrace trace = ClientTrace.current();
 
+    /** All records of a transaction have the same outcome, which no callback reports. */
+    private volatile boolean transactional;
+
     {
         trace.note("new KafkaProducer", () -> "");
     }
@@ -44,8 +47,13 @@ public class TracedProducer<K, V> extends KafkaProducer<K, V> {
     @Override
     public Future<RecordMetadata> send(ProducerRecord<K, V> sent, @Nullable Callback callback) {
         int id = trace.begin("send", () -> describe(sent));
+        boolean tracked = !transactional && SendOutcomes.begin(sent.value());
         try {
             return super.send(sent, (metadata, failure) -> {
+                // This comes first, because the program may end as soon as its last callback has run.
+                if (tracked) {
+                    SendOutcomes.end(sent.value(), failure == null);
+                }
                 trace.end(
                         id,
                         failure,
@@ -56,6 +64,9 @@ public class TracedProducer<K, V> extends KafkaProducer<K, V> {
                 }
             });
         } catch (RuntimeException e) {
+            if (tracked) {
+                SendOutcomes.end(sent.value(), false);
+            }
             trace.end(id, e);
             throw e;
         }
@@ -73,6 +84,7 @@ public class TracedProducer<K, V> extends KafkaProducer<K, V> {
 
     @Override
     public void initTransactions() {
+        transactional = true;
         trace.run("initTransactions", () -> "", super::initTransactions);
     }
 

@@ -44,9 +44,7 @@ final class ThreadSamples {
     private static String name(StackTraceElement frame) {
         String type = frame.getClassName().substring(frame.getClassName().lastIndexOf('.') + 1);
         if (frame.getClassName().startsWith("quorumbook.agent.")) {
-            return type.matches("(Traced|AckTracking).*")
-                    ? type.replaceFirst("Traced|AckTracking", "Kafka") + "." + frame.getMethodName()
-                    : "";
+            return type.startsWith("Traced") ? type.replaceFirst("Traced", "Kafka") + "." + frame.getMethodName() : "";
         }
         return (type.startsWith("Future") ? "Future" : type) + "." + frame.getMethodName();
     }

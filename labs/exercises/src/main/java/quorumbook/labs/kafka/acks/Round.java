@@ -84,7 +84,7 @@ record Round(int number, Evidence until, Evidence within) {
                     lost.see(),
                     lost.events());
         }
-        // Nothing is known about producers that the program made without producer(…), so nothing is demanded of those.
+        // The outcomes of records in a transaction are not tracked, so such a program has no such note.
         for (Event.Noted noted : within.events(FATES)) {
             Fates fates = FATES.read(noted);
             if (fates.told() < fates.records()) {

@@ -1,0 +1,48 @@
+package quorumbook.agent.trace;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import quorumbook.agent.worker.ClientTrace;
+
+/** Remembers which records were acknowledged, so that a check can compare that with what the program reports. */
+public final class SendOutcomes {
+    /** Whether each value whose send has completed was acknowledged. */
+    private static final Map<String, Boolean> OUTCOMES = new ConcurrentHashMap<>();
+
+    private static volatile boolean tracking;
+
+    /** Set when a send begins, because a program that does not wait may return before any send has completed. */
+    private static volatile boolean anyBegun;
+
+    private SendOutcomes() {}
+
+    /** Tracking is off unless a check asks for it, because other programs send millions of records. */
+    public static void track(boolean on) {
+        tracking = on;
+    }
+
+    /** Implements {@code GivenKafka.fates}. */
+    public static String count(String prefix) {
+        List<Boolean> completed = OUTCOMES.entrySet().stream()
+                .filter(outcome -> outcome.getKey().startsWith(prefix))
+                .map(Map.Entry::getValue)
+                .toList();
+        long acknowledged = completed.stream().filter(Boolean::booleanValue).count();
+        return anyBegun ? completed.size() + " " + acknowledged : "";
+    }
+
+    /** Returns whether this send is tracked. Only its serializer knows the text of a value of another type. */
+    static boolean begin(@Nullable Object value) {
+        boolean tracked = tracking && (value instanceof String || value instanceof byte[]);
+        if (tracked) {
+            anyBegun = true;
+        }
+        return tracked;
+    }
+
+    static void end(@Nullable Object value, boolean acknowledged) {
+        OUTCOMES.merge(ClientTrace.text(value), acknowledged, Boolean::logicalOr);
+    }
+}
