@@ -3,10 +3,8 @@ package quorumbook.agent;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -15,12 +13,12 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import quorumbook.agent.client.KafkaSettings;
 import quorumbook.agent.instrument.ProgramResources;
 import quorumbook.agent.snippet.SnippetRunner;
+import quorumbook.agent.trace.ProducerLimits;
 import quorumbook.agent.trace.SendOutcomes;
 import quorumbook.agent.trace.TracedConsumer;
 import quorumbook.agent.trace.TracedProducer;
@@ -33,14 +31,11 @@ public final class GivenKafka {
     private static final Set<AutoCloseable> OPEN =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
-    private static volatile Map<String, Integer> limits = Map.of();
-
     private GivenKafka() {}
 
-    /** Caps these numeric settings of every later {@link #producer}, and tracks the outcomes of all sends, for {@link #fates}. */
+    /** Caps these numeric settings of every later producer, and tracks the outcomes of its sends for {@link #fates}. */
     public static void atMost(Map<String, Integer> settings) {
-        limits = Map.copyOf(settings);
-        SendOutcomes.track(!settings.isEmpty());
+        ProducerLimits.set(settings);
     }
 
     /**
@@ -57,30 +52,10 @@ public final class GivenKafka {
 
     /** A producer of text; {@code more} overrides or adds to its configuration. */
     public static KafkaProducer<String, String> producer(Map<String, ?> more) {
-        Map<String, Object> all = new HashMap<>(more);
-        limits.forEach((setting, limit) -> all.merge(setting, limit, (requested, other) -> capped(requested, limit)));
-        Set<String> imposed = new HashSet<>(limits.keySet());
-        imposed.removeIf(setting -> Objects.equals(all.get(setting), more.get(setting)));
-        try {
-            return closedLater(KafkaSettings.imposing(imposed, () -> producerOfText(all)));
-        } catch (KafkaException e) {
-            // A cap can conflict with another setting, as a timeout does with linger.ms. The program's settings win
-            // then.
-            return closedLater(producerOfText(more));
-        }
-    }
-
-    /** A value that is not a number stays, for the producer to refuse. */
-    private static Object capped(Object requested, int limit) {
-        return requested.toString().matches("\\d{1,18}") && Long.parseLong(requested.toString()) > limit
-                ? limit
-                : requested;
-    }
-
-    private static KafkaProducer<String, String> producerOfText(Map<String, ?> more) {
-        return WorkerLogs.isCapturing() || !limits.isEmpty()
+        KafkaProducer<String, String> producer = WorkerLogs.isCapturing() || ProducerLimits.areSet()
                 ? new TracedProducer<>(configuration(more), new StringSerializer(), new StringSerializer())
                 : new KafkaProducer<>(configuration(more), new StringSerializer(), new StringSerializer());
+        return closedLater(producer);
     }
 
     /** A consumer of text in that group, from the earliest offset if the group has none yet. */

@@ -45,9 +45,17 @@ public final class KafkaSettings {
         }
     }
 
+    /** The same for a constructor, which cannot wrap the call of its superclass. */
+    public static void imposedOnNextProducer(Set<String> names) {
+        IMPOSED.set(names);
+    }
+
     static void logged(String message) {
         switch (message.substring(0, Math.max(0, message.indexOf(" values: ")))) {
-            case "ProducerConfig" -> note(ClientType.PRODUCER, ProducerConfig.configDef(), message);
+            case "ProducerConfig" -> {
+                note(ClientType.PRODUCER, ProducerConfig.configDef(), message);
+                IMPOSED.remove();
+            }
             case "ConsumerConfig" -> note(ClientType.CONSUMER, ConsumerConfig.configDef(), message);
             case "ShareConsumerConfig" -> note(ClientType.SHARE_CONSUMER, ConsumerConfig.configDef(), message);
             case "AdminClientConfig" -> note(ClientType.ADMIN, AdminClientConfig.configDef(), message);

@@ -11,17 +11,10 @@ public final class SendOutcomes {
     /** Whether each value whose send has completed was acknowledged. */
     private static final Map<String, Boolean> OUTCOMES = new ConcurrentHashMap<>();
 
-    private static volatile boolean tracking;
-
     /** Set when a send begins, because a program that does not wait may return before any send has completed. */
     private static volatile boolean anyBegun;
 
     private SendOutcomes() {}
-
-    /** Tracking is off unless a check asks for it, because other programs send millions of records. */
-    public static void track(boolean on) {
-        tracking = on;
-    }
 
     /** Implements {@code GivenKafka.fates}. */
     public static String count(String prefix) {
@@ -33,9 +26,12 @@ public final class SendOutcomes {
         return anyBegun ? completed.size() + " " + acknowledged : "";
     }
 
-    /** Returns whether this send is tracked. Only its serializer knows the text of a value of another type. */
+    /**
+     * Returns whether this send is tracked. That needs a check that has set limits, because other programs send millions of records. Only
+     * its serializer knows the text of a value that is neither a string nor bytes.
+     */
     static boolean begin(@Nullable Object value) {
-        boolean tracked = tracking && (value instanceof String || value instanceof byte[]);
+        boolean tracked = ProducerLimits.areSet() && (value instanceof String || value instanceof byte[]);
         if (tracked) {
             anyBegun = true;
         }

@@ -13,6 +13,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Serializer;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 import quorumbook.agent.worker.ClientTrace;
 
@@ -28,19 +29,19 @@ public class TracedProducer<K, V> extends KafkaProducer<K, V> {
     }
 
     public TracedProducer(Map<String, Object> settings) {
-        super(settings);
+        super(ProducerLimits.imposeOn(settings));
     }
 
     public TracedProducer(Map<String, Object> settings, Serializer<K> keys, Serializer<V> values) {
-        super(settings, keys, values);
+        super(ProducerLimits.imposeOn(settings), keys, values);
     }
 
     public TracedProducer(Properties settings) {
-        super(settings);
+        this(Utils.propsToMap(settings));
     }
 
     public TracedProducer(Properties settings, Serializer<K> keys, Serializer<V> values) {
-        super(settings, keys, values);
+        this(Utils.propsToMap(settings), keys, values);
     }
 
     /** The other {@code send} calls this one. */

@@ -1,0 +1,57 @@
+package quorumbook.agent.trace;
+
+import static org.apache.kafka.clients.producer.ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG;
+import static org.apache.kafka.clients.producer.ProducerConfig.LINGER_MS_CONFIG;
+import static org.apache.kafka.clients.producer.ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import quorumbook.agent.client.KafkaSettings;
+
+/** Upper limits that a check puts on numeric settings of every producer that the program creates. */
+public final class ProducerLimits {
+    private static volatile Map<String, Integer> limits = Map.of();
+
+    private ProducerLimits() {}
+
+    public static void set(Map<String, Integer> settings) {
+        limits = Map.copyOf(settings);
+    }
+
+    public static boolean areSet() {
+        return !limits.isEmpty();
+    }
+
+    /** The settings for the producer that this thread creates next. */
+    static Map<String, Object> imposeOn(Map<String, Object> requested) {
+        if (!areSet()) {
+            return requested;
+        }
+        Map<String, Object> capped = new HashMap<>(requested);
+        Set<String> imposed = new HashSet<>();
+        limits.forEach((name, limit) -> {
+            if (!requested.containsKey(name) || number(requested, name) > limit) {
+                capped.put(name, limit);
+                imposed.add(name);
+            }
+        });
+        // Kafka refuses a delivery timeout that is shorter than one attempt. The program's settings win then.
+        long attempt = number(capped, LINGER_MS_CONFIG) + number(capped, REQUEST_TIMEOUT_MS_CONFIG);
+        if (number(capped, DELIVERY_TIMEOUT_MS_CONFIG) < attempt) {
+            return requested;
+        }
+        KafkaSettings.imposedOnNextProducer(imposed);
+        return capped;
+    }
+
+    /** A value that is not a number counts as 0, so it stays for the producer to refuse. */
+    private static long number(Map<String, Object> settings, String name) {
+        Object value = settings.getOrDefault(
+                name, ProducerConfig.configDef().defaultValues().get(name));
+        String text = String.valueOf(value).strip();
+        return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
+    }
+}
