@@ -160,7 +160,7 @@ enum Rule {
                     .resideInAPackage("quorumbook.agent..")
                     .should(new DependOnlyOnLaterPackages(
                             "quorumbook.agent",
-                            "jvm . tools snippet client trace worker instrument stdio tunnel thread protocol")),
+                            "jvm . tools snippet trace client worker instrument stdio tunnel thread protocol")),
             "quorumbook.agent.protocol.broken"),
 
     /** A sandbox has only the agent's classes. */

@@ -51,7 +51,8 @@ class GivenKafkaTest {
     void remembersWhatBecameOfRecords() throws InterruptedException {
         GivenKafka.atMost(Map.of("max.block.ms", Integer.MAX_VALUE));
         try (KafkaProducer<String, String> waiting = GivenKafka.producer(Map.of())) {
-            var unused = CompletableFuture.supplyAsync(() -> waiting.send(new ProducerRecord<>("nowhere", "c-0")));
+            var unused = CompletableFuture.supplyAsync(
+                    () -> waiting.send(new ProducerRecord<>("nowhere", "c-0")).isDone());
             assertThat(Eventually.holds(
                             Duration.ofMinutes(1), () -> GivenKafka.fates("c-").equals("0 0")))
                     .as("a send is known before any has completed")
