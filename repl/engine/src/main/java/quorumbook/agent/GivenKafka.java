@@ -65,13 +65,13 @@ public final class GivenKafka {
         configuration.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
         configuration.putAll(more);
         Map<String, Object> all = configuration(configuration);
-        KafkaConsumer<String, String> consumer = KafkaSettings.imposing(
+        KafkaSettings.imposedOnNextClient(
                 more.containsKey(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG)
                         ? Set.of()
-                        : Set.of(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG),
-                () -> WorkerLogs.isCapturing()
-                        ? new TracedConsumer<>(all, new StringDeserializer(), new StringDeserializer())
-                        : new KafkaConsumer<>(all, new StringDeserializer(), new StringDeserializer()));
+                        : Set.of(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG));
+        KafkaConsumer<String, String> consumer = WorkerLogs.isCapturing()
+                ? new TracedConsumer<>(all, new StringDeserializer(), new StringDeserializer())
+                : new KafkaConsumer<>(all, new StringDeserializer(), new StringDeserializer());
         ProgramResources.track(consumer);
         return consumer;
     }

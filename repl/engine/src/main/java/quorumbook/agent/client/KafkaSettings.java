@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -35,27 +34,14 @@ public final class KafkaSettings {
 
     private KafkaSettings() {}
 
-    /** Creates a client, in which the lab has chosen the settings with those names. */
-    public static <T> T imposing(Set<String> names, Supplier<T> constructor) {
-        IMPOSED.set(names);
-        try {
-            return constructor.get();
-        } finally {
-            IMPOSED.remove();
-        }
-    }
-
-    /** The same for a constructor, which cannot wrap the call of its superclass. */
-    public static void imposedOnNextProducer(Set<String> names) {
+    /** Says that the lab, and not the program, has chosen the settings with these names for the next client that this thread creates. */
+    public static void imposedOnNextClient(Set<String> names) {
         IMPOSED.set(names);
     }
 
     static void logged(String message) {
         switch (message.substring(0, Math.max(0, message.indexOf(" values: ")))) {
-            case "ProducerConfig" -> {
-                note(ClientType.PRODUCER, ProducerConfig.configDef(), message);
-                IMPOSED.remove();
-            }
+            case "ProducerConfig" -> note(ClientType.PRODUCER, ProducerConfig.configDef(), message);
             case "ConsumerConfig" -> note(ClientType.CONSUMER, ConsumerConfig.configDef(), message);
             case "ShareConsumerConfig" -> note(ClientType.SHARE_CONSUMER, ConsumerConfig.configDef(), message);
             case "AdminClientConfig" -> note(ClientType.ADMIN, AdminClientConfig.configDef(), message);
@@ -67,6 +53,7 @@ public final class KafkaSettings {
         ClientTrace.current()
                 .created(new ClientActivity.Config(
                         System.nanoTime(), type, parse(message, definition), LearnerFrames.callers()));
+        IMPOSED.remove();
     }
 
     static List<Setting> parse(String message, ConfigDef definition) {

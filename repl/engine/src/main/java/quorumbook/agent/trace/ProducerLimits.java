@@ -13,6 +13,9 @@ import quorumbook.agent.client.KafkaSettings;
 
 /** Upper limits that a check puts on numeric settings of every producer that the program creates. */
 public final class ProducerLimits {
+    private static final Map<String, Object> DEFAULTS =
+            ProducerConfig.configDef().defaultValues();
+
     private static volatile Map<String, Integer> limits = Map.of();
 
     private ProducerLimits() {}
@@ -43,14 +46,13 @@ public final class ProducerLimits {
         if (number(capped, DELIVERY_TIMEOUT_MS_CONFIG) < attempt) {
             return requested;
         }
-        KafkaSettings.imposedOnNextProducer(imposed);
+        KafkaSettings.imposedOnNextClient(imposed);
         return capped;
     }
 
     /** A value that is not a number counts as 0, so it stays for the producer to refuse. */
     private static long number(Map<String, Object> settings, String name) {
-        Object value = settings.getOrDefault(
-                name, ProducerConfig.configDef().defaultValues().get(name));
+        Object value = settings.getOrDefault(name, DEFAULTS.get(name));
         String text = String.valueOf(value).strip();
         return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
     }

@@ -27,8 +27,8 @@ public final class SendOutcomes {
     }
 
     /**
-     * Returns whether this send is tracked. That needs a check that has set limits, because other programs send millions of records. Only
-     * its serializer knows the text of a value that is neither a string nor bytes.
+     * Returns whether this send is tracked. Sends are tracked only after a check has set {@link ProducerLimits}, because programs in other
+     * exercises send millions of records. The value must be a string or bytes, because a record is identified by the text of its value.
      */
     static boolean begin(@Nullable Object value) {
         boolean tracked = ProducerLimits.areSet() && (value instanceof String || value instanceof byte[]);

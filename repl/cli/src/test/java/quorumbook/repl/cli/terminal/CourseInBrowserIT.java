@@ -42,9 +42,11 @@ class CourseInBrowserIT implements PageActions {
 
     @AfterEach
     void end() throws InterruptedException {
-        try (Browser unused = browser) {
-            if (tmux != null) {
-                tmux.close();
+        try (Browser unused = browser;
+                Tmux window = tmux) {
+            if (window != null) {
+                // The workbook must end on SIGTERM, also while a page is connected.
+                window.endBy(() -> window.process().destroy());
             }
         }
     }
