@@ -75,6 +75,8 @@
         <!-- Rosters, and gradebooks for course sites and spreadsheets. -->
         <fastcsv.version>4.4.0</fastcsv.version>
         <fastexcel.version>0.20.2</fastexcel.version>
+        <!-- Reads the answers that were typed into a course site's editor. -->
+        <jsoup.version>1.24.1</jsoup.version>
         <!-- Reads and writes gettext catalogues; loaded only for a language other than English. -->
         <jgettext.version>0.15.1</jgettext.version>
         <!-- commons-compress needs it for the LZMA in 7z archives. -->
@@ -487,6 +489,11 @@
                 <groupId>de.siegmar</groupId>
                 <artifactId>fastcsv</artifactId>
                 <version>${fastcsv.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.jsoup</groupId>
+                <artifactId>jsoup</artifactId>
+                <version>${jsoup.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.dhatim</groupId>

@@ -35,6 +35,13 @@
             @template.report.overrides(page)
             @template.report.mistakes(page)
         @endif
+        @if(!page.book().imports().isEmpty())
+            <section aria-labelledby="imports">
+                <h2 id="imports">${Texts.of("Imports")}</h2>
+                <ul class="remarks">@for(var line : page.book().imports())<li><bdi>${line}</bdi></li>@endfor</ul>
+                <p class="about">${Texts.of("To correct one, grade its download again with the right assignment or worksheet. To remove one, run grade --withdraw NUMBER.")}</p>
+            </section>
+        @endif
     </main>
 `;}
 @if(page.served().isPresent())

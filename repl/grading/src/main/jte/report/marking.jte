@@ -22,6 +22,9 @@
         </section>
         <section class="findings" tabindex="0">
             <p><b>${Texts.of("From the grader: {0}", Score.of(screen.byGrader()).share())}</b> <a href="${page.link(result.learner())}#${screen.group().exercise().anchor()}">${Texts.of("The learner's feedback")}</a></p>
+            @for(var other : screen.uncounted().stream().toList())
+                <p class="remark">${Texts.of("This code is from {0}, and does not count. Before any late rule, it would earn {1}. To count it, type its points.", other.source(), Score.of(other.scored()).share())}</p>
+            @endfor
             @if(!adjustment.text().isEmpty())<p class="remark">${adjustment.text()} <code>${adjustment.source()}</code></p>@endif
             @for(var mark : page.book().marks(result))<p class="about"><b>${mark.label()}</b>: ${mark.meaning()}</p>@endfor
             @for(var note : screen.notes())<p class="remark">${Plain.cut(note)}</p>@endfor
@@ -30,7 +33,7 @@
                     <p class="claim">
                         @template.report.badge(Standing.of(check.verdict()))
                         <b>${Plain.cut(check.verdict() == Outcome.FAIL ? screen.receipt().headline(check).text() : check.claim())}</b>
-                        <span class="about">${screen.byGrader().points().sentenceFor(check.id()).orElse("")}</span>
+                        <span class="about">${screen.judged().points().sentenceFor(check.id()).orElse("")}</span>
                     </p>
                     <dl>
                         @if(screen.repeatsEvidence(check))

@@ -2,10 +2,12 @@ package quorumbook.repl.batch;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
@@ -15,8 +17,12 @@ import quorumbook.repl.grading.gradebook.Entries;
 import quorumbook.repl.grading.gradebook.Entry;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.gradebook.Scoring;
-import quorumbook.repl.grading.intake.Intake;
+import quorumbook.repl.grading.imports.HandIn;
+import quorumbook.repl.grading.imports.Verdicts;
+import quorumbook.repl.grading.report.ServedReport;
+import quorumbook.repl.grading.report.SubmissionMark;
 import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.roster.Matching;
 import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.rubric.Scored;
@@ -29,53 +35,72 @@ import quorumbook.repl.runtime.JavaLevelNotes;
 /** Computes the points of a class, for {@code grade} and for its page alike. After a new mark, it repeats only that learner's part. */
 final class ClassScorer {
     private final GradeClass group;
-    private final List<Intake> intakes;
+
     private final Store store;
     private final List<String> named;
-    private final List<String> notes = new ArrayList<>();
+    private final List<String> notices = new ArrayList<>();
     private final List<AttemptResult> results;
     private final Entries entries;
     private final SubmissionReview review;
     private final List<String> remarksOfRun;
     private final List<String> findingsOfGrader;
+    private final Map<String, ServedReport.Uncounted> uncounted = new HashMap<>();
     private final Map<String, Entry> rows = new LinkedHashMap<>();
     private Overrides applied = Overrides.none();
     private GradebookFormat.Exercises exercises;
 
-    /** @param remarks on the options and the submitted files */
-    ClassScorer(
-            List<AttemptResult> stored,
-            GradeClass group,
-            List<Intake> intakes,
-            Store store,
-            List<String> remarks,
-            GradeListener.Step step)
+    /** @param noticesOfRun on the command's options and submissions, and on the receipts */
+    ClassScorer(GradeClass group, Verdicts verdicts, Store store, List<String> noticesOfRun, GradeListener.Step step)
             throws IOException {
         this.group = group;
-        this.intakes = intakes;
         this.store = store;
         GradeRequest request = group.request();
         Rubric rubric = request.rubric();
-        named = NamedExercises.in(request.out());
-        List<AttemptResult> counting =
-                stored.stream().filter(each -> !group.handIns().isCopy(each)).toList();
-        results = request.term().equals(Term.NONE) ? counting : namedOnly(counting, named, notes);
+        named = group.work().scopes().everNamed();
+        notices.addAll(noticesOfRun);
+        notices.addAll(group.fileRemarks());
+        group.matching().map(Matching::problems).ifPresent(notices::addAll);
+        List<AttemptResult> latest = group.handIns()
+                .latest()
+                .filter(each -> group.isMember(each.learner()))
+                .flatMap(each -> verdicts.of(each).stream())
+                .toList();
+        results = request.term().equals(Term.NONE) ? latest : namedOnly(latest, named, notices);
         entries = new Entries(
                 results,
                 group.people(),
-                new Scoring(rubric, request.term(), latest -> group.handIns().best(latest, rubric, store)));
+                new Scoring(rubric, request.term(), own -> group.handIns().best(own, rubric, verdicts)));
         ClassGrades unmarked = entries.withoutMarks();
-        remarksOfRun =
-                Stream.concat(group.remarks(intakes).stream(), remarks.stream()).toList();
+        remarksOfRun = Stream.concat(
+                        group.matching().map(Matching::remarks).orElse(List.of()).stream(), Remarks.of(group).stream())
+                .toList();
         findingsOfGrader = new ArrayList<>(MixedPoints.remarks(
                 unmarked.results().stream().map(Scored::result).toList()));
         findingsOfGrader.addAll(newerJava(unmarked));
-
-        group.doubtfulArrivals(results).ifPresent(findingsOfGrader::add);
         step.next("comparing the programs");
-        review = new SubmissionReview(unmarked, new StoredAttempts(store, request.book()), rubric);
+        review = new SubmissionReview(unmarked, new StoredAttempts(store, request.book()), rubric, group.handIns());
         unmarked.entries().forEach(entry -> rows.put(entry.key(), entry.map(review::withNotes)));
+        group.uncounted().forEach(each -> addUncounted(each, verdicts));
         exercises = exercises(List.of());
+    }
+
+    private void addUncounted(HandIn handIn, Verdicts verdicts) {
+        Optional<Scored> counted = group.people()
+                .owner(handIn.learner())
+                .map(person -> rows.get(person.key()))
+                .map(row -> row.results().get(handIn.exercise()));
+        Optional<AttemptResult> result = verdicts.of(handIn);
+        if (counted.isPresent() && result.isPresent()) {
+            AttemptResult shown = counted.get().result();
+            uncounted.put(
+                    shown.attempt(),
+                    new ServedReport.Uncounted(
+                            group.request().rubric().scored(result.get()),
+                            handIn.source().name()));
+            if (shown.nothingHandedIn()) {
+                review.mark(shown, SubmissionMark.OTHER_UPLOAD);
+            }
+        }
     }
 
     /** Also stores what new marks were given for. */
@@ -90,8 +115,7 @@ final class ClassScorer {
         applied = overrides;
         overrides.saveMemory(exercises.assigned(), group.request().rubric(), store);
 
-        ClassGrades grades =
-                new ClassGrades(List.copyOf(rows.values()), group.request().roster());
+        ClassGrades grades = new ClassGrades(List.copyOf(rows.values()), group.roster());
         Set<String> assigned = Set.copyOf(exercises.assigned());
         List<Scored> shown =
                 grades.results(each -> assigned.contains(each.result().exercise()) || each.isForAPerson());
@@ -100,38 +124,63 @@ final class ClassScorer {
                 .filter(each -> each.is(Adjustment.Flag.CHANGED))
                 .map(ClassScorer::describeChange)
                 .toList();
-        List<String> findings = new ArrayList<>(findingsOfGrader);
-        findings.addAll(review.remarks(marked));
-        for (String id : overrides.exercises()) {
-            if (!exercises.assigned().contains(id)) {
-                findings.add(Message.of("The overrides of {0} count once that exercise is graded.", id));
-            }
-        }
         GradeClass present = group.with(overrides);
-        findings.addAll(group.downloads().remarks(group.request(), present::hasWorkOrMark, named));
+        List<String> focus = ClassScores.focus(present, exercises);
+        List<HandIn> unreadable =
+                group.handIns().unreadable().filter(present::isUnmarked).toList();
+        List<String> allNotices = notices(present, focus, unreadable);
         boolean wantsAPerson = present.hasUnmatched()
                 || shown.stream().anyMatch(Scored::isForAPerson)
                 || !changed.isEmpty()
-                || intakes.stream().anyMatch(present::hasUnreadable);
-        List<String> remarks = Stream.of(overrides.remarks(), remarksOfRun, findings)
+                || !unreadable.isEmpty()
+                || !group.work().doubtfulTimes().isEmpty();
+        List<String> findings = Stream.of(changed, findingsOfGrader, review.remarks(marked, focus))
                 .flatMap(List::stream)
+                .toList();
+        List<String> remarks = Stream.of(
+                        allNotices, remarksOfRun, findingsOfGrader, review.remarks(marked, exercises.assigned()))
+                .flatMap(List::stream)
+                .distinct()
                 .toList();
         return new ClassScores(
                 present,
                 grades,
                 shown,
                 exercises,
-                notes,
-                Stream.concat(changed.stream(), findings.stream()).toList(),
+                allNotices,
+                findings,
                 remarks,
                 review.marks(),
+                uncounted,
                 wantsAPerson,
                 PointChanges.NONE);
     }
 
+    /** @param unreadable what is left to the teacher even where an earlier text still counts, until they have written a line on it */
+    private List<String> notices(GradeClass present, List<String> focus, List<HandIn> unreadable) {
+        List<String> all = new ArrayList<>(present.overrides().remarks());
+        all.addAll(notices);
+        all.addAll(new ImportNotices(present, focus).all());
+        for (String id : present.overrides().exercises()) {
+            if (!exercises.assigned().contains(id)) {
+                all.add(Message.of("The overrides of {0} count once that exercise is graded.", id));
+            }
+        }
+        unreadable.stream()
+                .filter(each -> group.handIns().isReplacedByEarlierText(each))
+                .forEach(each -> all.add(Message.of(
+                        "An earlier version of {0} counts for {1}, because of the last upload: {2} Confirm it with --web.",
+                        each.exercise(),
+                        each.learner(),
+                        each.problem().orElseThrow().reason())));
+        return all;
+    }
+
     private static String describeChange(Scored marked) {
         return Message.of(
-                "Check the mark of {0} for {1}, which still counts. {2} Confirm it with --web, or edit or delete {3}.",
+                marked.points().earned().compareTo(marked.points().max()) > 0
+                        ? "The mark of {0} for {1} is above the maximum, so the files for course sites leave it out. {2} Rescale it with --web, or edit {3}."
+                        : "Check the mark of {0} for {1}, which still counts. {2} Confirm it with --web, or edit or delete {3}.",
                 marked.result().learner(),
                 marked.result().exercise(),
                 marked.adjustment().changesText(),
@@ -160,7 +209,8 @@ final class ClassScorer {
         Set<String> listed = new HashSet<>(named);
         listed.addAll(request.rubric().listed());
         listed.addAll(marked);
-        Set<String> shown = Assigned.among(group.ofMembers(results), listed);
+        List<String> downloaded = group.downloaded();
+        Set<String> shown = Assigned.among(results, listed);
         List<String> assigned = Stream.concat(request.book().exerciseIds().stream(), shown.stream())
                 .filter(shown::contains)
                 .distinct()
@@ -169,7 +219,9 @@ final class ClassScorer {
                 assigned,
                 request.named().isEmpty()
                         ? assigned
-                        : assigned.stream().filter(request.named()::contains).toList(),
+                        : assigned.stream()
+                                .filter(id -> request.named().contains(id) || downloaded.contains(id))
+                                .toList(),
                 request.term().assignments().stream()
                         .filter(each -> shown.containsAll(each.exercises()))
                         .map(Assignment::total)
@@ -184,7 +236,7 @@ final class ClassScorer {
                     result.limits().stream().filter(JavaLevelNotes::isOne).toList();
             if (!notes.isEmpty()) {
                 remarks.add(Message.of(
-                        "The submission of {0} for {1} uses newer Java: {2}. To have it judged again, delete its folder in receipts.",
+                        "The submission of {0} for {1} uses newer Java: {2}. If you have raised the Java level since, add --rejudge.",
                         result.learner(), result.exercise(), String.join("; ", notes)));
             }
         }

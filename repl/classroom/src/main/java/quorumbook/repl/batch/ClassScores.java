@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.gradebook.Entry;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
+import quorumbook.repl.grading.report.ServedReport;
 import quorumbook.repl.grading.report.SubmissionMark;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.term.Assignment;
@@ -16,10 +17,11 @@ import quorumbook.repl.grading.term.Assignment;
  * The points of a class, from the results of this run and of earlier ones.
  *
  * @param shown the results of the assigned exercises, and any others that are open
- * @param notes what was left out of the totals
- * @param findings the remarks that follow from the grades
+ * @param notices what the teacher has to do about the files, the imports and the roster
+ * @param findings what the teacher should read among this run's results
  * @param remarks all that the class report lists. Marks to check again are on its list to read instead.
  * @param marks by the id of the attempt
+ * @param uncounted by the id of the result that it could replace
  * @param wantsAPerson whether points are open, or a submission is unmatched, unreadable or changed since its mark
  */
 public record ClassScores(
@@ -27,23 +29,41 @@ public record ClassScores(
         ClassGrades grades,
         List<Scored> shown,
         GradebookFormat.Exercises exercises,
-        List<String> notes,
+        List<String> notices,
         List<String> findings,
         List<String> remarks,
         Map<String, Set<SubmissionMark>> marks,
+        Map<String, ServedReport.Uncounted> uncounted,
         boolean wantsAPerson,
         PointChanges changes) {
     ClassScores with(PointChanges others) {
-        return new ClassScores(group, grades, shown, exercises, notes, findings, remarks, marks, wantsAPerson, others);
+        return new ClassScores(
+                group, grades, shown, exercises, notices, findings, remarks, marks, uncounted, wantsAPerson, others);
     }
 
     /** The same exercises, of which only those for a course site's files are current. */
     GradebookFormat.Exercises forSites() {
+        return forSites(group, exercises);
+    }
+
+    private static GradebookFormat.Exercises forSites(GradeClass group, GradebookFormat.Exercises exercises) {
         List<Assignment> exported = group.forSites().assignments();
         List<String> current = exercises.current().stream()
-                .filter(id -> request().term().with(id).stream().allMatch(exported::contains))
+                .filter(id -> group.request().term().with(id).stream().allMatch(exported::contains))
                 .toList();
         return new GradebookFormat.Exercises(exercises.assigned(), current, exercises.assignments());
+    }
+
+    /** The exercises that this run is about: those of its downloads, or else all that it exports. */
+    public List<String> focus() {
+        return focus(group, exercises);
+    }
+
+    static List<String> focus(GradeClass group, GradebookFormat.Exercises exercises) {
+        List<String> current = forSites(group, exercises).current();
+        List<String> downloaded =
+                current.stream().filter(group.downloaded()::contains).toList();
+        return downloaded.isEmpty() ? current : downloaded;
     }
 
     public GradeRequest request() {

@@ -6,19 +6,22 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
+import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.kit.Message;
-import quorumbook.repl.grading.format.Format;
+import quorumbook.repl.batch.SiteFiles.SiteFile;
 import quorumbook.repl.grading.format.Formats;
-import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
-import quorumbook.repl.grading.intake.Identity;
+import quorumbook.repl.grading.gradebook.MoodleWorksheet;
+import quorumbook.repl.grading.roster.Person;
+import quorumbook.repl.grading.roster.Roster;
 
 /** The formats of {@code --format}. Those that the grades folder already has are renewed, so that none keeps old points. */
 public record Exports(GradeRequest request, ClassScores scores, StoredAttempts attempts) {
-
     static final String MOODLE = "moodle";
+
+    /** @param path the file, or the folder if there are several of one kind */
+    record Export(Path path, List<SiteFile> siteFiles) {}
 
     public static List<String> names() {
         List<String> names = new ArrayList<>(Formats.names());
@@ -27,79 +30,111 @@ public record Exports(GradeRequest request, ClassScores scores, StoredAttempts a
         return names;
     }
 
-    /** Those of the request, and those to renew. */
+    /** Whether the request names that format, or the folder has it. */
+    public static boolean isWanted(String name, GradeRequest request) {
+        return request.formats().names().contains(name)
+                || Leftovers.wasWritten(request.out().resolve(name));
+    }
+
+    /** Refuses before anything is judged, so that nobody waits for a file that cannot be written. */
+    static void requireIds(GradeClass group) {
+        for (GradebookFormat format : group.request().formats().gradebooks()) {
+            List<Roster> worksheets = group.work().moodleWeeks().stream()
+                    .flatMap(each -> each.worksheet().stream())
+                    .toList();
+            Optional<String> refusal = format.name().equals(MOODLE) && !worksheets.isEmpty()
+                    ? MoodleWorksheet.refusal(worksheets.get(0))
+                    : refusal(format, group);
+            if (refusal.isPresent()) {
+                throw new IllegalArgumentException(refusal.get());
+            }
+        }
+    }
+
+    private static Optional<String> refusal(GradebookFormat format, GradeClass group) {
+        return format.refusal(
+                roster(format, group),
+                group.people().all().stream().map(Person::identity).toList());
+    }
+
+    /** A worksheet's students get their grades through worksheets. */
+    private static Optional<Roster> roster(GradebookFormat format, GradeClass group) {
+        return format.name().equals(MOODLE) ? group.request().roster() : group.roster();
+    }
+
     List<String> wanted() {
-        return Stream.concat(request.formats().names().stream(), existing())
-                .filter(this::canWrite)
-                .distinct()
+        return names().stream()
+                .filter(name -> isWanted(name, request) && canWrite(name))
                 .toList();
     }
 
     /** A warning for each file that cannot be renewed. */
     List<String> outdated() {
-        return existing()
-                .filter(name -> !canWrite(name))
+        return names().stream()
+                .filter(name -> Leftovers.wasWritten(request.out().resolve(name)) && !canWrite(name))
                 .flatMap(name -> Stream.of("gradebook.csv", "gradebook.xlsx", "worksheet.csv")
                         .map(request.out().resolve(name)::resolve))
                 .filter(Files::exists)
                 .map(file -> Message.of(
                         scores.changes().needTheTeacher()
                                 ? "{0} is outdated, so do not import it."
-                                : "{0} is outdated, so do not import it. To renew it, grade again with the options that it was written with.",
+                                : "{0} is outdated, so do not import it. To renew it, give the roster or the grading worksheet that it was written with.",
                         file))
                 .toList();
     }
 
-    private Stream<String> existing() {
-        return names().stream()
-                .filter(name -> Leftovers.wasWritten(request.out().resolve(name)));
-    }
-
     boolean canWrite(String name) {
-        List<Identity> learners = scores.grades().entries().stream()
-                .map(entry -> entry.person().identity())
-                .toList();
-        boolean lacksIds = gradebook(name)
-                .flatMap(format -> format.refusal(request.roster(), learners))
-                .isPresent();
-        boolean isRequested = request.formats().names().contains(name);
         if (scores.changes().needTheTeacher()) {
-            return isRequested
+            return request.formats().names().contains(name)
                     && gradebook(name).filter(GradebookFormat::isForASite).isEmpty();
         }
-        boolean lacksAssignment = name.equals(MOODLE)
-                && scores.group().forSites().worksheetProblem().isPresent();
-        return !lacksAssignment && (isRequested || !lacksIds);
+        boolean hasWorksheets =
+                name.equals(MOODLE) && !new SiteFiles(scores).worksheetWeeks().isEmpty();
+        return hasWorksheets
+                || gradebook(name)
+                        .flatMap(format -> refusal(format, scores.group()))
+                        .isEmpty();
     }
 
-    /** Returns the file, or the folder if there are several. */
-    Path write(String name, Path out, Consumer<String> notes) throws IOException {
+    Export write(String name, Path out) throws IOException {
         if (name.equals(JplagFolders.NAME)) {
-            return JplagFolders.write(out, scores.grades(), attempts);
+            return new Export(JplagFolders.write(out, scores.grades(), attempts), List.of());
         }
         Path folder = out.resolve(name);
-        Optional<Format> format = Formats.named(name);
-        if (format.isPresent()) {
-            List<Path> files = format.get()
-                    .write(folder, scores.grades().results(), scores.exercises().totals());
-            Leftovers.remove(folder, files);
-            return files.size() == 1 ? files.get(0) : folder;
+        Optional<GradebookFormat> gradebook = gradebook(name);
+        if (gradebook.filter(GradebookFormat::isForASite).isPresent()) {
+            return writeForSite(gradebook.get(), folder);
         }
-        GradebookFormat gradebook = gradebook(name).orElseThrow();
-        GradebookFormat.Written written = gradebook.isForASite()
-                ? gradebook.write(folder, withoutEarlyZeros(), scores.forSites())
-                : gradebook.write(folder, scores.grades(), scores.exercises());
-        Leftovers.remove(folder, List.of(written.file()));
-        written.notes().forEach(note -> notes.accept(name + ": " + note));
-        return written.file();
+        List<Path> files = gradebook.isPresent()
+                ? List.of(gradebook
+                        .get()
+                        .write(folder, scores.grades(), scores.exercises())
+                        .file())
+                : Formats.named(name)
+                        .orElseThrow()
+                        .write(
+                                folder,
+                                scores.grades().results(),
+                                scores.exercises().totals());
+        Leftovers.remove(folder, files);
+        return new Export(files.size() == 1 ? files.get(0) : folder, List.of());
     }
 
-    private ClassGrades withoutEarlyZeros() {
-        return new ClassGrades(
-                scores.grades().entries().stream()
-                        .map(entry -> entry.withAbsent(scores.group().forSites().unfinished(entry)))
-                        .toList(),
-                request.roster());
+    private Export writeForSite(GradebookFormat format, Path folder) throws IOException {
+        SiteFiles site = new SiteFiles(scores);
+        List<SiteFile> files = new ArrayList<>(format.name().equals(MOODLE) ? site.writeWorksheets(folder) : List.of());
+        Optional<SiteFile> worksheet =
+                SiteFiles.covering(scores.focus(), files).stream().reduce((earlier, later) -> later);
+        if (refusal(format, scores.group()).isEmpty()) {
+            files.addAll(site.writeGradebooks(format, folder, roster(format, scores.group())));
+        }
+        List<Path> paths = new ArrayList<>(files.stream().map(SiteFile::path).toList());
+        Path main = folder.resolve(worksheet.isPresent() ? "worksheet.csv" : "gradebook.csv");
+        if (worksheet.isPresent()) {
+            paths.add(AtomicFiles.write(main, Files.readAllBytes(worksheet.get().path())));
+        }
+        Leftovers.remove(folder, paths);
+        return new Export(paths.contains(main) ? main : paths.get(paths.size() - 1), files);
     }
 
     private static Optional<GradebookFormat> gradebook(String name) {

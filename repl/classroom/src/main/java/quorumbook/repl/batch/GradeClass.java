@@ -1,41 +1,59 @@
 package quorumbook.repl.batch;
 
 import java.io.IOException;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import quorumbook.labs.kit.Message;
-import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.Book;
-import quorumbook.repl.grading.intake.Handed;
-import quorumbook.repl.grading.intake.Intake;
-import quorumbook.repl.grading.result.AttemptResult;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+import quorumbook.repl.grading.imports.ClassWork;
+import quorumbook.repl.grading.imports.HandIn;
+import quorumbook.repl.grading.imports.HandIns;
+import quorumbook.repl.grading.imports.Import;
+import quorumbook.repl.grading.imports.Imports;
+import quorumbook.repl.grading.imports.MoodleWeek;
+import quorumbook.repl.grading.imports.Scopes;
+import quorumbook.repl.grading.intake.Identity;
+import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.roster.LastingIds;
 import quorumbook.repl.grading.roster.Matching;
+import quorumbook.repl.grading.roster.MoodleRow;
 import quorumbook.repl.grading.roster.People;
-import quorumbook.repl.grading.run.Paper;
-import quorumbook.repl.grading.run.Results;
+import quorumbook.repl.grading.roster.Person;
+import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.store.Store;
+import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Deadlines;
-import quorumbook.repl.grading.term.HandIns;
 import quorumbook.repl.grading.term.Overrides;
+import quorumbook.repl.grading.term.Term;
 
 /**
- * Who is in the class that is graded, what they were given, and what the teacher has decided.
+ * Who is in the class that is graded, what they have handed in, and what the teacher has decided.
  *
+ * @param added the imports of this command
  * @param fileRemarks what was guessed, left out or not applied in the roster and the term's file
  */
-record GradeClass(
+public record GradeClass(
         GradeRequest request,
+        ClassWork work,
+        List<Import> added,
         People people,
         LastingIds ids,
-        AssignedDownloads downloads,
         HandIns handIns,
         Overrides overrides,
         List<String> fileRemarks) {
-
     /** @throws IllegalArgumentException for a mistake in the teacher's files. Nothing is written. */
-    static GradeClass read(GradeRequest request, People people, AssignedDownloads downloads) {
+    static GradeClass read(GradeRequest request, GradeInput input, Imports imports, List<Import> added)
+            throws IOException {
+        ClassWork work =
+                new ClassWork(new Scopes(imports, request.term(), request.book().exerciseIds()), request.roster());
+        People people = people(request, input, work);
         List<String> problems = new ArrayList<>();
         Deadlines deadlines = Deadlines.of(request.term(), people, problems::add);
         // Without a roster, no id can tell namesakes apart.
@@ -45,14 +63,47 @@ record GradeClass(
         List<String> remarks = new ArrayList<>(problems);
         people.matching().ifPresent(each -> remarks.addAll(each.roster().remarks()));
         remarks.addAll(request.term().remarksWith(deadlines.unused()));
-        return new GradeClass(
+        GradeClass group = new GradeClass(
                 request,
+                work,
+                added,
                 people,
                 new LastingIds(people),
-                downloads,
-                HandIns.in(request.out(), deadlines),
+                new HandIns(work.handIns(), deadlines),
                 readOverrides(request, people),
                 remarks);
+        work.moodleWeeks().forEach(group::grantExtensions);
+        return group;
+    }
+
+    private static People people(GradeRequest request, GradeInput input, ClassWork work) throws IOException {
+        Set<String> keys = work.keys();
+        if (work.imports().needMigration()) {
+            keys.addAll(Store.learners(request.out()));
+        }
+        Optional<Roster> roster = work.participants().roster();
+        Map<String, Identity> withoutWork = new HashMap<>();
+        // Without a roster, only the classroom knows who else owes the assignments.
+        if (roster.isEmpty() && !request.term().equals(Term.NONE)) {
+            input.classes()
+                    .forEach(each -> each.rowsWithoutWork().forEach(row -> withoutWork.put(row.key(), row.identity())));
+            withoutWork.keySet().removeAll(keys);
+            keys.addAll(withoutWork.keySet());
+        }
+        Learners stored =
+                input.learners().withStudents(Learners.in(request.out()).students());
+        return People.of(work.learners(stored).and(new Learners(withoutWork, Map.of())), keys, roster);
+    }
+
+    private void grantExtensions(MoodleWeek week) {
+        for (Assignment assignment : request.term().with(week.exercises())) {
+            for (MoodleRow row : week.rows().values()) {
+                row.ownDue()
+                        .in(assignment.due().getZone())
+                        .ifPresent(due -> person(row)
+                                .ifPresent(person -> handIns.deadlines().extend(person, assignment, due)));
+            }
+        }
     }
 
     static Overrides readOverrides(GradeRequest request, People people) {
@@ -60,120 +111,80 @@ record GradeClass(
     }
 
     GradeClass with(Overrides others) {
-        return new GradeClass(request, people, ids, downloads, handIns, others, fileRemarks);
+        return new GradeClass(request, work, added, people, ids, handIns, others, fileRemarks);
     }
 
-    /** If {@code --term} was forgotten, nobody gets a 0 for each exercise of the course that was never assigned. */
-    private List<LessonId> toGrade(List<Intake> intakes) throws IOException {
-        List<LessonId> wanted = request.wanted().stream().map(LessonId::of).toList();
-        if (!request.named().isEmpty() || !HandIns.hadTerm(request.out())) {
-            return wanted;
-        }
-        List<String> named = NamedExercises.in(request.out());
-        return wanted.stream()
-                .filter(id -> named.contains(id.toString())
-                        || intakes.stream()
-                                .anyMatch(each -> each.exercises().get(id.toString()) instanceof Handed.Text))
-                .toList();
+    /** The teacher's roster together with the students of Moodle's worksheets. */
+    Optional<Roster> roster() {
+        return people.matching().map(Matching::roster);
     }
 
-    /** A replaced version is judged too if it may earn more than the latest one. */
-    WorkPlan plan(List<Intake> intakes, long seed, Results results) throws IOException {
-        Book book = request.book();
-        List<Paper> replaced = intakes.stream()
-                .flatMap(intake -> handIns.replacedCandidates(intake).stream()
-                        .map(each -> WorkPlan.paper(intake, LessonId.of(each.exercise()), each.text(), seed, book)))
-                .toList();
-        return WorkPlan.of(intakes, toGrade(intakes), seed, book, results)
-                .withReplaced(replaced)
-                .withoutMissing(
-                        (learner, id) -> request.term().with(id).isPresent() && downloads.leaveOut(learner, id));
+    public Optional<Matching> matching() {
+        return people.matching();
     }
 
-    /** Whether that key is a course site's, and this run grades the exercise from its assignment's download. */
-    boolean isDownloaded(String learner, String exercise) {
-        return downloads.of(exercise).findAny().isPresent()
-                && request.wanted().contains(exercise)
-                && people.isFromCourseSite(learner);
+    Optional<Person> person(MoodleRow row) {
+        return work.participants().student(row.cells().participant()).flatMap(people::of);
     }
 
     SiteSelection forSites() {
-        return new SiteSelection(request, downloads, handIns.deadlines());
+        return new SiteSelection(request, downloaded(), handIns.deadlines());
     }
 
-    /** Names the work whose arrival may be that of a later week's upload, as releases up to 1.10.0 stored it. */
-    Optional<String> doubtfulArrivals(List<AttemptResult> results) {
-        List<String> doubtful = results.stream()
-                .filter(each -> isDownloaded(each.learner(), each.exercise())
-                        && handIns.hasUnconfirmed(each.learner(), each.exercise()))
-                .map(each -> each.learner() + " (" + each.exercise() + ")")
-                .toList();
-        return doubtful.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Message.of(
-                        "An earlier run has stored hand-ins that this download does not have: {0}. If they came with another week's download, their points may be wrong. Then delete {1}, and grade each download again with its --assignment. Marks are kept.",
-                        Remarks.some(doubtful), request.out().resolve("hand-ins.json")));
-    }
-
-    /** @throws IllegalArgumentException if the teacher's files have changed so that the stored results no longer suffice */
-    void requireJudged(GradeRequest judged, List<Intake> intakes, Store store) {
-        boolean lacksExercise = !judged.wanted().containsAll(request.wanted());
-        boolean lacksExtended = request.wanted().stream()
-                .anyMatch(id ->
-                        request.rubric().asksForExtended(id) && !judged.rubric().asksForExtended(id));
-        boolean lacksVersion = intakes.stream()
-                .anyMatch(intake -> handIns.replacedCandidates(intake).stream()
-                        .anyMatch(each -> store.judged(
-                                        intake.learner(),
-                                        each.exercise(),
-                                        each.text().sha256())
-                                .isEmpty()));
-        if (lacksExercise || lacksExtended || lacksVersion) {
-            throw new IllegalArgumentException(
-                    Message.of(
-                            "The term or the rubric now counts work that has not been judged. Press Ctrl-C in the terminal, and repeat the grade command."));
-        }
-    }
-
-    /** Leaves out the results of learners who were removed from the class. */
-    List<AttemptResult> ofMembers(List<AttemptResult> results) {
-        return results.stream()
-                .filter(each -> people.owner(each.learner()).isPresent())
+    /** The exercises of this command's downloads and worksheets, without those that the teacher has not named. */
+    List<String> downloaded() {
+        return added.stream()
+                .filter(each -> each.kind() == Import.Kind.DOWNLOAD || each.kind() == Import.Kind.WORKSHEET)
+                .flatMap(each -> work.scopes().named(each).stream())
+                .filter(id -> !request.isNamedByTeacher() || request.wanted().contains(id))
+                .distinct()
                 .toList();
     }
 
-    List<String> remarks(List<Intake> intakes) {
-        List<String> remarks = new ArrayList<>(fileRemarks);
-
-        people.matching().map(Matching::remarks).ifPresent(remarks::addAll);
-        List<String> undated = intakes.stream()
-                .filter(handIns::lacksATime)
-                .map(Intake::learner)
-                .toList();
-        if (!undated.isEmpty()) {
-            remarks.add(Message.of(
-                    "--term: Work without a known time counts as punctual. For Moodle, give the grading worksheet as --roster. This concerns {0}.",
-                    Remarks.some(undated)));
-        }
-        return remarks;
+    /** When each learner's first work for that assignment arrived, as far as it is known. */
+    public Collection<ZonedDateTime> firstArrivals(Assignment assignment) {
+        Map<String, ZonedDateTime> first = new HashMap<>();
+        work.handIns().stream()
+                .filter(each -> each.isText() && assignment.exercises().contains(each.exercise()))
+                .forEach(each -> each.arrival()
+                        .in(assignment.due().getZone())
+                        .ifPresent(time ->
+                                first.merge(each.learner(), time, BinaryOperator.minBy(Comparator.naturalOrder()))));
+        return first.values();
     }
 
-    boolean hasWorkOrMark(String learner, String exercise) {
-        return people.owner(learner).stream()
-                .allMatch(person -> overrides.has(person, exercise)
-                        || person.keys().stream().anyMatch(key -> handIns.has(key, exercise)));
+    /** The work of members of the class that does not count, where they have no other. */
+    List<HandIn> uncounted() {
+        return work.uncounted().stream()
+                .filter(each -> people.owner(each.learner())
+                        .filter(person -> person.keys().stream()
+                                .allMatch(key -> handIns.texts(key, each.exercise())
+                                        .findAny()
+                                        .isEmpty()))
+                        .isPresent())
+                .toList();
+    }
+
+    /** The texts that need a verdict. */
+    List<HandIn> toJudge() {
+        Set<String> course = Set.copyOf(request.book().exerciseIds());
+        return Stream.concat(handIns.candidates(), uncounted().stream())
+                .filter(each -> course.contains(each.exercise()) && isMember(each.learner()))
+                .toList();
+    }
+
+    /** False for a learner who was removed from the class. */
+    boolean isMember(String learner) {
+        return people.owner(learner).isPresent();
+    }
+
+    boolean isUnmarked(HandIn handIn) {
+        return people.owner(handIn.learner())
+                .filter(person -> !overrides.has(person, handIn.exercise()))
+                .isPresent();
     }
 
     boolean hasUnmatched() {
         return people.matching().filter(each -> !each.unmatched().isEmpty()).isPresent();
-    }
-
-    /** Something unreadable needs a person even where an earlier verdict still counts, until the teacher has written a line on it. */
-    boolean hasUnreadable(Intake intake) {
-        return people.owner(intake.learner())
-                .filter(person -> intake.exercises().entrySet().stream()
-                        .anyMatch(each ->
-                                !(each.getValue() instanceof Handed.Text) && !overrides.has(person, each.getKey())))
-                .isPresent();
     }
 }

@@ -20,8 +20,6 @@ public interface GradeListener {
     /** Runs a step, which is worth showing if it takes long. */
     <T> T during(String step, Work<T> work) throws IOException;
 
-    /** Names a step that is to be shown at once. */
-    void announce(String step);
-
-    void warn(List<String> remarks);
+    /** Says what the command has changed in the imports, before anything is judged. */
+    void imported(List<String> sentences);
 }

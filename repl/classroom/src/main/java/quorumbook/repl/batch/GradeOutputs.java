@@ -10,8 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.io.AtomicFiles;
@@ -19,7 +21,6 @@ import quorumbook.labs.kit.Message;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.grading.format.VerdictTable;
-import quorumbook.repl.grading.gradebook.Entry;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.gradebook.MoodleFeedback;
 import quorumbook.repl.grading.report.ClassInfo;
@@ -28,7 +29,6 @@ import quorumbook.repl.grading.report.ReportPages;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.store.Progress;
 import quorumbook.repl.grading.store.WriteFailures;
-import quorumbook.repl.grading.term.Overrides;
 import quorumbook.repl.i18n.Translator;
 
 /**
@@ -41,18 +41,23 @@ public final class GradeOutputs {
     private final WriteFailures failures = new WriteFailures();
     private final ReportPages pages;
     private final Map<String, Output> outputs = new ConcurrentHashMap<>();
+    /** By the name of a site's format. */
+    private final Map<String, SiteAdvice> advice = new ConcurrentSkipListMap<>();
+
+    private volatile List<String> feedbackWarnings = List.of();
 
     /**
-     * @param files those that a person would open, the page of the class first
-     * @param notes what to know before a file is imported
-     * @param isComplete false if a file could not be written; the notes name it
+     * @param files those of the formats
+     * @param steps which files to import into a course site
+     * @param warnings what the teacher has to do about the files
+     * @param isComplete false if a file could not be written
      */
-    public record Written(List<Path> files, List<String> notes, boolean isComplete) {}
+    public record Written(List<Path> files, List<String> steps, List<String> warnings, boolean isComplete) {}
 
     record Download(String name, byte[] content) {}
 
     private interface Writer {
-        Optional<Path> write(ClassScores scores, Consumer<String> notes) throws IOException;
+        Optional<Path> write(ClassScores scores) throws IOException;
     }
 
     /** A file or folder that is written again when the points have changed, or when the teacher has moved it away. */
@@ -60,7 +65,6 @@ public final class GradeOutputs {
         private final Path path;
         private Optional<ClassScores> written = Optional.empty();
         private Optional<Path> file = Optional.empty();
-        private volatile List<String> notes = List.of();
 
         Output(String name) {
             path = out.resolve(name);
@@ -70,12 +74,11 @@ public final class GradeOutputs {
             ClassScores scores = present.get();
             if (!written.equals(Optional.of(scores))
                     || file.filter(Files::notExists).isPresent()) {
-                List<String> said = new ArrayList<>();
+
                 file = Optional.empty();
-                written = failures.attempt(path, () -> file = writer.write(scores, said::add))
+                written = failures.attempt(path, () -> file = writer.write(scores))
                         ? Optional.of(scores)
                         : Optional.empty();
-                notes = said;
             }
             return file;
         }
@@ -95,31 +98,49 @@ public final class GradeOutputs {
             export(format, present).ifPresent(exported::add);
         }
         step.next("writing the tables");
-        List<Path> files = new ArrayList<>(List.of(out.resolve(ReportPages.INDEX)));
-        output(MoodleFeedback.FILE)
-                .renew(present, (scores, notes) -> writeMoodleFeedback(scores))
-                .ifPresent(files::add);
+        output(MoodleFeedback.FILE).renew(present, this::writeMoodleFeedback);
         output(VerdictTable.FILE)
                 .renew(
                         present,
-                        (scores, notes) -> Optional.of(VerdictTable.write(
+                        scores -> Optional.of(VerdictTable.write(
                                 out,
                                 scores.grades().results().stream()
                                         .map(Scored::result)
-                                        .toList())))
-                .ifPresent(files::add);
-        output(Remarks.FILE)
-                .renew(
-                        present,
-                        (scores, notes) -> Optional.of(AtomicFiles.write(
-                                out.resolve(Remarks.FILE), String.join("\n", scores.allRemarks()) + "\n")));
+                                        .toList())));
+        output(Remarks.FILE).renew(present, this::writeRemarks);
         writePages(present, step.next("writing the pages"));
-        files.addAll(exported);
-        ClassScores scores = present.get();
         return new Written(
-                files,
-                Stream.concat(notes(scores).stream(), warnings(scores).stream()).toList(),
+                exported,
+                fromAdvice(SiteAdvice::steps),
+                Stream.concat(warnings(present.get()).stream(), siteWarnings().stream())
+                        .toList(),
                 failures.messages().isEmpty());
+    }
+
+    private Optional<Path> writeRemarks(ClassScores scores) throws IOException {
+        String text = Stream.of(scores.allRemarks(), siteWarnings(), fromAdvice(SiteAdvice::allWarnings))
+                .flatMap(List::stream)
+                .distinct()
+                .collect(Collectors.joining("\n", "", "\n"));
+        return Optional.of(AtomicFiles.write(out.resolve(Remarks.FILE), text));
+    }
+
+    private List<String> fromAdvice(Function<SiteAdvice, List<String>> part) {
+        return advice.values().stream()
+                .flatMap(each -> part.apply(each).stream())
+                .distinct()
+                .toList();
+    }
+
+    private List<String> siteWarnings() {
+        return Stream.concat(fromAdvice(SiteAdvice::warnings).stream(), feedbackWarnings.stream())
+                .toList();
+    }
+
+    List<String> changedFiles(ClassScores scores) {
+        return scores.changes().needTheTeacher()
+                ? List.of()
+                : fromAdvice(each -> each.changed(scores.changes().exercises()));
     }
 
     private Output output(String name) {
@@ -127,32 +148,28 @@ public final class GradeOutputs {
     }
 
     private Optional<Path> export(String format, Supplier<ClassScores> present) {
-        return output(format)
-                .renew(
-                        present,
-                        (scores, notes) -> exports(scores).canWrite(format)
-                                ? Optional.of(exports(scores).write(format, out, notes))
-                                : Optional.empty());
+        return output(format).renew(present, scores -> {
+            advice.remove(format);
+            if (!exports(scores).canWrite(format)) {
+                return Optional.empty();
+            }
+            Exports.Export export = exports(scores).write(format, out);
+            if (!export.siteFiles().isEmpty()) {
+                advice.put(format, new SiteAdvice(scores, export.siteFiles()));
+            }
+            return Optional.of(export.path());
+        });
     }
 
     private Optional<Path> writeMoodleFeedback(ClassScores scores) throws IOException {
         if (scores.changes().needTheTeacher()) {
             return Optional.empty();
         }
-        List<String> exercises = scores.forSites().current();
-        ClassInfo info = info(scores);
-        Map<String, Entry> before = output(MoodleFeedback.FILE)
-                .written
-                .filter(old -> !old.changes().needTheTeacher() && old.forSites().equals(scores.forSites()))
-                .map(ClassScores::rows)
-                .orElse(Map.of());
+        List<String> warnings = new ArrayList<>();
         try (Translator.Scope ignored = attempts.book().translator().selectForThread()) {
-            return MoodleFeedback.write(
-                    out,
-                    scores.grades(),
-                    exercises,
-                    entry -> ReportPages.handOut(entry.of(exercises).toList(), info, attempts::stored),
-                    entry -> entry.equals(before.get(entry.key())));
+            return new FeedbackZips(scores, info(scores), attempts).write(out, warnings::add);
+        } finally {
+            feedbackWarnings = warnings;
         }
     }
 
@@ -178,7 +195,7 @@ public final class GradeOutputs {
         export(format, present);
         Path folder = Files.createTempDirectory("quorumbook-download");
         try {
-            Path written = exports(present.get()).write(format, folder, note -> {});
+            Path written = exports(present.get()).write(format, folder).path();
             Path file = Files.isDirectory(written) ? written.resolve("gradebook.csv") : written;
             return new Download(format + "-" + file.getFileName(), Files.readAllBytes(file));
         } finally {
@@ -204,7 +221,8 @@ public final class GradeOutputs {
                 exercises.assignments(),
                 scores.marks(),
                 Stream.concat(scores.changes().sentences().stream(), warnings(scores).stream())
-                        .toList());
+                        .toList(),
+                new ImportList(scores.group()).all());
     }
 
     /** Names the files that lack the present points. */
@@ -213,24 +231,12 @@ public final class GradeOutputs {
                 .toList();
     }
 
-    List<String> notes(ClassScores scores) {
-        List<String> notes = new ArrayList<>(scores.notes());
-        Exports.names().forEach(format -> notes.addAll(output(format).notes));
-        List<Scored> open = scores.shown().stream().filter(Scored::isForAPerson).toList();
-        long unknown = open.stream()
-                .filter(each -> !each.result().submitted().isEmpty())
-                .count();
-        if (unknown > 0) {
-            notes.add(
-                    "To judge the unknown results again (%d), repeat this command when the machine is less busy. If a result was unknown twice for the same reason, add --rejudge."
-                            .formatted(unknown));
-        }
-        if (!open.isEmpty()) {
-            notes.add("Points are open in %d of the results; %s says why. You can set them in %s."
-                    .formatted(open.size(), out.resolve(ReportPages.INDEX), out.resolve(Overrides.FILE)));
-        }
-
-        return notes;
+    /** What to know before a file is imported. */
+    List<String> notes() {
+        return Stream.of(fromAdvice(SiteAdvice::steps), siteWarnings(), fromAdvice(SiteAdvice::allWarnings))
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
     }
 
     private static Optional<KnownMistakes> known(Book book) {

@@ -125,7 +125,7 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
                         key));
             }
         }
-        Optional<Matching> joined = scores.request().roster().map(this::matchRows);
+        Optional<Matching> joined = scores.group().roster().map(this::matchRows);
         for (ClassRow row : classroom.rowsWithoutWork()) {
             Entry entry = joined.isEmpty()
                     ? entries.get(row.key())

@@ -19,14 +19,19 @@ import quorumbook.repl.grading.term.Term;
 /**
  * What the teacher has asked {@code grade} to do.
  *
+ * @param worksheets Moodle's grading worksheets
+ * @param withdrawn the numbers of imports
  * @param oneEach whether each path is one learner's, also where it looks like a class
  * @param named the exercises to grade, in the order of the syllabus; empty for the whole course
+ * @param roster the teacher's own, which is no worksheet
  * @param asOf the time by which the exercises were chosen from the term; empty if the teacher has named them
  * @param acceptsChanges whether what has gone since the last run is meant to be gone
  */
 public record GradeRequest(
         Book book,
         List<Path> submissions,
+        List<Path> worksheets,
+        List<Integer> withdrawn,
         boolean oneEach,
         Path out,
         List<String> named,
@@ -82,14 +87,21 @@ public record GradeRequest(
 
     /** Those that have an exercise to grade. */
     List<Assignment> assignments() {
-        return term.assignments().stream()
-                .filter(each -> !Collections.disjoint(each.exercises(), wanted()))
-                .toList();
+        return term.with(wanted());
     }
 
-    /** What the teacher has named counts as due. */
-    boolean isDue(ZonedDateTime due) {
-        return asOf.stream().allMatch(due.toInstant()::isBefore);
+    boolean isNamedByTeacher() {
+        return asOf.isEmpty();
+    }
+
+    Instant now() {
+        return asOf.orElseGet(Instant::now);
+    }
+
+    /** What the teacher has named counts as due, except for a learner whose own due time is later. */
+    boolean isDue(Assignment assignment, ZonedDateTime own) {
+        boolean isNamed = isNamedByTeacher() && !Collections.disjoint(assignment.exercises(), wanted());
+        return own.toInstant().isBefore(now()) || (isNamed && own.isEqual(assignment.due()));
     }
 
     List<String> wanted() {

@@ -1,15 +1,22 @@
 package quorumbook.repl.batch;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import quorumbook.repl.grading.intake.Intake;
+import quorumbook.repl.grading.imports.ClassWork;
+import quorumbook.repl.grading.imports.EarlierRelease;
+import quorumbook.repl.grading.imports.HandIn;
+import quorumbook.repl.grading.imports.HandIns;
+import quorumbook.repl.grading.imports.Import;
+import quorumbook.repl.grading.imports.Imports;
+import quorumbook.repl.grading.imports.Scopes;
+import quorumbook.repl.grading.imports.Verdicts;
 import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.roster.Person;
 import quorumbook.repl.grading.roster.RosterHistory;
 import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.Results;
@@ -17,15 +24,13 @@ import quorumbook.repl.grading.run.Spent;
 import quorumbook.repl.grading.run.StoreLedger;
 import quorumbook.repl.grading.store.Store;
 
-/** One run of {@code grade}: it reads the submissions, judges them, scores the results and writes the outputs. */
-public record GradeRun(GradeRequest request, GradeInput input, GradeListener listener) {
-    private static final String NOTING = "noting what was not handed in";
-
+/** One run of {@code grade}: it imports the submissions, judges what has no verdict, computes all points and writes the outputs. */
+public record GradeRun(GradeInput input, GradeClass group, GradeListener listener) {
     /** Gives each submission its receipt, on this machine or through a queue. */
     public interface Judge {
         StoreLedger ledger();
 
-        /** Gets the machine ready, and returns what creates results in its name. */
+        /** Returns what creates results in the name of this machine. */
         Results prepare();
 
         /** Empty if it was stopped. */
@@ -35,24 +40,27 @@ public record GradeRun(GradeRequest request, GradeInput input, GradeListener lis
     /** @param standstill why other submissions were not judged, if servers could no longer be started */
     public record Judged(List<AttemptResult> results, Spent spent, Optional<String> standstill) {}
 
-    /** @param remarks on the submitted files and the receipts */
     public record Finished(
             Judged judged,
+            Verdicts verdicts,
             ClassScores scores,
             GradeOutputs outputs,
             GradeOutputs.Written written,
-            Remarks remarks,
-            StaleVerdicts.Found stale,
             PointsWatch watch) {}
 
     /**
-     * Finds the submissions, and writes nothing.
+     * Reads the submissions and the teacher's files, and writes nothing.
      *
-     * @throws GradeRequest.InvalidException if there are none, or the paths cannot be used
+     * @throws GradeRequest.InvalidException if there is nothing to grade, or for a mistake in a path or file
      */
     public static GradeRun read(GradeRequest request, GradeListener listener) throws IOException {
         try {
-            return new GradeRun(request, GradeInput.read(request), listener);
+            Imports imports = Imports.in(request.out());
+            SubmissionReader reader = new SubmissionReader(request, imports);
+            GradeInput input = reader.read();
+            GradeClass group = GradeClass.read(request, input, imports, reader.added());
+            Exports.requireIds(group);
+            return new GradeRun(input, group, listener);
         } catch (GradeRequest.UnclearException e) {
             throw e;
         } catch (IllegalArgumentException e) {
@@ -60,118 +68,124 @@ public record GradeRun(GradeRequest request, GradeInput input, GradeListener lis
         }
     }
 
-    /**
-     * Returns the remarks on the teacher's files. Call it before opening the store, which writes to the folder.
-     *
-     * @throws GradeRequest.InvalidException for a mistake in one of them
-     */
-    public List<String> checkFiles() throws IOException {
-        return listener.during("finding the students", step -> {
-            GradeClass group = group(Store.learners(request.out()));
-            Optional<IllegalArgumentException> problem = group.forSites().worksheetProblem();
-            if (problem.isPresent() && request.formats().names().contains(Exports.MOODLE)) {
-                throw problem.get();
-            }
-            return Stream.concat(group.fileRemarks().stream(), group.overrides().remarks().stream())
-                    .toList();
-        });
-    }
-
-    /** Empty if judging was stopped. The receipts so far are stored, and the next run continues from them. */
-    public Optional<Finished> grade(Judge judge, List<String> optionRemarks) throws IOException, InterruptedException {
-        Store store = judge.ledger().store();
-        List<AttemptResult> before = store.all();
-        NamedExercises.keep(request.out(), store, request.named());
-        GradeClass group = listener.during("recording the hand-ins", step -> recordHandIns(before, store));
-        List<String> lines = new ArrayList<>(input.intakes().allRemarks());
-        lines.addAll(store.remarks());
-        listener.warn(Stream.of(optionRemarks, group.overrides().remarks(), group.remarks(intakes()), lines)
-                .flatMap(List::stream)
-                .toList());
-
-        Results results = judge.prepare();
-        long seed = RunSeed.in(request.out(), store, request.seed());
-        WorkPlan plan = listener.during("listing the work", step -> group.plan(intakes(), seed, results));
-        List<AttemptResult> handedIn =
-                before.stream().filter(each -> !each.submitted().isEmpty()).toList();
-        listener.warn(plan.shared(handedIn));
-        lines.addAll(plan.everShared(handedIn));
-        Remarks remarks = Remarks.keep(request.out(), store, lines, before, intakes());
-
-        Optional<Judged> judged = judge(plan, judge, results);
-        return judged.isEmpty()
-                ? Optional.empty()
-                : Optional.of(scoreAndWrite(judged.get(), group, optionRemarks, remarks, store));
-    }
-
-    public List<Intake> intakes() {
-        return input.intakes().learners();
-    }
-
-    private GradeClass group(Collection<String> earlierLearners) {
+    /** The same submissions with the present imports, and with the teacher's files as that request has them. */
+    GradeRun again(GradeRequest request) throws IOException {
         try {
-            return GradeClass.read(request, input.people(earlierLearners, request), input.downloads());
+            Imports imports = Imports.in(request.out());
+            List<Import> added = input.applyTo(imports, request);
+            return new GradeRun(input, GradeClass.read(request, input, imports, added), listener);
         } catch (IllegalArgumentException e) {
             throw new GradeRequest.InvalidException(e);
         }
     }
 
-    /** Stores what later runs need to know of this one. It comes before judging, which may be interrupted. */
-    GradeClass recordHandIns(List<AttemptResult> before, Store store) throws IOException {
-        GradeClass group =
-                group(before.stream().map(AttemptResult::learner).distinct().toList());
-        Learners learners = input.learners();
-        Map<String, List<String>> students = group.people()
-                .matching()
-                .map(new RosterHistory(learners.students())::after)
-                .orElse(learners.students());
-        store.keep(Learners.FILE, learners.withStudents(students).json());
-        List<AttemptResult> earlier = store.latest();
-
-        group.handIns().record(intakes(), earlier, group::isDownloaded, store);
-        group.overrides().record(intakes(), earlier, request.out(), store);
-        return group;
+    public GradeRequest request() {
+        return group.request();
     }
 
-    private Optional<Judged> judge(WorkPlan plan, Judge judge, Results results)
-            throws IOException, InterruptedException {
-        if (!plan.unjudged().isEmpty()) {
-            listener.announce(NOTING);
-        }
-        List<AttemptResult> notRun =
-                listener.during(NOTING, step -> judge.ledger().keepUnjudged(plan.unjudged(), step));
-        List<Paper> papers = plan.papers().stream()
-                .map(paper -> paper.withExtended(
-                        request.rubric().asksForExtended(paper.exercise().toString())))
+    /** On the roster, the term's file and the overrides. */
+    public List<String> fileRemarks() {
+        return Stream.concat(group.fileRemarks().stream(), group.overrides().remarks().stream())
                 .toList();
-        return judge.judge(papers, results)
-                .map(run -> new Judged(plan.latest(notRun, run.results()), run.spent(), run.standstill()));
     }
 
-    private Finished scoreAndWrite(
-            Judged judged, GradeClass group, List<String> optionRemarks, Remarks remarks, Store store)
+    /** Empty if judging was stopped. The imports and the receipts so far are stored, and the next run continues from them. */
+    public Optional<Finished> grade(Judge judge, List<String> optionRemarks) throws IOException, InterruptedException {
+        Store store = judge.ledger().store();
+        GradeRun run = listener.during("recording the imports", step -> {
+            migrate(store);
+            // The imports were read before the folder was locked.
+            GradeRun current = group.work().imports().areOutdated() ? again(request()) : this;
+            current.save(store);
+            return current;
+        });
+        listener.imported(new ImportList(run.group).ofThisCommand());
+        Results results = judge.prepare();
+        long seed = RunSeed.in(request().out(), store, request().seed());
+        boolean rejudges = judge.ledger().rejudgingVersion().isPresent();
+        List<Paper> papers =
+                listener.during("listing the work", step -> new WorkPlan(run.group, store).papers(seed, rejudges));
+        List<AttemptResult> finished = papers.stream()
+                .flatMap(each -> judge.ledger().finished(each).stream())
+                .toList();
+        Optional<Judged> judged = finished.size() == papers.size()
+                ? Optional.of(new Judged(finished, Spent.nothing(), Optional.empty()))
+                : judge.judge(papers, results);
+        if (judged.isEmpty()) {
+            return Optional.empty();
+        }
+        store.settle(judged.get().results());
+        return Optional.of(run.scoreAndWrite(judged.get(), new Verdicts(store, results, seed), optionRemarks, store));
+    }
+
+    private void migrate(Store store) throws IOException {
+        if (group.work().imports().needMigration()) {
+            Imports imports = Imports.in(request().out());
+            new EarlierRelease(request().out(), store).addTo(imports, request().term());
+            imports.save(store);
+        }
+    }
+
+    /** Stores what later runs need to know of this one. It comes before judging, which may be interrupted. */
+    void save(Store store) throws IOException {
+        Learners learners = input.learners();
+        Map<String, List<String>> before = Learners.in(request().out()).students();
+        Map<String, List<String>> students =
+                group.matching().map(new RosterHistory(before)::after).orElse(before);
+        store.keep(Learners.FILE, learners.withStudents(students).json());
+        Map<Boolean, HandIns> once = new HashMap<>();
+        group.overrides()
+                .record(
+                        (person, exercise) ->
+                                seen(once.computeIfAbsent(true, any -> storedHandIns()), person, exercise),
+                        request().out(),
+                        store);
+        group.work().imports().save(store);
+    }
+
+    private HandIns storedHandIns() {
+        Scopes stored = new Scopes(
+                Imports.in(request().out()), request().term(), request().book().exerciseIds());
+        return new HandIns(
+                new ClassWork(stored, request().roster()).handIns(),
+                group.handIns().deadlines());
+    }
+
+    /** A new line of the overrides is about the texts on the pages that the teacher has read, or the present ones if there were no pages. */
+    private List<String> seen(HandIns stored, Person person, String exercise) {
+        HandIns shown = stored.has(exercise) ? stored : group.handIns();
+        return person.keys().stream()
+                .flatMap(key -> shown.texts(key, exercise).reduce((older, newer) -> newer).stream())
+                .map(HandIn::submitted)
+                .toList();
+    }
+
+    private Finished scoreAndWrite(Judged judged, Verdicts verdicts, List<String> optionRemarks, Store store)
             throws IOException {
-        List<AttemptResult> latest = listener.during("updating the index", step -> store.settle(judged.results()));
-        StaleVerdicts shown = new StaleVerdicts(group.ofMembers(latest));
-        StaleVerdicts.Found stale = listener.during("looking for newer submissions", step -> shown.find(group));
         PointsWatch watch = watch(store);
         ClassScores compared = listener.during(
                 "computing the points",
-                step -> watch.compare(new ClassScorer(
-                                stale.complete(latest), group, intakes(), store, remarks.after(optionRemarks), step)
-                        .score(group.overrides())));
-        ClassScores scores = request.acceptsChanges() ? watch.accept(compared) : compared;
-        GradeOutputs outputs =
-                new GradeOutputs(request.out(), new StoredAttempts(store, request.book()).withRefusalsOf(intakes()));
+                step -> watch.compare(
+                        scorer(verdicts, optionRemarks, store, step).score(group.overrides())));
+        ClassScores scores = request().acceptsChanges() ? watch.accept(compared) : compared;
+        GradeOutputs outputs = new GradeOutputs(
+                request().out(), new StoredAttempts(store, request().book()).withRefusalsOf(group.work()));
         GradeOutputs.Written written = listener.during("writing the pages", step -> outputs.write(() -> scores, step));
         watch.save();
-        listener.warn(scores.findings());
-        return new Finished(judged, scores, outputs, written, remarks, stale, watch);
+        return new Finished(judged, verdicts, scores, outputs, written, watch);
+    }
+
+    ClassScorer scorer(Verdicts verdicts, List<String> optionRemarks, Store store, GradeListener.Step step)
+            throws IOException {
+        List<String> notices = Stream.of(optionRemarks, input.doubts(), store.remarks())
+                .flatMap(List::stream)
+                .toList();
+        return new ClassScorer(group, verdicts, store, notices, step);
     }
 
     private PointsWatch watch(Store store) throws IOException {
         try {
-            return new PointsWatch(request, input.classes(), store);
+            return new PointsWatch(request(), input.classes(), store);
         } catch (IllegalArgumentException e) {
             throw new GradeRequest.InvalidException(e);
         }

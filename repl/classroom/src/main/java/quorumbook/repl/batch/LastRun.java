@@ -5,23 +5,29 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.classroom.room.ClassRecords;
 import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.gradebook.Entry;
+import quorumbook.repl.grading.imports.EarlierRelease;
+import quorumbook.repl.grading.imports.HandIn;
 import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.roster.LastingIds;
 import quorumbook.repl.grading.rubric.CheckPoints;
 import quorumbook.repl.grading.rubric.Points;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
-import quorumbook.repl.grading.term.HandIns;
 import quorumbook.repl.grading.term.MarkedWork;
 import quorumbook.repl.grading.term.StateFile;
 import quorumbook.repl.grading.term.Term;
@@ -71,7 +77,7 @@ record LastRun(boolean roster, boolean term, Optional<String> rubric, List<Row> 
         }
         GradeRequest request = group.request();
         return new LastRun(
-                request.roster().isPresent(),
+                group.roster().isPresent(),
                 !request.term().equals(Term.NONE),
                 request.rubric()
                         .file()
@@ -79,11 +85,33 @@ record LastRun(boolean roster, boolean term, Optional<String> rubric, List<Row> 
                 rows);
     }
 
+    /** The exercises that this run had, and in which anybody's points are now other ones. */
+    List<String> exercisesChangedIn(LastRun later, LastingIds ids) {
+        Map<String, Row> before = new HashMap<>();
+        rows.forEach(row -> ids.find(row.ids()).ifPresent(person -> before.put(person.key(), row)));
+        Set<String> graded =
+                rows.stream().flatMap(row -> row.exercises().keySet().stream()).collect(Collectors.toSet());
+        Set<String> changed = new TreeSet<>();
+        for (Row row : later.rows) {
+            row.exercises().forEach((exercise, is) -> {
+                Optional<Cell> was = Optional.ofNullable(before.get(row.key()))
+                        .map(old -> old.exercises().get(exercise));
+                if (graded.contains(exercise)
+                        && was.map(old -> !old.points().equals(is.points()))
+                                .orElse(!is.counted().isEmpty())) {
+                    changed.add(exercise);
+                }
+            });
+        }
+        return List.copyOf(changed);
+    }
+
     private static Cell cell(Entry entry, Scored scored, GradeClass group) {
         String exercise = scored.result().exercise();
         MarkedWork work = Objects.requireNonNull(entry.work().get(exercise));
-        Stream<String> texts =
-                entry.person().keys().stream().flatMap(key -> group.handIns().texts(key, exercise));
+        Stream<String> texts = entry.person().keys().stream()
+                .flatMap(key -> group.handIns().texts(key, exercise))
+                .map(HandIn::submitted);
         Stream<String> unjudged = work.latest().stream()
                 .filter(each -> each.submitted().isEmpty() && !each.nothingHandedIn())
                 .map(AttemptResult::attempt);
@@ -118,7 +146,7 @@ record LastRun(boolean roster, boolean term, Optional<String> rubric, List<Row> 
         Path used = out.resolve("rubric-used.txt");
         return new LastRun(
                 !Learners.in(out).students().isEmpty() || Files.exists(out.resolve("canvas/.needs-roster")),
-                HandIns.hadTerm(out),
+                EarlierRelease.hadTerm(out),
                 Files.exists(used) ? Optional.of(StoredFile.text(used).strip()) : rubricOfRelease(request, classes),
                 List.of());
     }

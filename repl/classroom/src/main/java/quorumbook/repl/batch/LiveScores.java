@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import quorumbook.labs.kit.Message;
+import quorumbook.repl.grading.imports.Verdicts;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.FilesVersion;
 import quorumbook.repl.grading.term.Overrides;
@@ -15,9 +16,9 @@ import quorumbook.repl.grading.term.OverridesEditor.Change;
 final class LiveScores {
     private final GradeRun run;
     private final GradeOptions options;
-    private final Remarks remarks;
+
     private final Store store;
-    private final StaleVerdicts.Found stale;
+    private final Verdicts verdicts;
     private final PointsWatch watch;
     // Empty at first, because the files may have been edited during the judging.
     private Optional<Rules> rules = Optional.empty();
@@ -31,8 +32,7 @@ final class LiveScores {
         this.run = run;
         this.options = options;
         this.store = store;
-        remarks = finished.remarks();
-        stale = finished.stale();
+        verdicts = finished.verdicts();
         watch = finished.watch();
         scores = finished.scores();
     }
@@ -56,21 +56,11 @@ final class LiveScores {
     }
 
     private Rules readRules(FilesVersion version) throws IOException {
-        GradeRequest request = options.request(run.request().book());
-        GradeRun again = new GradeRun(request, run.input().updatedFor(request), run.listener());
+        GradeRun again = run.again(options.request(run.request().book()));
         List<String> ofOptions = options.check(again);
-        GradeClass group = again.recordHandIns(store.all(), store);
-        group.requireJudged(run.request(), again.intakes(), store);
-        return new Rules(
-                version,
-                group,
-                new ClassScorer(
-                        stale.complete(store.latest()),
-                        group,
-                        again.intakes(),
-                        store,
-                        remarks.after(ofOptions),
-                        (done, all) -> {}));
+        new WorkPlan(again.group(), store).requireJudged(run.request());
+        again.save(store);
+        return new Rules(version, again.group(), again.scorer(verdicts, ofOptions, store, (done, all) -> {}));
     }
 
     /** @param seen the {@link PointChanges#version} that the page has shown */

@@ -156,6 +156,7 @@ public final class MarkingServer implements AutoCloseable {
                 result -> Optional.ofNullable(rows.get(result.learner()))
                         .map(row -> row.work().get(result.exercise()))
                         .orElseThrow(),
+                result -> Optional.ofNullable(scores.uncounted().get(result.attempt())),
                 problem,
                 !live.watch().lostMarks(scores).isEmpty(),
                 Optional.of(scores.changes())
@@ -166,7 +167,7 @@ public final class MarkingServer implements AutoCloseable {
                         .filter(id -> !Marking.rescaling(id, scores).isEmpty())
                         .toList(),
                 downloads(scores),
-                outputs.notes(scores));
+                outputs.notes());
     }
 
     /** The gradebooks that can be written for this class. */
@@ -253,6 +254,11 @@ public final class MarkingServer implements AutoCloseable {
 
     public ClassScores scores() {
         return live.lastValid();
+    }
+
+    /** Names the files for course sites that have other points than when the command began. */
+    public List<String> changedFiles() {
+        return outputs.changedFiles(scores());
     }
 
     /** Names the files that lack the present marks. */

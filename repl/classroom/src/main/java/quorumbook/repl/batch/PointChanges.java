@@ -11,9 +11,14 @@ import quorumbook.repl.file.Sha256;
  *
  * @param differences their number, and then a sentence for each reason; empty if there are none
  * @param losses a sentence for each thing that has gone, and that the teacher has to bring back or accept
+ * @param exercises those in which any points have changed since the command began, also by new work or marks
  */
-public record PointChanges(List<String> differences, List<String> losses) {
-    static final PointChanges NONE = new PointChanges(List.of(), List.of());
+public record PointChanges(List<String> differences, List<String> losses, List<String> exercises) {
+    static final PointChanges NONE = new PointChanges(List.of(), List.of(), List.of());
+
+    PointChanges in(List<String> changed) {
+        return new PointChanges(differences, losses, changed);
+    }
 
     public boolean needTheTeacher() {
         return !losses.isEmpty();
@@ -41,6 +46,7 @@ public record PointChanges(List<String> differences, List<String> losses) {
         return new PointChanges(
                 Stream.concat(differences.stream(), losses.stream().map(each -> Message.of("Accepted: {0}", each)))
                         .toList(),
-                List.of());
+                List.of(),
+                exercises);
     }
 }

@@ -10,6 +10,7 @@ import quorumbook.repl.grading.term.OverridesEditor.Change;
 final class PointsWatch {
     private final PageMarks pageMarks;
     private final Store store;
+    private final LastRun atStart;
     private LastRun accepted;
     private boolean isUnsaved;
     /** The last accepted differences, which stay on the report while the teacher marks. */
@@ -20,7 +21,8 @@ final class PointsWatch {
     PointsWatch(GradeRequest request, List<ClassRecords> classes, Store store) throws IOException {
         this.store = store;
         pageMarks = new PageMarks(request.out(), store);
-        accepted = LastRun.in(request, classes);
+        atStart = LastRun.in(request, classes);
+        accepted = atStart;
     }
 
     synchronized ClassScores compare(ClassScores scores) throws IOException {
@@ -45,7 +47,8 @@ final class PointsWatch {
         isUnsaved |= !now.equals(accepted);
         accepted = now;
         shown = changes;
-        return scores.with(changes);
+        return scores.with(
+                changes.in(atStart.exercisesChangedIn(now, scores.group().ids())));
     }
 
     synchronized void savedInPage(List<Change> changes, ClassScores before) throws IOException {

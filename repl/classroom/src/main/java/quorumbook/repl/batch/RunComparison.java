@@ -72,7 +72,7 @@ final class RunComparison {
                             "Results whose points differ from the last run, although nothing new was handed in: {0}.",
                             differences.values().stream().mapToInt(List::size).sum()));
         }
-        return new PointChanges(sentences, List.copyOf(losses));
+        return new PointChanges(sentences, List.copyOf(losses), List.of());
     }
 
     /** These count even if no points differ, because they also decide the points of new work. */

@@ -16,7 +16,8 @@ import quorumbook.repl.engine.advice.ProgramWarnings;
 import quorumbook.repl.engine.program.LeftOutCode;
 import quorumbook.repl.engine.program.TrialLine;
 import quorumbook.repl.grading.gradebook.ClassGrades;
-import quorumbook.repl.grading.intake.Intake;
+import quorumbook.repl.grading.imports.ClassWork;
+import quorumbook.repl.grading.imports.Problem;
 import quorumbook.repl.grading.report.Stored;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
@@ -24,7 +25,6 @@ import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.run.LimitNotes;
 import quorumbook.repl.grading.run.Limits;
-import quorumbook.repl.grading.run.NotRun;
 import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.store.Receipt;
 import quorumbook.repl.grading.store.Store;
@@ -32,20 +32,20 @@ import quorumbook.repl.grading.store.Store;
 /**
  * Reads from the receipts what pages and feedback show besides a result.
  *
- * @param refusals for each reason for which this run has refused a file, the same text with its template
+ * @param refusals for each reason for which a file was refused, the same text with its template
  */
 public record StoredAttempts(Store store, Book book, Map<String, String> refusals) {
     public StoredAttempts(Store store, Book book) {
         this(store, book, Map.of());
     }
 
-    StoredAttempts withRefusalsOf(List<Intake> intakes) {
+    StoredAttempts withRefusalsOf(ClassWork work) {
         return new StoredAttempts(
                 store,
                 book,
-                intakes.stream()
-                        .flatMap(intake -> intake.exercises().values().stream())
-                        .map(NotRun::reason)
+                work.handIns().stream()
+                        .flatMap(each -> each.problem().stream())
+                        .map(Problem::reason)
                         .distinct()
                         .collect(Collectors.toMap(reason -> reason, reason -> reason)));
     }

@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.Lab;
 import quorumbook.labs.history.Sentence;
@@ -20,6 +22,7 @@ import quorumbook.repl.engine.advice.ProgramWarnings;
 import quorumbook.repl.engine.program.LeftOutCode;
 import quorumbook.repl.file.AnswerNote;
 import quorumbook.repl.grading.gradebook.ClassGrades;
+import quorumbook.repl.grading.imports.HandIns;
 import quorumbook.repl.grading.report.SubmissionMark;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
@@ -30,19 +33,26 @@ import quorumbook.repl.grading.run.BareProgram;
 
 /** Reads the submitted texts for copies, opened answers, incomplete files, doubtful points and verdicts that differ from the prompt's. It takes the versions that count, so a learner's two laptops are no copy. */
 final class SubmissionReview {
-    private final List<String> remarks = new ArrayList<>();
+    private final HandIns handIns;
+    private final Map<String, List<String>> remarksByExercise = new LinkedHashMap<>();
 
     // All by the id of the attempt.
     private final Map<String, List<VerdictReview>> doubts = new LinkedHashMap<>();
     private final Map<String, Set<SubmissionMark>> marks = new HashMap<>();
     private final Map<String, List<Sentence>> notes = new HashMap<>();
 
-    SubmissionReview(ClassGrades grades, StoredAttempts attempts, Rubric rubric) throws IOException {
+    SubmissionReview(ClassGrades grades, StoredAttempts attempts, Rubric rubric, HandIns handIns) throws IOException {
+        this.handIns = handIns;
         for (LessonId exercise : attempts.book().exercises()) {
             Map<AttemptResult, String> texts = attempts.submissions(grades, exercise);
             if (!texts.isEmpty()) {
-                texts.forEach((result, text) -> compareWithPrompt(result, text, attempts.book()));
-                findIncomplete(exercise, texts, attempts);
+                // The members of a group in Moodle share one attempt, and with it its notes.
+                Map<AttemptResult, String> ofAttempts = new LinkedHashMap<>(texts);
+                Set<String> seen = new HashSet<>();
+                ofAttempts.keySet().removeIf(each -> !seen.add(each.attempt()));
+                ofAttempts.forEach((result, text) -> compareWithPrompt(result, text, attempts.book()));
+                findIncomplete(exercise, ofAttempts, attempts);
+                findSharedDraws(exercise, texts.keySet());
                 findLeftOutCode(attempts.book().lab(exercise).orElseThrow(), texts);
                 SamePrograms programs = SamePrograms.of(attempts.book(), exercise, texts.values());
                 findCopies(exercise, texts, programs);
@@ -64,6 +74,33 @@ final class SubmissionReview {
                 });
     }
 
+    /** No two learners are given the same values. */
+    private void findSharedDraws(LessonId exercise, Set<AttemptResult> results) {
+        results.stream()
+                .collect(Collectors.groupingBy(AttemptResult::seed, TreeMap::new, Collectors.toList()))
+                .forEach((seed, same) -> {
+                    if (areSeveralAuthors(same.stream())) {
+                        remarks(exercise)
+                                .add(Message.of(
+                                        "{0}: they handed in {1} of draw {2}, which is one attempt. Unless they work together or are the same person, all but one may have copied it.",
+                                        same.stream()
+                                                .map(AttemptResult::learner)
+                                                .sorted()
+                                                .toList(),
+                                        exercise,
+                                        Long.toString(seed)));
+                    }
+                });
+    }
+
+    private boolean areSeveralAuthors(Stream<AttemptResult> results) {
+        return results.map(handIns::author).distinct().count() > 1;
+    }
+
+    private List<String> remarks(LessonId exercise) {
+        return remarksByExercise.computeIfAbsent(exercise.toString(), any -> new ArrayList<>());
+    }
+
     private void findIncomplete(LessonId exercise, Map<AttemptResult, String> texts, StoredAttempts attempts) {
         List<String> learners = new ArrayList<>();
         texts.forEach((result, text) -> {
@@ -79,9 +116,10 @@ final class SubmissionReview {
             }
         });
         if (!learners.isEmpty()) {
-            remarks.add(Message.of(
-                    "{0}: the work of {1} was not written by /submit, and lacks predictions or helpers. Ask for the file that /submit writes, which may earn more.",
-                    exercise, learners));
+            remarks(exercise)
+                    .add(Message.of(
+                            "{0}: the work of {1} was not written by /submit, and lacks predictions or helpers. Ask for the file that /submit writes, which may earn more.",
+                            exercise, learners));
         }
     }
 
@@ -105,30 +143,39 @@ final class SubmissionReview {
                 mark(result, SubmissionMark.ANSWER_OPENED);
             }
         });
-        byAnswer.forEach((answer, learners) -> remarks.add(Message.of(
-                "{0}: the work of {1} has the code or a comment of the published answers/{0}/{2}.jsh. Points are unchanged.",
-                exercise, learners, answer)));
+        byAnswer.forEach((answer, learners) -> remarks(exercise)
+                .add(Message.of(
+                        "{0}: the work of {1} has the code or a comment of the published answers/{0}/{2}.jsh. Points are unchanged.",
+                        exercise, learners, answer)));
+        Map<String, AttemptResult> byLearner =
+                texts.keySet().stream().collect(Collectors.toMap(AttemptResult::learner, each -> each));
         for (List<String> group : programs.groups()) {
-            remarks.add(Message.of(
-                    "{0}: the programs of {1} are the same apart from comments, layout and names. Their points are unchanged.",
-                    exercise, group));
-            texts.keySet().stream()
-                    .filter(result -> group.contains(result.learner()))
-                    .forEach(result -> mark(result, SubmissionMark.SAME_AS_ANOTHER));
+            if (!areSeveralAuthors(group.stream().map(byLearner::get))) {
+                continue;
+            }
+            remarks(exercise)
+                    .add(Message.of(
+                            "{0}: the programs of {1} are the same apart from comments, layout and names. Their points are unchanged.",
+                            exercise, group));
+            group.stream().map(byLearner::get).forEach(result -> mark(result, SubmissionMark.SAME_AS_ANOTHER));
         }
     }
 
-    private void mark(AttemptResult result, SubmissionMark mark) {
+    void mark(AttemptResult result, SubmissionMark mark) {
         marks.computeIfAbsent(result.attempt(), any -> EnumSet.noneOf(SubmissionMark.class))
                 .add(mark);
     }
 
     /** A doubtful verdict needs no remark once the teacher has marked it. */
-    List<String> remarks(List<Scored> marked) {
+    List<String> remarks(List<Scored> marked, List<String> exercises) {
         Map<String, List<VerdictReview>> unread = new LinkedHashMap<>(doubts);
         marked.forEach(each -> unread.remove(each.result().attempt()));
         return Stream.concat(
-                        unread.values().stream().flatMap(List::stream).map(VerdictReview::remark), remarks.stream())
+                        unread.values().stream()
+                                .flatMap(List::stream)
+                                .filter(each -> exercises.contains(each.exercise()))
+                                .map(VerdictReview::remark),
+                        exercises.stream().flatMap(id -> remarksByExercise.getOrDefault(id, List.of()).stream()))
                 .toList();
     }
 

@@ -19,7 +19,7 @@ import quorumbook.repl.grading.run.Disagreement;
  * @param remark for the teacher
  * @param note for the learner
  */
-record VerdictReview(SubmissionMark mark, String remark, Sentence note) {
+record VerdictReview(String exercise, SubmissionMark mark, String remark, Sentence note) {
     static Optional<VerdictReview> ofDisagreement(AttemptResult result, String text) {
         return Disagreement.of(text, result).map(kind -> {
             String template = switch (kind) {
@@ -31,6 +31,7 @@ record VerdictReview(SubmissionMark mark, String remark, Sentence note) {
                     "{0}: the work of {1} says that some checks failed at the prompt, and they pass here. The result of the grader counts.";
             };
             return new VerdictReview(
+                    result.exercise(),
                     kind == Disagreement.LOST_PASS ? SubmissionMark.LOST_PASS : SubmissionMark.OTHER_VERDICT,
                     Message.of(template, result.exercise(), result.learner()),
                     Sentence.of(kind.note()));
@@ -50,6 +51,7 @@ record VerdictReview(SubmissionMark mark, String remark, Sentence note) {
             return Optional.empty();
         }
         return Optional.of(new VerdictReview(
+                result.exercise(),
                 SubmissionMark.NO_DRAW,
                 Message.of(
                         "{0}: the work of {1} lacks the first line that /submit writes, and was judged with other names and values than they saw. Ask for the whole file, which may earn more.",

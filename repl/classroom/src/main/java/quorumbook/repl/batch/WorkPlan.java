@@ -1,123 +1,82 @@
 package quorumbook.repl.batch;
 
-import java.util.ArrayList;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.Submission;
-import quorumbook.repl.course.Book;
-import quorumbook.repl.grading.intake.Handed;
-import quorumbook.repl.grading.intake.Intake;
-import quorumbook.repl.grading.result.AttemptResult;
-import quorumbook.repl.grading.run.NotRun;
+import quorumbook.repl.grading.imports.HandIn;
+import quorumbook.repl.grading.imports.Import;
+import quorumbook.repl.grading.imports.Verdicts;
 import quorumbook.repl.grading.run.Paper;
-import quorumbook.repl.grading.run.Results;
+import quorumbook.repl.grading.store.Store;
 
-/**
- * All learners times all exercises: what is to be judged, and what cannot be.
- *
- * @param unjudged results of their own: nothing was handed in, it was refused, or it could not be read
- * @param replaced those of the papers that a later version has replaced
- */
-record WorkPlan(List<Paper> papers, List<NotRun> unjudged, List<Paper> replaced) {
-
+/** Lists the texts that a run gives to the judge. */
+record WorkPlan(GradeClass group, Store store) {
     /**
-     * @param seed of the whole run: each attempt has one of its own that comes from it, unless the submission answers
-     *     questions about the values of another one
-     */
-    static WorkPlan of(List<Intake> learners, List<LessonId> exercises, long seed, Book book, Results results) {
-        List<Paper> papers = new ArrayList<>();
-        List<NotRun> unjudged = new ArrayList<>();
-        for (Intake learner : learners) {
-            for (LessonId exercise : exercises) {
-                long own = Paper.seed(seed, learner.learner(), exercise.toString());
-                Optional<Handed> handed =
-                        Optional.ofNullable(learner.exercises().get(exercise.toString()));
-                if (handed.isPresent() && handed.get() instanceof Handed.Text text) {
-                    papers.add(paper(learner, exercise, text, seed, book));
-                } else {
-                    unjudged.add(results.unjudged(learner.learner(), exercise, own, handed));
-                }
-            }
-        }
-        return new WorkPlan(papers, unjudged, List.of());
-    }
-
-    /** @param seed of the whole run */
-    static Paper paper(Intake learner, LessonId exercise, Handed.Text text, long seed, Book book) {
-        long drawn = Submission.draw(book.lab(exercise).orElseThrow(), text.text())
-                .orElse(Paper.seed(seed, learner.learner(), exercise.toString()));
-        return new Paper(learner.learner(), exercise, text.text(), text.sha256(), drawn);
-    }
-
-    /** @param isLeftOut whether this run knows nothing of that learner's work on that exercise */
-    WorkPlan withoutMissing(BiPredicate<String, String> isLeftOut) {
-        List<NotRun> kept = new ArrayList<>(unjudged);
-        kept.removeIf(each -> each.result().nothingHandedIn()
-                && isLeftOut.test(each.result().learner(), each.result().exercise()));
-        return new WorkPlan(papers, kept, replaced);
-    }
-
-    WorkPlan withReplaced(List<Paper> more) {
-        return new WorkPlan(
-                Stream.concat(papers.stream(), more.stream()).distinct().toList(), unjudged, more);
-    }
-
-    /** Leaves out replaced versions: the store must take the latest version's result as the last, whichever was judged first. */
-    List<AttemptResult> latest(List<AttemptResult> notRun, List<AttemptResult> judged) {
-        Set<List<String>> versions = replaced.stream()
-                .map(paper -> List.of(paper.learner(), paper.exercise().toString(), paper.sha256()))
-                .collect(Collectors.toSet());
-        return Stream.concat(notRun.stream(), judged.stream())
-                .filter(each -> !versions.contains(List.of(each.learner(), each.exercise(), each.submitted())))
-                .toList();
-    }
-
-    /**
-     * Who handed in answers of one and the same attempt, a sentence each: no two learners are given the same values.
+     * Those of the submissions that the command was given, which the judge skips if their verdicts still hold, and any other that has no
+     * verdict. So other options, such as a missing {@code --trust}, do not have the earlier weeks judged again.
      *
-     * @param before what was judged earlier, also of learners who are not in this plan
+     * @param seed of the whole run: each attempt has one of its own that comes from it, unless the submission answers questions about the
+     *     values of another one
      */
-    List<String> shared(List<AttemptResult> before) {
-        Map<String, Set<String>> attempts = attempts(before);
-        attempts.keySet().retainAll(attempts(List.of()).keySet());
-        return shared(attempts);
+    List<Paper> papers(long seed, boolean rejudges) throws IOException {
+        GradeRequest request = group.request();
+        Set<Integer> added = group.added().stream().map(Import::number).collect(Collectors.toSet());
+        Set<String> wanted = new HashSet<>(request.wanted());
+        wanted.addAll(group.downloaded());
+        Predicate<HandIn> isAskedFor = each -> wanted.contains(each.exercise())
+                && (request.submissions().isEmpty()
+                        ? rejudges
+                        : added.contains(each.source().number()));
+        Map<Import, List<HandIn>> byImport = group.toJudge().stream()
+                .filter(each -> isAskedFor.test(each) || lacksVerdict(each))
+                .collect(Collectors.groupingBy(HandIn::source, LinkedHashMap::new, Collectors.toList()));
+        Set<Paper> papers = new LinkedHashSet<>();
+        for (Map.Entry<Import, List<HandIn>> each : byImport.entrySet()) {
+            Map<String, String> texts = group.work()
+                    .imports()
+                    .texts(
+                            each.getKey(),
+                            each.getValue().stream().map(HandIn::submitted).collect(Collectors.toSet()));
+            each.getValue()
+                    .forEach(handIn ->
+                            papers.add(paper(handIn, Objects.requireNonNull(texts.get(handIn.submitted())), seed)));
+        }
+        return List.copyOf(papers);
     }
 
-    /** The same, also of attempts that nobody in this plan hands in. */
-    List<String> everShared(List<AttemptResult> before) {
-        return shared(attempts(before));
+    private Paper paper(HandIn handIn, String text, long seed) {
+        GradeRequest request = group.request();
+        LessonId exercise = LessonId.of(handIn.exercise());
+        long drawn = Submission.draw(request.book().lab(exercise).orElseThrow(), text)
+                .orElse(Paper.seed(seed, handIn.receiptKey(), handIn.exercise()));
+        return new Paper(handIn.receiptKey(), exercise, text, handIn.submitted(), drawn)
+                .withExtended(request.rubric().asksForExtended(handIn.exercise()));
     }
 
-    /** The learners of each attempt. */
-    private Map<String, Set<String>> attempts(List<AttemptResult> before) {
-        Map<String, Set<String>> learners = new TreeMap<>();
-        papers.forEach(paper -> learners.computeIfAbsent(
-                        attempt(paper.exercise().toString(), paper.seed()), key -> new TreeSet<>())
-                .add(paper.learner()));
-        before.forEach(
-                result -> learners.computeIfAbsent(attempt(result.exercise(), result.seed()), key -> new TreeSet<>())
-                        .add(result.learner()));
-        return learners;
+    private boolean lacksVerdict(HandIn handIn) {
+        return Verdicts.stored(handIn, store).isEmpty();
     }
 
-    private static List<String> shared(Map<String, Set<String>> attempts) {
-        return attempts.entrySet().stream()
-                .filter(each -> each.getValue().size() > 1)
-                .map(
-                        each -> String.join(", ", each.getValue()) + ": they handed in " + each.getKey()
-                                + ", which is one attempt. Unless they work together or are the same person, all but one may have copied it.")
-                .toList();
-    }
-
-    private static String attempt(String exercise, long seed) {
-        return exercise + " of draw " + seed;
+    /** @throws IllegalArgumentException if the teacher's files have changed so that the stored results no longer suffice */
+    void requireJudged(GradeRequest judged) {
+        GradeRequest request = group.request();
+        boolean lacksExtended = request.wanted().stream()
+                .anyMatch(id ->
+                        request.rubric().asksForExtended(id) && !judged.rubric().asksForExtended(id));
+        if (lacksExtended || group.toJudge().stream().anyMatch(this::lacksVerdict)) {
+            throw new IllegalArgumentException(
+                    Message.of(
+                            "The term or the rubric now counts work that has not been judged. Press Ctrl-C in the terminal, and repeat the grade command."));
+        }
     }
 }

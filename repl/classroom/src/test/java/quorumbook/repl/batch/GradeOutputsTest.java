@@ -22,16 +22,15 @@ import quorumbook.repl.grading.format.Case;
 import quorumbook.repl.grading.format.Format;
 import quorumbook.repl.grading.format.Formats;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
-import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.report.Handmade;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.result.Outcome;
-import quorumbook.repl.grading.roster.People;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Rubric;
+import quorumbook.repl.grading.run.StoreLedger;
 import quorumbook.repl.grading.store.RunInput;
 import quorumbook.repl.grading.store.RunRecord;
 import quorumbook.repl.grading.store.Store;
@@ -127,7 +126,7 @@ class GradeOutputsTest {
             Graded written = write(out, store, List.of(tree, lock), Optional.of(roster), formats);
 
             assertThat(written.wantsAPerson()).isFalse();
-            assertThat(written.notes()).anyMatch(note -> note.endsWith("with these maximums: zookeeper/tree 10.00."));
+            assertThat(written.notes()).anyMatch(note -> note.endsWith("with this maximum: zookeeper/tree 10."));
         }
 
         assertThat(out.resolve("index.html"))
@@ -138,7 +137,7 @@ class GradeOutputsTest {
                 .content(StandardCharsets.UTF_8)
                 .contains("10.00 of 10.00 points", "zk create /shop", "/answer was opened");
         assertThat(Files.readAllLines(out.resolve("moodle/gradebook.csv")))
-                .containsExactly("Username,Full name,zookeeper/tree", "zoe,Zoé O'Neil,10.00", "wei,张伟,");
+                .containsExactly("Username,Full name,zookeeper/tree", "zoe,Zoé O'Neil,10.00");
         assertThat(out.resolve("receipts").toFile().list()).containsExactly("zoe");
     }
 
@@ -159,8 +158,6 @@ class GradeOutputsTest {
         assertThat(grade(temp, List.of(mixed)).wantsAPerson()).isTrue();
         Graded later = grade(temp, TREE);
         assertThat(later.wantsAPerson()).isTrue();
-        assertThat(later.notes()).hasSize(2).first().asString().contains("repeat this command", "--rejudge");
-        assertThat(later.notes()).last().asString().startsWith("Points are open in 1 of the results");
     }
 
     @Test
@@ -298,6 +295,8 @@ class GradeOutputsTest {
         GradeRequest request = new GradeRequest(
                 book,
                 List.of(),
+                List.of(),
+                List.of(),
                 false,
                 out,
                 List.of(),
@@ -308,12 +307,18 @@ class GradeOutputsTest {
                 Optional.empty(),
                 Optional.empty(),
                 false);
-        GradeClass group =
-                GradeClass.read(request, People.of(Learners.NONE, Store.learners(out), roster), AssignedDownloads.NONE);
-        GradeListener.Step step = (done, all) -> {};
-        ClassScores scores =
-                new ClassScorer(store.settle(run), group, List.of(), store, List.of(), step).score(group.overrides());
-        GradeOutputs.Written written = new GradeOutputs(out, new StoredAttempts(store, book)).write(() -> scores, step);
-        return new Graded(scores.wantsAPerson(), written.notes());
+        // Stored results become imports as those of an earlier release do.
+        store.settle(run);
+        Files.deleteIfExists(out.resolve("imports.json"));
+        StoreLedger ledger = new StoreLedger(store, book, "none", Duration.ofMinutes(5));
+        try {
+            GradeRun.Finished finished = GradeRun.read(request, new TermGradingTest.SilentListener())
+                    .grade(new TermGradingTest.FakeJudge(ledger), List.of())
+                    .orElseThrow();
+            return new Graded(
+                    finished.scores().wantsAPerson(), finished.written().steps());
+        } catch (InterruptedException e) {
+            throw new AssertionError(e);
+        }
     }
 }

@@ -23,6 +23,8 @@ enum MadeUpSite {
     BLACKBOARD,
     GRADESCOPE;
 
+    static final String MOODLE_TIME = "EEEE, d MMMM uuuu, h:mm a";
+
     void write(Path folder, Collection<Upload> uploads, UnaryOperator<String> names) throws IOException {
         Folders.delete(folder);
         StringBuilder metadata = new StringBuilder();
@@ -36,16 +38,17 @@ enum MadeUpSite {
                                     each.isMarkedLate() ? "_LATE" : "",
                                     userId(each.learner()),
                                     each.number());
-                case MOODLE ->
-                    "%s_%s_assignsubmission_file/work.zip"
-                            .formatted(each.learner(), participant(each.learner(), each.week()));
+                case MOODLE -> inMoodle(each, name) + "_assignsubmission_file/work.zip";
                 case BLACKBOARD ->
                     "Work_%s_attempt_%s_work.zip".formatted(each.learner(), time(each, "uuuu-MM-dd-HH-mm-ss"));
                 case GRADESCOPE -> "submission_%d/work.zip".formatted(each.number());
             };
             AtomicFiles.write(folder.resolve(file), zip(each));
-            metadata.append("submission_%d:\n  :submitters:\n  - :name: %s\n    :email: %s\n  :created_at: %s Z\n"
-                    .formatted(each.number(), name, each.learner(), time(each, "uuuu-MM-dd HH:mm:ss")));
+            metadata.append("submission_%d:\n  :created_at: %s Z\n  :submitters:\n"
+                    .formatted(each.number(), time(each, "uuuu-MM-dd HH:mm:ss")));
+            each.members()
+                    .forEach(member ->
+                            metadata.append("  - :name: %s\n    :email: %s\n".formatted(names.apply(member), member)));
         }
         if (this == GRADESCOPE) {
             AtomicFiles.write(folder.resolve("submission_metadata.yml"), metadata.toString());
@@ -68,6 +71,15 @@ enum MadeUpSite {
     static String time(Upload upload, String pattern) {
         return LocalDateTime.of(2097, 3, upload.day(), 12, upload.number())
                 .format(DateTimeFormatter.ofPattern(pattern, Locale.US));
+    }
+
+    private static String inMoodle(Upload upload, String name) {
+        return switch (upload.team()) {
+            case "" -> name + "_" + participant(upload.learner(), upload.week());
+            case "Team A" -> "Team A_1";
+            case "Team B" -> "Team B_2";
+            default -> upload.team();
+        };
     }
 
     private static String inCanvas(String name) {

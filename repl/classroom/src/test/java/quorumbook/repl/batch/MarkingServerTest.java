@@ -173,7 +173,7 @@ class MarkingServerTest {
 
         served.close();
         served.exercises = List.of(TREE);
-        assertThat(served.serve().scores().changes()).isEqualTo(PointChanges.NONE);
+        assertThat(served.serve().scores().changes().sentences()).isEmpty();
         assertThat(get("download/csv")).contains("cy,10.00,10.00");
     }
 
@@ -228,7 +228,7 @@ class MarkingServerTest {
 
         served.close();
         Files.delete(served.roster);
-        assertThat(served.serve().written().notes()).last().asString().contains("gradebook.csv is outdated");
+        assertThat(served.serve().written().warnings()).last().asString().contains("gradebook.csv is outdated");
         assertThat(Files.readString(out.resolve("index.html")))
                 .containsSubsequence("gradebook.csv is outdated", "<main>");
     }
@@ -246,7 +246,7 @@ class MarkingServerTest {
         GradeOutputs.Written written = served.serve().written();
 
         assertThat(written.isComplete()).isFalse();
-        assertThat(written.notes()).last().asString().contains(blocked.toString(), "Close the program");
+        assertThat(written.warnings()).last().asString().contains(blocked.toString(), "Close the program");
         assertThat(out.resolve("canvas/gradebook.csv")).content().contains("ana,,9.00");
         assertThat(out.resolve("csv/attempts.csv")).content().contains("fail,9.00");
         assertThat(get("download/csv")).contains("ana,9.00");

@@ -1,6 +1,7 @@
 package quorumbook.repl.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,9 +62,10 @@ class MoodleWeeksTest {
         writeSecondWorksheet();
         served.given = List.of(first);
 
-        assertThat(served.serve().scores().group().forSites().worksheetProblem().orElseThrow())
-                .hasMessageContaining("different assignments");
-        assertThat(served.get("")).contains("download/csv").doesNotContain("download/moodle");
+        served.formats = List.of("moodle");
+
+        assertThatThrownBy(served::serve).hasMessageContaining("different assignments");
+        assertThat(served.out).doesNotExist();
     }
 
     @Test
@@ -77,7 +79,7 @@ class MoodleWeeksTest {
 
         served.close();
         served.asOf = Optional.of(Instant.parse("2097-03-13T12:00:00Z"));
-        assertThat(served.serve().written().notes()).last().asString().contains("worksheet.csv is outdated");
+        assertThatThrownBy(served::serve).hasMessageContaining("it is not clear which");
     }
 
     private void writeSecondWorksheet() throws IOException {

@@ -54,6 +54,7 @@ class RandomTermsTest {
         HAND_IN,
         HAND_IN_OTHER_WEEK,
         SOLVE,
+        NAME_WRONG_ASSIGNMENT,
         RENAME,
         CORRECT_ID,
         FORGET_ROSTER,
@@ -124,16 +125,29 @@ class RandomTermsTest {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void correctedSlipsAndTheOrderOfCommandsLeaveNoTrace(int seed, @TempDir Path folder) {
+        // Moodle says the most about an upload, so every second term is there.
+        MadeUpSite used =
+                seed % 2 == 0 ? MadeUpSite.MOODLE : MadeUpSite.values()[seed / 2 % MadeUpSite.values().length];
+        TermWithSlips term = new TermWithSlips(new Random(new SplittableRandom(seed).nextLong()), used, folder);
+        try {
+            term.run();
+        } catch (Exception | AssertionError e) {
+            throw new AssertionError(
+                    "-Dseed=%d -Dterms=1 fails on %s after %s: %s".formatted(seed, used, term.steps, e.getMessage()),
+                    e);
+        }
+    }
+
     private boolean isPossible(Action action, Cell cell) {
         return switch (action) {
             case REMOVE -> ledger.note(cell).isPresent();
             case UNDO -> ledger.undoable() > 0;
             case HAND_IN, HAND_IN_OTHER_WEEK, RENAME, CORRECT_ID -> ledger.roster.contains(cell.learner());
-            // A worksheet that has nobody of the download is taken for another assignment's.
-            case LEAVE_OR_RETURN ->
-                site != MadeUpSite.MOODLE
-                        || ledger.download(week).keySet().stream()
-                                .anyMatch(each -> !each.equals(cell.learner()) && ledger.roster.contains(each));
+            // The folder keeps Moodle's worksheets, and with them their students.
+            case LEAVE_OR_RETURN, FORGET_ROSTER -> site != MadeUpSite.MOODLE;
             case RESCALE -> !ledger.toRescale(cell.exercise()).isEmpty();
             case COMMENT, CONFIRM -> ledger.points(cell) <= ledger.now(cell).max();
             default -> true;
@@ -149,6 +163,7 @@ class RandomTermsTest {
             case HAND_IN_OTHER_WEEK ->
                 handIn(new Cell(cell.learner(), cell.week().equals(TermLedger.FIRST) ? "first-watch" : "tree"));
             case SOLVE -> solve(new Cell(cell.learner(), anyOf(TermLedger.EXERCISES)));
+            case NAME_WRONG_ASSIGNMENT -> nameWrongAssignment();
             case RENAME -> files.names.put(cell.learner(), cell.learner() + " roe" + (char) ('a' + steps.size()));
             case CORRECT_ID -> correctId(cell.learner());
             case FORGET_ROSTER -> forget(served.roster, "--roster");
@@ -290,6 +305,18 @@ class RandomTermsTest {
                 .isEqualTo(ledger.cells().stream().anyMatch(ledger::hasChanged));
     }
 
+    private void nameWrongAssignment() throws Exception {
+        served.close();
+        served.given = List.of(files.writeDownload(week, "submissions"));
+        served.asOf = Optional.empty();
+        served.exercises = TermLedger.EXERCISES.stream()
+                .filter(each -> !week.exercises().contains(each))
+                .map(each -> "zookeeper/" + each)
+                .toList();
+        served.grade();
+        grade();
+    }
+
     private void forget(Path file, String option) throws Exception {
         served.close();
         Files.delete(file);
@@ -405,6 +432,9 @@ class RandomTermsTest {
                             gradebook))
                     .as("total of " + learner)
                     .isEqualTo(total);
+            // An empty cell would erase a grade, except in Moodle's worksheet.
+            boolean hasRow = ledger.roster.contains(learner)
+                    && (site == MadeUpSite.MOODLE || !siteCells(learner).matches(",*"));
             String cells =
                     site == MadeUpSite.MOODLE ? "(?m)^Participant \\d+,%s[^,]*,([^,]*)" : "(?m)^%s(?:[^,]*,){5}(.*)";
             assertThat(Pattern.compile(cells.formatted(learner))
@@ -412,7 +442,7 @@ class RandomTermsTest {
                             .results()
                             .map(each -> each.group(1)))
                     .as("the site's cells of " + learner)
-                    .isEqualTo(ledger.roster.contains(learner) ? List.of(siteCells(learner)) : List.of());
+                    .isEqualTo(hasRow ? List.of(siteCells(learner)) : List.of());
             String feedback = served.get(find("href=\"(learners/" + learner + "[^\"#]*)", report));
             row.getValue().forEach(cell -> compare(cell, attempts, report, feedback));
         }
@@ -432,8 +462,12 @@ class RandomTermsTest {
                 column.exercises().stream().map(each -> new Cell(learner, each)).toList();
         Predicate<Cell> hasPoints = cell ->
                 ledger.now(cell).latest().isPresent() || ledger.setPoints(cell).isPresent();
-        boolean isDue = served.asOf.isEmpty() || day > ledger.dueDay(learner, column);
-        if (!(isDue ? cells.stream().anyMatch(hasPoints) : cells.stream().allMatch(hasPoints))) {
+        int due = ledger.dueDay(learner, column);
+        boolean isDue = served.asOf.isEmpty() ? due == column.dueDay() : day > due;
+        boolean exceedsMaximum = cells.stream()
+                .anyMatch(cell -> ledger.points(cell) > ledger.now(cell).max());
+        if (exceedsMaximum
+                || !(isDue ? cells.stream().anyMatch(hasPoints) : cells.stream().allMatch(hasPoints))) {
             return "";
         }
         int points = cells.stream().mapToInt(ledger::points).sum();
@@ -463,7 +497,7 @@ class RandomTermsTest {
         String[] listAndTable = report.split("<table", 2);
         assertThat(listAndTable[0].contains(link))
                 .as("%s is on the list to read", cell)
-                .isEqualTo(ledger.hasChanged(cell));
+                .isEqualTo(ledger.hasChanged(cell) || ledger.isOnlyInOtherWeek(cell));
         assertThat(new BigDecimal(find("(?s)" + link + ".*?class=\"points\">([^<]*)", listAndTable[1])))
                 .isEqualByComparingTo(points);
     }

@@ -17,6 +17,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import quorumbook.repl.classroom.LocalClass;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.grading.format.Formats;
+import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.CourseChecks;
 import quorumbook.repl.grading.rubric.Rubric;
@@ -33,11 +35,14 @@ final class ServedClass implements GradeOptions, AutoCloseable {
     final Path out;
     final Path term;
     final Path rubric;
-    final Path roster;
+    Path roster;
     List<String> exercises;
     List<Path> given;
     Optional<Instant> asOf = Optional.empty();
+    List<String> formats = List.of();
+    List<Integer> withdrawn = List.of();
     boolean acceptsChanges;
+    private GradeRun run;
     private Store store;
     private MarkingServer server;
 
@@ -53,16 +58,27 @@ final class ServedClass implements GradeOptions, AutoCloseable {
 
     @Override
     public GradeRequest request(Book book) {
+        Optional<Roster> students = Optional.of(roster).filter(Files::exists).map(Roster::read);
+        boolean isWorksheet = students.filter(Roster::isMoodleWorksheet).isPresent();
         return new GradeRequest(
                 book,
                 given,
+                isWorksheet ? List.of(roster) : List.of(),
+                withdrawn,
                 false,
                 out,
                 exercises,
                 Files.exists(term) ? Term.read(term, BOOK.exerciseIds()) : Term.NONE,
-                Optional.of(roster).filter(Files::exists).map(Roster::read),
+                students.filter(any -> !isWorksheet),
                 Files.exists(rubric) ? CHECKS.rubric(rubric) : Rubric.plain(Map.of()),
-                new GradeRequest.Formats(List.of(), List.of(), false),
+                new GradeRequest.Formats(
+                        formats.stream()
+                                .flatMap(name -> Formats.named(name).stream())
+                                .toList(),
+                        GradebookFormat.all().stream()
+                                .filter(each -> formats.contains(each.name()))
+                                .toList(),
+                        false),
                 Optional.of(1L),
                 asOf,
                 acceptsChanges);
@@ -80,15 +96,18 @@ final class ServedClass implements GradeOptions, AutoCloseable {
 
     /** Stops the server if it runs, grades, and serves again. */
     GradeRun.Finished serve() throws Exception {
-        close();
-        GradeRun run = GradeRun.read(request(BOOK), new TermGradingTest.SilentListener());
-        run.checkFiles();
-        store = Store.open(out);
-        StoreLedger ledger = new StoreLedger(store, BOOK, "container", Duration.ofMinutes(5));
-        GradeRun.Finished finished =
-                run.grade(new TermGradingTest.FakeJudge(ledger), List.of()).orElseThrow();
+        GradeRun.Finished finished = grade();
         server = new MarkingServer(run, this, finished, store);
         return finished;
+    }
+
+    GradeRun.Finished grade() throws Exception {
+        close();
+        run = GradeRun.read(request(BOOK), new TermGradingTest.SilentListener());
+
+        store = Store.open(out);
+        StoreLedger ledger = new StoreLedger(store, BOOK, "container", Duration.ofMinutes(5));
+        return run.grade(new TermGradingTest.FakeJudge(ledger), List.of()).orElseThrow();
     }
 
     URI address(String path) {
@@ -139,8 +158,11 @@ final class ServedClass implements GradeOptions, AutoCloseable {
     public void close() {
         if (server != null) {
             server.close();
-            store.close();
             server = null;
+        }
+        if (store != null) {
+            store.close();
+            store = null;
         }
     }
 }

@@ -63,7 +63,7 @@ final class TermFolder {
 
     private String worksheetCells(String learner, Week week) {
         String time = Optional.ofNullable(ledger.download(week).get(learner))
-                .map(each -> MadeUpSite.time(each, "EEEE, d MMMM uuuu, h:mm a"))
+                .map(each -> MadeUpSite.time(each, MadeUpSite.MOODLE_TIME))
                 .orElse("-");
         return "%s,Participant %s,,100,\"%s\",-".formatted(learner, MadeUpSite.participant(learner, week), time);
     }

@@ -384,7 +384,10 @@ class TermGradingTest {
         assertThat(grade(download("ruizana_LATE_1_6_tree.jsh", 2))).containsExactly("8", "0");
         assertThat(grade(download("ruizana_LATE_1_7_tree.jsh", 5), download("okaforben_LATE_2_8_tree.jsh", 5)))
                 .containsExactly("9", "10");
-        assertThat(scores.grades().results()).allMatch(each -> each.is(Adjustment.Flag.LATE));
+        assertThat(scores.grades().results())
+                .extracting(each -> each.is(Adjustment.Flag.LATE))
+                .as("Ben has an extension")
+                .containsExactly(true, false);
     }
 
     @Test
@@ -473,28 +476,31 @@ class TermGradingTest {
         List<Path> given = paths.length == 0 ? List.of(classroom.submissions()) : List.of(paths);
         Term term = Term.read(termFile, KNOWN);
         Optional<Roster> roster = Optional.of(rosterFile).filter(Files::exists).map(Roster::read);
+        boolean isWorksheet = roster.filter(Roster::isMoodleWorksheet).isPresent();
         GradeRequest.Formats formats = new GradeRequest.Formats(
                 Formats.names().stream()
                         .flatMap(name -> Formats.named(name).stream())
                         .toList(),
-                roster.isPresent() ? GradebookFormat.all() : List.of(),
+                roster.isPresent() && !isWorksheet ? GradebookFormat.all() : List.of(),
                 false);
         GradeRun run = GradeRun.read(
                 new GradeRequest(
                         BOOK,
                         given,
+                        isWorksheet ? List.of(rosterFile) : List.of(),
+                        List.of(),
                         false,
                         out,
                         List.of(TREE),
                         term,
-                        roster,
+                        roster.filter(any -> !isWorksheet),
                         RUBRIC,
                         formats,
                         Optional.of(1L),
                         Optional.empty(),
                         false),
                 new SilentListener());
-        run.checkFiles();
+
         try (Store store = Store.open(out)) {
             FakeJudge judge = new FakeJudge(new StoreLedger(store, BOOK, "none", Duration.ofMinutes(5)));
             scores = run.grade(judge, List.of()).orElseThrow().scores();
@@ -546,9 +552,6 @@ class TermGradingTest {
         }
 
         @Override
-        public void announce(String step) {}
-
-        @Override
-        public void warn(List<String> remarks) {}
+        public void imported(List<String> sentences) {}
     }
 }

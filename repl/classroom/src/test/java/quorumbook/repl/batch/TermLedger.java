@@ -21,11 +21,19 @@ final class TermLedger {
     static final Week SECOND = new Week("week-2", 9, List.of("first-watch"));
     static final List<Week> WEEKS = List.of(FIRST, SECOND);
 
+    /** Those of the second week, if the class has teams. Moodle puts a student without one into its default group. */
+    static final Map<String, String> TEAMS =
+            Map.of("ana", "Team A", "ben", "Team A", "cy", "Team B", "dee", "Default group");
+
+    boolean hasTeams;
     final Set<String> roster = new TreeSet<>(LEARNERS);
     /** In days, for every week. */
     final Map<String, Integer> extensions = new TreeMap<>();
 
     final Map<String, Integer> maxima = new TreeMap<>(Map.of("tree", 1000, "acl", 1000, "first-watch", 1000));
+    /** In days, by learner and week. */
+    private final Map<List<Object>, Integer> extensionsOnSite = new HashMap<>();
+
     private final boolean siteHasTimes;
     private final Map<String, Map<String, Text>> workbooks = new HashMap<>();
     private final List<Upload> uploads = new ArrayList<>();
@@ -47,7 +55,14 @@ final class TermLedger {
 
     record Text(int number, int passesOfFive) {}
 
-    record Upload(int number, String learner, Week week, int day, Map<String, Text> files) {
+    /** @param team empty for one learner's own work */
+    record Upload(int number, String learner, String team, Week week, int day, Map<String, Text> files) {
+        List<String> members() {
+            return LEARNERS.stream()
+                    .filter(each -> each.equals(learner) || TEAMS.get(each).equals(team))
+                    .toList();
+        }
+
         boolean isMarkedLate() {
             return day > week.dueDay();
         }
@@ -65,13 +80,20 @@ final class TermLedger {
 
     /** It has everything that the learner has solved so far. */
     void upload(String learner, Week week, int day) {
-        uploads.add(new Upload(uploads.size(), learner, week, day, new TreeMap<>(workbooks.get(learner))));
+        String team = hasTeams && week.equals(SECOND) ? TEAMS.get(learner) : "";
+        uploads.add(new Upload(uploads.size(), learner, team, week, day, new TreeMap<>(workbooks.get(learner))));
     }
 
-    /** The last upload of each learner. */
+    void extendOnSite(String learner, Week week, int days) {
+        extensionsOnSite.put(List.of(learner, week), days);
+    }
+
+    /** The last upload of each learner or team. */
     Map<String, Upload> download(Week week) {
         Map<String, Upload> last = new TreeMap<>();
-        uploads.stream().filter(each -> each.week().equals(week)).forEach(each -> last.put(each.learner(), each));
+        uploads.stream()
+                .filter(each -> each.week().equals(week))
+                .forEach(each -> last.put(each.members().get(0), each));
         return last;
     }
 
@@ -80,12 +102,13 @@ final class TermLedger {
     }
 
     boolean hasHandedIn(String learner) {
-        return uploads.stream().anyMatch(each -> each.learner().equals(learner));
+        return uploads.stream().anyMatch(each -> each.members().contains(learner));
     }
 
     /** An extension is under a student id, which only the roster has. */
     int dueDay(String learner, Week week) {
-        return week.dueDay() + (roster.contains(learner) ? extensions.getOrDefault(learner, 0) : 0);
+        int inTerm = roster.contains(learner) ? extensions.getOrDefault(learner, 0) : 0;
+        return week.dueDay() + Math.max(inTerm, extensionsOnSite.getOrDefault(List.of(learner, week), 0));
     }
 
     boolean isFromPage(Cell cell) {
@@ -110,7 +133,7 @@ final class TermLedger {
         Map<Integer, Integer> pointsByDaysLate = new HashMap<>();
         for (Upload upload : uploads) {
             Text text = upload.files().get(cell.exercise());
-            if (upload.learner().equals(cell.learner()) && upload.week().equals(cell.week()) && text != null) {
+            if (upload.members().contains(cell.learner()) && upload.week().equals(cell.week()) && text != null) {
                 int daysLate = siteHasTimes ? Math.max(0, upload.day() - due) : upload.isMarkedLate() ? 1 : 0;
                 boolean isExcused = !siteHasTimes && due > cell.week().dueDay();
                 pointsByDaysLate.put(
@@ -135,6 +158,15 @@ final class TermLedger {
 
     String comment(Cell cell) {
         return note(cell).map(Note::comment).orElse("");
+    }
+
+    /** Whether it is unmarked, and has arrived with the other week's upload alone. */
+    boolean isOnlyInOtherWeek(Cell cell) {
+        return note(cell).isEmpty()
+                && now(cell).latest().isEmpty()
+                && uploads.stream()
+                        .anyMatch(each -> each.members().contains(cell.learner())
+                                && each.files().containsKey(cell.exercise()));
     }
 
     boolean hasChanged(Cell cell) {

@@ -19,8 +19,7 @@ final class DryRun {
     /** Returns whether something is unreadable or not matched to the roster. */
     static boolean show(GradeRun run, Screen screen) {
         Intakes intakes = run.input().intakes();
-        Optional<Matching> matching =
-                run.input().people(List.of(), run.request()).matching();
+        Optional<Matching> matching = run.group().matching();
         Page.Writing page = Page.writing();
         intakes.remarks().forEach(remark -> page.line(Span.warning(remark)));
         for (Intake intake : intakes.learners()) {
@@ -40,9 +39,10 @@ final class DryRun {
                 .flatMap(each -> each.exercises().values().stream())
                 .filter(Handed.Text.class::isInstance)
                 .count();
-        long unreadable = run.intakes().stream().filter(Intake::needsAPerson).count();
+        long unreadable =
+                intakes.learners().stream().filter(Intake::needsAPerson).count();
         String counts = "Learners: %d. Answers to grade: %d. Learners with something unreadable: %d."
-                .formatted(run.intakes().size(), answers, unreadable);
+                .formatted(intakes.learners().size(), answers, unreadable);
         page.gap().line(Span.plain(counts)).line(Span.faint("Nothing was run or written."));
         screen.show(page.done());
         return unreadable > 0

@@ -1,19 +1,20 @@
 package quorumbook.repl.cli;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import quorumbook.labs.kit.Message;
 import quorumbook.repl.batch.Exports;
 import quorumbook.repl.batch.GradeRequest;
-import quorumbook.repl.batch.GradeRun;
 import quorumbook.repl.batch.JplagFolders;
 import quorumbook.repl.grading.format.Formats;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
-import quorumbook.repl.grading.intake.Identity;
-import quorumbook.repl.grading.intake.Intake;
+import quorumbook.repl.grading.roster.Roster;
 
 /** {@code --format}, and {@code --roster}, which some formats need. */
 final class FormatOption {
@@ -31,15 +32,26 @@ final class FormatOption {
             description = "The students: a course site's gradebook export as CSV or xlsx, or a list of names.")
     private Optional<Path> roster = Optional.empty();
 
-    /** Refuses before anything is judged, so that nobody waits for a file that cannot be written. */
-    static void requireIds(GradeRun run) {
-        List<Identity> learners = run.intakes().stream().map(Intake::identity).toList();
-        for (GradebookFormat format : run.request().formats().gradebooks()) {
-            Optional<String> refusal = format.refusal(run.request().roster(), learners);
-            if (refusal.isPresent()) {
-                throw new GradeRequest.InvalidException(refusal.get());
+    /**
+     * Moodle's grading worksheets among these paths and the roster.
+     *
+     * @throws IllegalArgumentException if another table is among the paths
+     */
+    List<Path> worksheets(List<Path> paths) {
+        List<Path> tables = paths.stream()
+                .filter(each -> Files.isRegularFile(each) && each.toString().matches("(?is).*\\.(csv|xlsx)"))
+                .toList();
+        for (Path each : tables) {
+            if (!Roster.read(each).isMoodleWorksheet()) {
+                throw new IllegalArgumentException(Message.of(
+                        "{0} is not Moodle's grading worksheet, whose rows begin with a participant's number. If it lists the students, give it with --roster.",
+                        each));
             }
         }
+        return Stream.concat(
+                        tables.stream(), roster.filter(each -> Roster.read(each).isMoodleWorksheet()).stream())
+                .distinct()
+                .toList();
     }
 
     GradeRequest.Formats chosen(CommandSpec spec) {

@@ -5,7 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -18,6 +20,7 @@ import picocli.CommandLine.Spec;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.machine.Platform;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.batch.Exports;
 import quorumbook.repl.batch.GradeOptions;
 import quorumbook.repl.batch.GradeRelease;
 import quorumbook.repl.batch.GradeRequest;
@@ -35,6 +38,8 @@ import quorumbook.repl.grading.run.Limits;
 import quorumbook.repl.grading.run.StoreLedger;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.Term;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
 import quorumbook.repl.runtime.Program;
 
 /** Judges what a class has handed in, unattended, and keeps every verdict with what it rests on. */
@@ -47,9 +52,10 @@ import quorumbook.repl.runtime.Program;
             "A submission is a folder, a zip or a git checkout of one learner, with a",
             "file such as zookeeper/tree.jsh for each exercise. See docs/teaching/grading.md.",
             "",
-            "After an interruption, repeat the command to continue. It keeps the results in",
-            "--out, and retries those that an error of Quorumbook left open. Changing --time,",
-            "--sandbox or --seed judges everything again. The reports cover all of --out.",
+            "--out keeps what it is given as imports, and remembers the roster, term, rubric",
+            "and formats. Without SUBMISSIONS, grade renews the report and exports what is due.",
+            "After an interruption, repeat the command to continue. Changing --time, --sandbox",
+            "or --seed judges the given submissions again.",
             "",
             "Exit codes: 0 everything was judged, 2 some results need your review, 3 wrong",
             "usage, 4 Quorumbook or its servers failed, 130 stopped by Ctrl-C."
@@ -60,10 +66,18 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
     private static final int UNKNOWN = 2;
 
     @Parameters(
-            arity = "1..*",
+            arity = "0..*",
             paramLabel = "SUBMISSIONS",
-            description = "Submissions, folders of them, or the download of a course site.")
+            description =
+                    "Submissions, folders of them, or a course site's download. For Moodle, add the grading worksheet.")
     private List<Path> submissions = new ArrayList<>();
+
+    @Option(
+            names = "--withdraw",
+            split = ",",
+            paramLabel = "NUMBER",
+            description = "Take back these imports, which the report lists. Receipts and marks are kept.")
+    private List<Integer> withdrawn = new ArrayList<>();
 
     @Option(names = "--one", description = "Treat each path as one learner, even if it looks like a class.")
     private boolean oneEach;
@@ -140,6 +154,12 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
     @Mixin
     private final TermOption termOption = new TermOption();
 
+    private Optional<RememberedFiles> remembered = Optional.empty();
+    /** By option, as the last request has them. */
+    private final Map<String, Path> usedFiles = new LinkedHashMap<>();
+
+    private List<Path> worksheets = List.of();
+
     @Override
     public Integer call() throws Exception {
         Quorumbook.course(spec).ifPresent(this::requireApartFromSubmissions);
@@ -151,43 +171,70 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
                 return GradeRun.read(Usage.checked(spec, () -> request(book)), progress);
             });
             List<String> optionRemarks = check(run);
-            List<String> fileRemarks = run.checkFiles();
-            Optional<QueueOption.Target> target = queue.target(screen);
-            Term term = run.request().term();
-            screen.show(TermOption.dueTimes(term, run.request().named()));
 
+            Optional<QueueOption.Target> target = queue.target(screen);
+            screen.show(using(run.request()));
             if (!dryRun) {
                 return grade(run, optionRemarks, target, screen);
             }
-            progress.warn(optionRemarks);
-            progress.warn(fileRemarks);
+            screen.show(TermOption.dueTimes(run.request().term(), run.request().named()));
+            Stream.concat(optionRemarks.stream(), run.fileRemarks().stream())
+                    .forEach(each -> screen.show(Page.of(Span.warning(each))));
             return DryRun.show(run, screen) ? UNKNOWN : 0;
         } catch (GradeRequest.UnclearException e) {
-            throw Usage.wrong(spec, TermOption.explain(e, spec.commandLine().getParseResult()));
+            throw Usage.wrong(spec, TermOption.explain(e, spec.commandLine().getParseResult(), submissions));
         } catch (GradeRequest.InvalidException e) {
             throw Usage.wrong(spec, String.valueOf(e.getMessage()));
         }
     }
 
+    private Page using(GradeRequest request) {
+        List<String> options = new ArrayList<>();
+        usedFiles.forEach((option, file) -> options.add(option + " " + ShellWord.of(file)));
+        List<String> names = Exports.names().stream()
+                .filter(name -> Exports.isWanted(name, request))
+                .toList();
+        if (!names.isEmpty()) {
+            options.add("--format " + String.join(",", names));
+        }
+        return options.isEmpty() ? Page.empty() : Page.of(Span.plain("Using " + String.join(" ", options)));
+    }
+
     @Override
     public List<Path> files(Term term) {
-        return Stream.of(termOption.file(), rubric.file(term), formats.rosterFile())
-                .flatMap(Optional::stream)
+        return Stream.of(usedFiles.values().stream(), worksheets.stream(), term.rubric().stream())
+                .flatMap(each -> each)
                 .toList();
+    }
+
+    /** The given file, or else the one that the grades folder remembers. */
+    private Optional<Path> file(String option, Optional<Path> given) {
+        if (remembered.isEmpty()) {
+            remembered = Optional.of(new RememberedFiles(out, acceptsChanges, !submissions.isEmpty()));
+        }
+        Optional<Path> file = remembered.get().file(option, given);
+        file.ifPresent(each -> usedFiles.put(option, each));
+        return file;
     }
 
     @Override
     public GradeRequest request(Book book) {
         GradeRequest.Formats chosen = formats.chosen(spec);
-        Term term = termOption.read(book);
+        Term term = termOption.read(book, file("--term", termOption.file()));
         List<String> names = termOption.exercises(term, exercises);
         List<LessonId> named = names.isEmpty() ? List.of() : Exercises.named(names, book, spec);
         List<String> ids = named.stream().map(LessonId::toString).toList();
-        Optional<Roster> roster = formats.rosterFile().map(Roster::read);
-        Rubric points = rubric.read(term, book);
+        worksheets = formats.worksheets(oneEach ? List.of() : submissions);
+        Optional<Roster> roster = file("--roster", formats.rosterFile().filter(each -> !worksheets.contains(each)))
+                .map(Roster::read);
+        // A rubric that the term names replaces one that an earlier command was given.
+        boolean isOfTerm = rubric.file().isEmpty() && term.rubric().isPresent();
+        Rubric points = RubricOption.read(isOfTerm ? term.rubric() : file("--rubric", rubric.file()), book);
         return new GradeRequest(
                 book,
-                submissions,
+                submissions.stream().filter(each -> !worksheets.contains(each)).toList(),
+                worksheets,
+                withdrawn,
                 oneEach,
                 out,
                 ids,
@@ -207,8 +254,7 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
             throw new GradeRequest.InvalidException(
                     "--release needs a classroom's folder of submissions, such as classroom/submissions. For a course site, hand out the learners' pages.");
         }
-        termOption.requireLikelyDueTimes(term, run.intakes());
-        FormatOption.requireIds(run);
+        termOption.requireLikelyDueTimes(term, run.group());
         sandbox.word();
         if (web && dryRun) {
             throw new GradeRequest.InvalidException(
@@ -218,7 +264,7 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
             throw new GradeRequest.InvalidException("--jobs and --time take numbers from 1 on.");
         }
         return Stream.concat(
-                        termOption.monthsLate(term.assignments(), run.intakes()).stream(), rubric.remark(run).stream())
+                        termOption.monthsLate(term.assignments(), run.group()).stream(), rubric.remark(run).stream())
                 .toList();
     }
 
@@ -237,6 +283,7 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
     private int grade(GradeRun run, List<String> remarks, Optional<QueueOption.Target> target, ProgressScreen screen)
             throws IOException, InterruptedException {
         try (Store store = StepProgress.during(screen, "verifying the receipts", step -> Store.open(out, step))) {
+            remembered.orElseThrow().save(store);
             Optional<GradeRun.Finished> finished = judge(run, remarks, target, store, screen);
             if (finished.isEmpty()) {
                 return STOPPED;

@@ -38,9 +38,7 @@ record GradeJudging(
     @Override
     public Results prepare() {
         program.sweep(screen);
-        if (queue.isEmpty()) {
-            sandbox.require(program, screen);
-        } else if (sandbox.isGiven() || jobs.isPresent()) {
+        if (queue.isPresent() && (sandbox.isGiven() || jobs.isPresent())) {
             screen.show(Page.of(
                     Span.warning("--trust, --sandbox and --jobs do not apply to workers. Each worker takes its own.")));
         }
@@ -60,6 +58,7 @@ record GradeJudging(
     }
 
     private Optional<Judged> judgeHere(List<Paper> papers, Results results) throws IOException, InterruptedException {
+        sandbox.require(program, screen);
         program.pullImages(papers.stream().flatMap(paper -> ledger.book().lab(paper.exercise()).stream()), screen);
         if (papers.size() >= MANY) {
             program.chosen().backend().warmUp(program.run());

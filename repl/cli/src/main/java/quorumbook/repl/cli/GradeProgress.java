@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import quorumbook.repl.batch.GradeListener;
-import quorumbook.repl.batch.Remarks;
 import quorumbook.repl.cli.terminal.ProgressScreen;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
@@ -17,7 +16,7 @@ import quorumbook.repl.page.Span;
 
 /** Shows how the grading goes: a line that changes where somebody watches, else a line now and then. Guarded by itself. */
 final class GradeProgress implements Grading.Watcher, GradeListener {
-    private static final int MOST_REMARKS = 20;
+
     private static final int BAR = 12;
     private static final Duration NOW_AND_THEN = Duration.ofSeconds(10);
 
@@ -51,19 +50,8 @@ final class GradeProgress implements Grading.Watcher, GradeListener {
     }
 
     @Override
-    public void announce(String step) {
-        screen.busy(step);
-    }
-
-    /** All of them are kept in a file: a screen full of them hides those that matter. */
-    @Override
-    public void warn(List<String> remarks) {
-        remarks.stream().limit(MOST_REMARKS).forEach(remark -> screen.show(Page.of(Span.warning(remark))));
-        if (remarks.size() > MOST_REMARKS) {
-            int more = remarks.size() - MOST_REMARKS;
-            screen.show(
-                    Page.of(Span.warning("There are " + more + " more remarks; " + Remarks.FILE + " has them all.")));
-        }
+    public void imported(List<String> sentences) {
+        sentences.forEach(each -> screen.show(Page.of(Span.plain(each))));
     }
 
     static void stopped(ProgressScreen screen, Path out) {

@@ -10,7 +10,6 @@ import quorumbook.repl.batch.GradeRun;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.rubric.CourseChecks;
 import quorumbook.repl.grading.rubric.Rubric;
-import quorumbook.repl.grading.term.Term;
 
 /** {@code --rubric} of {@code grade}. It falls back on the term's rubric. */
 final class RubricOption {
@@ -21,13 +20,13 @@ final class RubricOption {
             description = "Points per exercise and check. Default: the rubric that --term names, else 10 each.")
     private Optional<Path> given = Optional.empty();
 
-    Optional<Path> file(Term term) {
-        return given.or(term::rubric);
+    Optional<Path> file() {
+        return given;
     }
 
-    Rubric read(Term term, Book book) {
+    static Rubric read(Optional<Path> file, Book book) {
         CourseChecks checks = CourseChecks.of(book);
-        return file(term).map(checks::rubric).orElseGet(() -> Rubric.plain(checks.exercises()));
+        return file.map(checks::rubric).orElseGet(() -> Rubric.plain(checks.exercises()));
     }
 
     /** Present if the points may not be the intended ones. */

@@ -74,7 +74,8 @@ final class SandboxOption {
                 screen.idle();
             }
         } else {
-            screen.show(Page.of(Span.warning("Submissions run without a sandbox: " + GIVEN_UP)));
+            screen.show(
+                    Page.of(Span.warning("Submissions run without a sandbox, so they can do whatever you can here.")));
         }
     }
 

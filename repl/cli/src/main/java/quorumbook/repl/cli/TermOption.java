@@ -12,10 +12,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.machine.Platform;
+import quorumbook.repl.batch.GradeClass;
 import quorumbook.repl.batch.GradeRequest;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.course.DueTime;
-import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Term;
 import quorumbook.repl.page.Page;
@@ -46,18 +46,22 @@ final class TermOption {
             description = "Let --release go on although most work arrived months after it was due.")
     private boolean dueTimesConfirmed;
 
+    private Optional<Path> used = Optional.empty();
+
     Optional<Path> file() {
         return file;
     }
 
-    Term read(Book book) {
-        if (file.isEmpty() && !names.isEmpty()) {
+    /** @param used the given file, or the one that the grades folder remembers */
+    Term read(Book book, Optional<Path> used) {
+        this.used = used;
+        if (used.isEmpty() && !names.isEmpty()) {
             throw new IllegalArgumentException("--assignment needs --term FILE, which lists the assignments.");
         }
         if (release && names.isEmpty()) {
             throw new IllegalArgumentException("Say what --release is for: add --term FILE --assignment NAME.");
         }
-        return file.map(each -> Term.read(each, book.exerciseIds())).orElse(Term.NONE);
+        return used.map(each -> Term.read(each, book.exerciseIds())).orElse(Term.NONE);
     }
 
     /** What to grade, together with the names given with {@code --exercise}. None means the whole course. */
@@ -73,7 +77,7 @@ final class TermOption {
     }
 
     /** The message with the commands to use, which keep the other options of this one. */
-    static String explain(GradeRequest.UnclearException unclear, ParseResult parsed) {
+    static String explain(GradeRequest.UnclearException unclear, ParseResult parsed, List<Path> submissions) {
         List<String> options = new ArrayList<>(parsed.originalArgs());
         options.remove("grade");
         for (int i = options.size() - 1; i >= 0; i--) {
@@ -81,12 +85,14 @@ final class TermOption {
                 options.subList(i, options.get(i).contains("=") ? i + 1 : i + 2).clear();
             }
         }
-        parsed.matchedPositional(0).originalStringValues().forEach(options::remove);
+        if (!submissions.isEmpty()) {
+            parsed.matchedPositional(0).originalStringValues().forEach(options::remove);
+        }
         StringBuilder text = new StringBuilder(
                 unclear.getMessage() + "\nNothing is written. Check the name after --assignment, and run:");
         unclear.runs()
                 .forEach((paths, assignment) -> text.append(Stream.of(
-                                paths.stream().map(Path::toString),
+                                paths.stream().filter(submissions::contains).map(Path::toString),
                                 Stream.of("--assignment", assignment.name()),
                                 options.stream())
                         .flatMap(words -> words)
@@ -100,18 +106,18 @@ final class TermOption {
     }
 
     /** A remark for each assignment whose due time is probably that of an earlier term. */
-    List<String> monthsLate(List<Assignment> assignments, List<Intake> intakes) {
+    List<String> monthsLate(List<Assignment> assignments, GradeClass group) {
         return assignments.stream()
-                .filter(each -> !dueTimesConfirmed && each.isMonthsLate(intakes))
+                .filter(each -> !dueTimesConfirmed && each.isMonthsLate(group.firstArrivals(each)))
                 .map(each -> Message.of(
                         "--term: Most work for {0} arrived months after it was due, at {1}. Check the year and month in {2}.",
-                        each.name(), DueTime.format(each.due()), file.orElseThrow()))
+                        each.name(), DueTime.format(each.due()), used.orElseThrow()))
                 .toList();
     }
 
     /** Stops {@code --release} before it publishes grades that rest on such a due time. */
-    void requireLikelyDueTimes(Term term, List<Intake> intakes) {
-        List<String> doubts = monthsLate(toRelease(term), intakes);
+    void requireLikelyDueTimes(Term term, GradeClass group) {
+        List<String> doubts = monthsLate(toRelease(term), group);
         if (!doubts.isEmpty()) {
             throw new GradeRequest.InvalidException(
                     doubts.get(0) + " Nothing is released. If the time is right, add --confirm-due-times.");
@@ -147,7 +153,7 @@ final class TermOption {
                         .findFirst()
                         .orElseThrow(() -> new IllegalArgumentException(Message.of(
                                 "{0} has no assignment '{1}'. It has {2}.",
-                                file.orElseThrow(),
+                                used.orElseThrow(),
                                 name,
                                 term.assignments().stream()
                                         .map(Assignment::name)

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.catalogue.Catalogue;
-import quorumbook.labs.cluster.Folders;
 
 /** Grades a whole course for which ana has handed in nothing and ben a damaged zip, so no server is started. */
 class MissingWorkTest extends Listening {
@@ -27,31 +26,27 @@ class MissingWorkTest extends Listening {
     }
 
     @Test
-    void everyExerciseHasItsResultAndEachLearnerOneFile() throws IOException {
+    void everyExerciseHasItsResultAndNoneIsStored() throws IOException {
         assertThat(grade("ana", "ben.zip")).as(said()).isEqualTo(2);
 
         assertThat(attempts("ana"))
                 .hasSize(EXERCISES)
                 .allMatch(row -> row.contains(",skipped,0.00,10.00,0.00,") && row.contains("nothing was handed in"));
         assertThat(attempts("ben")).hasSize(EXERCISES).allMatch(row -> row.contains(",unknown,,10.00,10.00,"));
-        try (Stream<Path> files = Files.walk(folder.resolve("grades/receipts"))) {
-            assertThat(files.filter(Files::isRegularFile)).containsExactlyInAnyOrder(list("ana"), list("ben"));
-        }
+        assertThat(folder.resolve("grades/receipts")).isEmptyDirectory();
     }
 
     @Test
-    void aLearnerWhoIsNotInALaterRunKeepsTheirRowsUntilTheirFolderIsDeleted() throws IOException {
+    void aLearnerWhoIsNotInALaterRunKeepsTheirRowsUntilTheirImportIsWithdrawn() throws IOException {
         grade("ana", "ben.zip");
-        List<String> ana = attempts("ana");
+
         List<String> ben = attempts("ben");
 
         grade("ana");
-        assertThat(attempts("ana")).isEqualTo(ana);
+        assertThat(attempts("ana")).hasSize(EXERCISES);
         assertThat(attempts("ben")).isEqualTo(ben);
-        assertThat(said()).contains("as judged earlier: the missing work of ben. To take");
 
-        Folders.delete(list("ben").getParent());
-        assertThat(grade("ana")).as(said()).isZero();
+        assertThat(grade("--withdraw=1")).as(said()).isZero();
         assertThat(attempts("ben")).isEmpty();
     }
 
@@ -65,22 +60,16 @@ class MissingWorkTest extends Listening {
     }
 
     @Test
-    void aDamagedListIsReportedAndWrittenAgain() throws IOException {
+    void aDamagedListOfImportsIsRefusedAndLeftAsItIs() throws IOException {
         grade("ana");
-        for (String damaged :
-                List.of("", "null", "{}", Files.readString(list("ana")).substring(0, 500))) {
-            Files.writeString(list("ana"), damaged);
+        Path list = folder.resolve("grades/imports.json");
 
-            assertThat(grade("ana")).as(said()).isZero();
-            assertThat(said()).contains("which lists the work that is missing");
-            assertThat(attempts("ana")).hasSize(EXERCISES);
+        for (String damaged : List.of("", "null", "{}", Files.readString(list).substring(0, 100))) {
+            Files.writeString(list, damaged);
+            assertThat(grade("ana")).as(said()).isEqualTo(3);
+            assertThat(said()).contains("imports.json. Restore it from a backup");
+            assertThat(list).hasContent(damaged);
         }
-        grade("ana");
-        assertThat(said()).doesNotContain("Cannot read");
-    }
-
-    private Path list(String learner) {
-        return folder.resolve("grades/receipts").resolve(learner).resolve("unjudged.json");
     }
 
     private List<String> attempts(String learner) throws IOException {
@@ -98,8 +87,8 @@ class MissingWorkTest extends Listening {
                 "--format=csv",
                 "--trust",
                 "--runtime=processes");
-        Stream<String> paths =
-                Stream.of(submissions).map(each -> folder.resolve(each).toString());
+        Stream<String> paths = Stream.of(submissions)
+                .map(each -> each.startsWith("--") ? each : folder.resolve(each).toString());
         return Quorumbook.run(Stream.concat(options, paths).toArray(String[]::new), (choice, course) -> 0);
     }
 }

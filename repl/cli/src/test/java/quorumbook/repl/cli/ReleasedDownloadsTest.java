@@ -38,16 +38,18 @@ class ReleasedDownloadsTest extends Listening {
     @Test
     void falseArrivalsAreNamedAndCanBeRemovedWithoutLosingMarks() throws IOException {
         grade(path("week1"), "--assignment=week-1");
-        assertThat(said()).contains("does not have: lucy_103 (zookeeper/tree), okaforben_102 (zookeeper/tree).");
+        assertThat(said())
+                .contains("does not have: Lu, Cy (zookeeper/tree), Okafor, Ben (zookeeper/tree).", "add --withdraw 1.");
 
-        Files.delete(folder.resolve("grades/hand-ins.json"));
-        assertThat(grade(path("week1"), "--assignment=week-1")).as(said()).isZero();
+        assertThat(grade(path("week1"), "--assignment=week-1", "--withdraw=1"))
+                .as(said())
+                .isZero();
         assertThat(said()).contains("nothing new was handed in: 2.", "from 10/10 to 5/10");
         assertThat(grade(path("week2"))).as(said()).isZero();
 
         assertThat(folder.resolve(GRADEBOOK)).content().contains("ana,A,9.00,10.00", "ben,A,5.00,7.50", "cy,A,,10.00");
         assertThat(said())
-                .contains("where it does not count: lucy_103 (zookeeper/tree).")
+                .contains("where it does not count: Lu, Cy (zookeeper/tree).")
                 .doesNotContain("differ from the last run");
         assertUnchanged("grades/overrides.csv");
     }

@@ -171,8 +171,7 @@ class TeacherFilesTest extends ReleasedTerm {
         write("roster.csv", Files.readString(folder.resolve("roster.csv")).replace("31001", "31007"));
 
         assertThat(grade("--assignment=week-1", "--release")).isEqualTo(USAGE);
-        assertThat(said())
-                .containsSubsequence("nothing new was handed in: 2.", "The extension for '0031001'", "exercise pass");
+        assertThat(said()).containsSubsequence("nothing new was handed in: 2.", "The extension for '0031001'");
         assertThat(folder.resolve(feedback)).hasSameBinaryContentAs(RELEASED.resolve(feedback));
 
         editTerm("31001", "31007");

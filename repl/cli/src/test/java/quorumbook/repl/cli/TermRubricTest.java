@@ -11,7 +11,7 @@ class TermRubricTest extends ReleasedTerm {
     private static final String[] RELEASE = {"--assignment", "week-1", "--release"};
 
     @Test
-    void aForgottenRubricIsNamedAndReleasesNothing() throws IOException {
+    void theRubricIsRememberedUntilItsFileIsGoneAndThatIsAccepted() throws IOException {
         Path rubric = Files.writeString(folder.resolve("points.yaml"), "points: 20\n");
         assertThat(grade("--rubric=" + rubric, "--assignment", "week-1", "--release"))
                 .as(said())
@@ -20,16 +20,45 @@ class TermRubricTest extends ReleasedTerm {
         Path feedback = folder.resolve("classroom/private/feedback/week-1.json");
         String released = Files.readString(feedback);
 
-        assertThat(grade(RELEASE)).isEqualTo(3);
-        assertThat(grade()).as("a mark was given for 20 points").isEqualTo(2);
-        assertThat(folder.resolve("grades/remarks.txt")).content().contains("An earlier run used " + rubric);
+        assertThat(grade(RELEASE)).as(said()).isZero();
+        assertThat(said()).contains("--rubric " + rubric).doesNotContain("points change now");
+        grade("--accept-changes");
+        assertThat(said()).contains("--rubric " + rubric);
 
-        Files.delete(folder.resolve("grades/last-run.json"));
+        Files.delete(rubric);
         assertThat(grade(RELEASE)).isEqualTo(3);
+        assertThat(said()).contains("that file is gone");
         assertThat(feedback).hasContent(released);
 
         grade("--assignment=week-1", "--release", "--accept-changes");
         assertThat(said()).contains("Accepted: An earlier run used", "Released week-1");
+    }
+
+    @Test
+    void acceptingChangesDropsAnOptionThatTheLastCommandHad() throws IOException {
+        grade("--rubric=" + Files.writeString(folder.resolve("points.yaml"), "points: 20\n"));
+
+        grade("--accept-changes");
+
+        assertThat(said()).contains("Accepted: An earlier run used");
+        assertThat(folder.resolve("grades/index.html"))
+                .content()
+                .contains("of 20")
+                .doesNotContain("of 40");
+    }
+
+    @Test
+    void theRubricOfReleasedGradesIsMissedInAFolderThatDoesNotKnowIt() throws IOException {
+        grade(
+                "--rubric=" + Files.writeString(folder.resolve("points.yaml"), "points: 20\n"),
+                "--assignment",
+                "week-1",
+                "--release");
+        Files.delete(folder.resolve("grades/last-run.json"));
+        Files.delete(folder.resolve("grades/options.json"));
+
+        assertThat(grade(RELEASE)).isEqualTo(3);
+        assertThat(said()).contains("An earlier run used a maximum of 20 points");
     }
 
     @Test

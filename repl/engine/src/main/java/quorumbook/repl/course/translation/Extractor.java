@@ -68,7 +68,7 @@ public final class Extractor {
             new Area(
                     "graded-page",
                     REPL
-                            + "grading/(report/(ExercisePart|Standing|Plain)|run/(LimitNotes|BareProgram|Disagreement)|result/AttemptResult|rubric/(Scored?|Formula|ExtendedResult)|term/(Deadlines|HandIns|MarkedWork|Basis))\\.java|"
+                            + "grading/(report/(ExercisePart|Standing|Plain)|run/(LimitNotes|BareProgram|Disagreement)|result/AttemptResult|rubric/(Scored?|Formula|ExtendedResult)|term/(Deadlines|MarkedWork|Basis)|imports/(HandIns|Problem))\\.java|"
                             + JTE + "report/.*"),
             new Area(
                     "servers",
@@ -81,9 +81,9 @@ public final class Extractor {
             new Area(
                     "class-report",
                     REPL
-                            + "grading/(intake/.*|(report/(ClassPage|SubmissionMark)|rubric/Adjustment|run/NotRun|store/WriteFailures|term/OverridesEditor)\\.java)|"
+                            + "grading/(intake/.*|(report/(ClassPage|SubmissionMark)|rubric/Adjustment|imports/Import|gradebook/(SiteCsv|CanvasCsv|MoodleCsv|MoodleWorksheet)|store/WriteFailures|term/OverridesEditor)\\.java)|"
                             + REPL
-                            + "batch/(SubmissionReview|VerdictReview|MixedPoints|ClassScorer|GradeClass|Exports|RunComparison|PointChanges|AssignedDownloads|LiveScores|Marking\\w*)\\.java"));
+                            + "batch/(SubmissionReview|VerdictReview|MixedPoints|ClassScorer|WorkPlan|Exports|RunComparison|PointChanges|Import(List|Notices)|SiteAdvice|FeedbackZips|Remarks|LiveScores|Marking\\w*)\\.java"));
 
     private static final Pattern IN_TEMPLATE =
             Pattern.compile("(?:Texts|Message)\\.of\\(\"((?:[^\"\\\\]++|\\\\.)*+)\"");

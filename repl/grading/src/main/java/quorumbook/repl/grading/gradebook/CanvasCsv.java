@@ -5,9 +5,13 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.roster.Column;
 import quorumbook.repl.grading.roster.Roster;
@@ -21,6 +25,7 @@ import quorumbook.repl.grading.rubric.Total;
  */
 final class CanvasCsv implements GradebookFormat {
     private static final List<String> STUDENT = List.of("Student", "ID", "SIS User ID", "SIS Login ID", "Section");
+    private static final String EXCUSED = "EX";
     private static final String POINTS = "Points Possible";
 
     /**
@@ -51,6 +56,21 @@ final class CanvasCsv implements GradebookFormat {
         Optional<BigDecimal> points(Entry entry) {
             return entry.pointsForASite(total.exercises()).map(points -> Score.scaled(points, ours, maximum));
         }
+
+        /** The student's cell in Canvas's export. */
+        String onSite(Entry entry, ClassGrades grades) {
+            return grades.roster()
+                    .flatMap(roster ->
+                            entry.student().map(student -> roster.grades().get(student.line())))
+                    .flatMap(cells -> existing.map(cells::get))
+                    .orElse("");
+        }
+
+        /** An empty cell would erase what Canvas has, and any number would cancel "excused". */
+        String cell(Entry entry, ClassGrades grades) {
+            String onSite = onSite(entry, grades);
+            return points(entry).isEmpty() || onSite.equalsIgnoreCase(EXCUSED) ? onSite : SiteCsv.number(points(entry));
+        }
     }
 
     @Override
@@ -72,8 +92,7 @@ final class CanvasCsv implements GradebookFormat {
     }
 
     @Override
-    public Written write(Path folder, ClassGrades grades, Exercises exercises) throws IOException {
-        List<String> current = exercises.current();
+    public Written write(Path folder, String file, ClassGrades grades, Exercises exercises) throws IOException {
         List<Target> columns = exercises.siteColumns().stream()
                 .map(each -> Target.of(each, grades))
                 .toList();
@@ -82,13 +101,17 @@ final class CanvasCsv implements GradebookFormat {
         rows.add(SiteCsv.row(
                 List.of(POINTS, "", "", "", ""), columns, each -> each.maximum().toPlainString()));
         List<Entry> written = new ArrayList<>();
-        List<Entry> leftOut = new ArrayList<>();
+        List<String> leftOut = new ArrayList<>();
         for (Entry entry : grades.entries()) {
+            // Canvas leaves a student who has no row as they are.
+            if (columns.stream().allMatch(each -> each.points(entry).isEmpty())) {
+                continue;
+            }
             String number = entry.student().map(Student::number).orElse("");
             String login = entry.student().map(CanvasCsv::login).orElse("");
             // An unmatched learner could be a student who has a row already, and the later row would win.
             if (grades.isUnmatched(entry) || (entry.canvasId() + number + login).isEmpty()) {
-                leftOut.add(entry);
+                leftOut.add(entry.name());
                 continue;
             }
             written.add(entry);
@@ -99,27 +122,55 @@ final class CanvasCsv implements GradebookFormat {
             rows.add(SiteCsv.row(
                     List.of(name, entry.canvasId(), number, login, section),
                     columns,
-                    each -> SiteCsv.number(each.points(entry))));
+                    each -> each.cell(entry, grades)));
         }
-        List<String> notes = new ArrayList<>(SiteCsv.notes(written, leftOut, current));
-        notes.addAll(maximums(columns));
-        return new Written(SiteCsv.write(folder.resolve("gradebook.csv"), rows), notes);
+        List<String> notes = new ArrayList<>(maximums(columns));
+        SiteCsv.latePenalties(written, exercises.current()).ifPresent(notes::add);
+        return new Written(
+                SiteCsv.write(folder.resolve(file + ".csv"), rows), notes, warnings(written, leftOut, columns, grades));
+    }
+
+    private static List<String> warnings(
+            List<Entry> written, List<String> leftOut, List<Target> columns, ClassGrades grades) {
+        Set<String> erased = new LinkedHashSet<>();
+        List<String> kept = new ArrayList<>();
+        List<String> replaced = new ArrayList<>();
+        for (Entry entry : written) {
+            for (Target column : columns) {
+                String cell = column.cell(entry, grades);
+                Optional<BigDecimal> points = column.points(entry);
+                if (cell.isEmpty()) {
+                    erased.add(entry.name());
+                } else if (points.isEmpty() || cell.equalsIgnoreCase(EXCUSED)) {
+                    kept.add(Texts.of("{0} ({1})", entry.name(), cell));
+                } else {
+                    SiteCsv.replacement(entry.name(), Roster.number(column.onSite(entry, grades)), points.get())
+                            .ifPresent(replaced::add);
+                }
+            }
+        }
+        List<String> warnings = new ArrayList<>(SiteCsv.warnings(leftOut, List.copyOf(erased)));
+        SiteCsv.replacements(replaced).ifPresent(warnings::add);
+        SiteCsv.naming(
+                        "It repeats what the roster has for {0}. If that has changed in Canvas, give a new export as --roster.",
+                        kept)
+                .ifPresent(warnings::add);
+        return warnings;
     }
 
     private static List<String> maximums(List<Target> columns) {
         List<String> notes = new ArrayList<>();
         columns.stream()
                 .filter(each -> each.ours().compareTo(each.maximum()) != 0)
-                .forEach(each -> notes.add("%s is scaled from %s to the %s points of '%s' in Canvas."
-                        .formatted(each.total().name(), each.ours(), each.maximum(), each.heading())));
+                .forEach(each -> notes.add(Message.of(
+                        "The points are scaled from {0} to the {1} of '{2}' in Canvas.",
+                        Score.plain(each.ours()), Score.plain(each.maximum()), each.heading())));
         List<String> unknown = columns.stream()
                 .filter(each -> each.existing().isEmpty())
-                .map(each -> each.heading() + " " + each.ours())
+                .map(each -> each.heading() + " " + Score.plain(each.ours()))
                 .toList();
         if (!unknown.isEmpty()) {
-            notes.add(
-                    "An assignment that exists in Canvas keeps its maximum. Give it ours (%s), or name it the same in --term and give Canvas's export as --roster to have the points scaled."
-                            .formatted(String.join(", ", unknown)));
+            notes.add(Message.of("An assignment that exists in Canvas must have our maximum: {0}.", unknown));
         }
         return notes;
     }

@@ -69,7 +69,10 @@ public final class Entries {
     }
 
     private boolean isExpected(Person person, String exercise) {
-        return person.student().isPresent() || scoring.term().with(exercise).isPresent();
+        // An anonymous participant is another row in each assignment.
+        return person.student()
+                .map(each -> !each.isAnonymous())
+                .orElseGet(() -> scoring.term().with(exercise).isPresent());
     }
 
     private Scored missing(Person person, List<AttemptResult> own, AttemptResult like) {
@@ -100,7 +103,7 @@ public final class Entries {
             return bySource.stream().min(Comparator.comparing(each -> each.is(Adjustment.Flag.LATE)));
         }
         String why = "different answers were handed in as " + learners(handedIn, " and ")
-                + "; remove the one that does not count, and its folder in receipts";
+                + "; give a mark, or withdraw the import that does not count";
         return Optional.of(scoring.rubric().scored(derived(person.key(), handedIn.get(0), why, Blame.NOBODY)));
     }
 
@@ -123,8 +126,8 @@ public final class Entries {
         return Optional.of(derived(key, like, why, Blame.NOBODY));
     }
 
-    /** A result that follows from the roster or from files that were not judged. It is never stored, so it cannot outlive the reason for it. */
-    public static AttemptResult derived(String learner, AttemptResult like, String why, Blame blame) {
+    /** A result that follows from the roster. It is never stored, so it cannot outlive the reason for it. */
+    private static AttemptResult derived(String learner, AttemptResult like, String why, Blame blame) {
         UUID attempt = UUID.nameUUIDFromBytes((learner + "\n" + like.exercise()).getBytes(StandardCharsets.UTF_8));
         return like.withoutRun(learner, attempt.toString(), 0, why, blame);
     }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -64,9 +63,17 @@ public record Entry(Person person, Map<String, Scored> results, Map<String, Mark
         return own.isEmpty() || total.isForAPerson() ? Optional.empty() : Optional.of(total.earned());
     }
 
-    /** The same, but also empty without a submission: the download may be partial, and an import cannot be undone. */
+    /**
+     * The same, but also empty without a submission: the download may be partial, and an import cannot be undone. So is a mark above a
+     * maximum that was lowered since.
+     */
     Optional<BigDecimal> pointsForASite(List<String> exercises) {
-        return absent.containsAll(exercises) ? Optional.empty() : points(exercises);
+        return absent.containsAll(exercises) || exceedsMaximum(exercises) ? Optional.empty() : points(exercises);
+    }
+
+    boolean exceedsMaximum(List<String> exercises) {
+        return of(exercises)
+                .anyMatch(each -> each.points().earned().compareTo(each.points().max()) > 0);
     }
 
     public Stream<Scored> of(List<String> exercises) {
@@ -74,17 +81,12 @@ public record Entry(Person person, Map<String, Scored> results, Map<String, Mark
     }
 
     String canvasId() {
-        return siteId(Student::canvasId, Identity.Site.CANVAS);
-    }
-
-    String participant() {
-        return siteId(Student::participant, Identity.Site.MOODLE);
-    }
-
-    private String siteId(Function<Student, String> onRoster, Identity.Site site) {
         return student()
-                .map(onRoster)
+                .map(Student::canvasId)
                 .filter(id -> !id.isEmpty())
-                .orElse(person.identity().site() == site ? person.identity().id() : "");
+                .orElse(
+                        person.identity().site() == Identity.Site.CANVAS
+                                ? person.identity().id()
+                                : "");
     }
 }

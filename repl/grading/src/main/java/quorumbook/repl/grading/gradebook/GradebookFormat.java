@@ -12,8 +12,11 @@ import quorumbook.repl.grading.rubric.Total;
 
 /** One file for the whole class that needs names and ids besides the results. */
 public interface GradebookFormat {
-    /** @param notes what the teacher should know before using the file */
-    record Written(Path file, List<String> notes) {}
+    /**
+     * @param notes what holds for such a file every week
+     * @param warnings what the teacher has to decide before importing it
+     */
+    record Written(Path file, List<String> notes, List<String> warnings) {}
 
     /**
      * The exercises that a file can be about, in the course's order.
@@ -61,5 +64,10 @@ public interface GradebookFormat {
         return true;
     }
 
-    Written write(Path folder, ClassGrades grades, Exercises exercises) throws IOException;
+    default Written write(Path folder, ClassGrades grades, Exercises exercises) throws IOException {
+        return write(folder, "gradebook", grades, exercises);
+    }
+
+    /** @param name of the file, without its ending */
+    Written write(Path folder, String name, ClassGrades grades, Exercises exercises) throws IOException;
 }

@@ -6,13 +6,15 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import quorumbook.labs.kit.Message;
 import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.roster.Column;
 import quorumbook.repl.grading.roster.Roster;
+import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Total;
 
 /**
- * The file for Moodle's gradebook import ({@code grade/import/csv}), or a {@link MoodleWorksheet} if the roster is one. That import
+ * The file for Moodle's gradebook import ({@code grade/import/csv}). That import
  * gives the grades of a row with an empty id to the student of the row before, so the file has one id column, and it is complete.
  */
 final class MoodleCsv implements GradebookFormat {
@@ -35,9 +37,7 @@ final class MoodleCsv implements GradebookFormat {
                     "--format moodle needs --roster FILE. Give the assignment's grading worksheet, or the course's"
                             + " gradebook export as a plain text file.");
         }
-        if (roster.get().isMoodleWorksheet()) {
-            return MoodleWorksheet.refusal(roster.get());
-        }
+
         return id(roster.get()).isPresent()
                 ? Optional.empty()
                 : Optional.of(
@@ -57,37 +57,42 @@ final class MoodleCsv implements GradebookFormat {
     }
 
     @Override
-    public Written write(Path folder, ClassGrades grades, Exercises exercises) throws IOException {
-        Roster roster = grades.roster().orElseThrow();
-        List<String> current = exercises.current();
-        if (roster.isMoodleWorksheet()) {
-            return MoodleWorksheet.write(folder, grades, current);
-        }
-        Id id = id(roster).orElseThrow();
-        List<Entry> students = grades.entries().stream()
-                .filter(entry -> !grades.isUnmatched(entry))
-                .toList();
+    public Written write(Path folder, String name, ClassGrades grades, Exercises exercises) throws IOException {
+        Id id = id(grades.roster().orElseThrow()).orElseThrow();
         List<Total> columns = exercises.siteColumns();
         List<List<String>> rows = new ArrayList<>();
         rows.add(SiteCsv.row(List.of(id.heading(), "Full name"), columns, Total::name));
-        for (Entry entry : students) {
-            rows.add(SiteCsv.row(
-                    List.of(entry.student().orElseThrow().cell(id.column()), SiteCsv.name(entry)),
-                    columns,
-                    each -> SiteCsv.number(entry.pointsForASite(each.exercises()))));
+        List<String> leftOut = new ArrayList<>();
+        List<String> erased = new ArrayList<>();
+        for (Entry entry : grades.entries()) {
+            String own =
+                    entry.student().map(student -> student.cell(id.column())).orElse("");
+            long withPoints = columns.stream()
+                    .filter(each -> entry.pointsForASite(each.exercises()).isPresent())
+                    .count();
+            if (withPoints > 0 && own.isEmpty()) {
+                leftOut.add(entry.name());
+            } else if (withPoints > 0) {
+                rows.add(SiteCsv.row(
+                        List.of(own, SiteCsv.name(entry)),
+                        columns,
+                        each -> SiteCsv.number(entry.pointsForASite(each.exercises()))));
+                if (withPoints < columns.size()) {
+                    erased.add(entry.name());
+                }
+            }
         }
-        List<String> notes = new ArrayList<>(SiteCsv.notes(
-                students, grades.entries().stream().filter(grades::isUnmatched).toList(), current));
-        notes.add(maximums(grades, columns));
-        return new Written(SiteCsv.write(folder.resolve("gradebook.csv"), rows), notes);
+        List<String> notes = new ArrayList<>(List.of(maximums(grades, columns)));
+        SiteCsv.latePenalties(grades.entries(), exercises.current()).ifPresent(notes::add);
+        return new Written(
+                SiteCsv.write(folder.resolve(name + ".csv"), rows), notes, SiteCsv.warnings(leftOut, erased));
     }
 
     /** The file has no place for them. */
     private static String maximums(ClassGrades grades, List<Total> totals) {
         List<String> columns = totals.stream()
-                .map(each -> each.name() + " " + grades.max(each.exercises()).toPlainString())
+                .map(each -> each.name() + " " + Score.plain(grades.max(each.exercises())))
                 .toList();
-        return "An item that the import creates has the maximum grade 100. Create the grade items first, with these maximums: %s."
-                .formatted(String.join(", ", columns));
+        return Message.of("Map each column to a grade item of its own, with this maximum: {0}.", columns);
     }
 }

@@ -7,95 +7,121 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.grading.gradebook.GradebookFormat.Written;
 import quorumbook.repl.grading.intake.Arrival;
 import quorumbook.repl.grading.roster.Column;
+import quorumbook.repl.grading.roster.MoodleRow;
 import quorumbook.repl.grading.roster.Roster;
-import quorumbook.repl.grading.roster.Student;
+import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Score;
 
 /**
  * The grading worksheet of one Moodle assignment ({@code mod/assign/feedback/offline}). Moodle finds its three columns by their
- * headings in the teacher's language, so these are copied from the roster. The feedback column is left out, because it would overwrite
+ * headings in the teacher's language, so these are copied from its own. The feedback column is left out, because it would overwrite
  * comments. A grade above the maximum is skipped without an error, so points are scaled to it.
+ *
+ * @param original the worksheet that Moodle wrote
+ * @param ours what the exercises are worth together
  */
-final class MoodleWorksheet {
-    private MoodleWorksheet() {}
+public record MoodleWorksheet(Roster original, List<Line> lines, List<String> exercises, BigDecimal ours) {
+    /** @param isOverdue whether Moodle has nothing of this student, and their time is over */
+    public record Line(MoodleRow row, Entry entry, boolean isOverdue) {}
 
-    static Optional<String> refusal(Roster roster) {
-        return maximum(roster).isPresent()
+    public static Optional<String> refusal(Roster worksheet) {
+        if (!worksheet.headings().keySet().containsAll(List.of(Column.GRADE, Column.GRADE_MODIFIED))) {
+            return Optional.of(
+                    "--format moodle needs the worksheet's columns 'Grade' and 'Last modified (grade)'. Download it again.");
+        }
+        return maximum(worksheet).isPresent()
                 ? Optional.empty()
                 : Optional.of(
                         "--format moodle needs a number in the worksheet's column 'Maximum grade'. Set the assignment's grade"
                                 + " type to Point, and download the worksheet again.");
     }
 
-    private static Optional<BigDecimal> maximum(Roster roster) {
-        return roster.students().stream()
-                .map(student -> student.cell(Column.MAXIMUM_GRADE).replace(',', '.'))
-                .filter(cell -> cell.matches("\\d+(\\.\\d+)?"))
-                .map(BigDecimal::new)
+    private static Optional<BigDecimal> maximum(Roster worksheet) {
+        return worksheet.students().stream()
+                .flatMap(student -> Roster.number(student.cell(Column.MAXIMUM_GRADE)).stream())
                 .findFirst();
     }
 
-    static Written write(Path folder, ClassGrades grades, List<String> exercises) throws IOException {
-        Roster roster = grades.roster().orElseThrow();
-        BigDecimal ours = grades.max(exercises);
-        BigDecimal theirs = maximum(roster).orElseThrow();
-        List<Entry> students = grades.entries().stream()
-                .filter(entry -> !grades.isUnmatched(entry))
-                .toList();
+    public Written write(Path file) throws IOException {
         List<List<String>> rows = new ArrayList<>();
         rows.add(Stream.of(Column.ID, Column.NAME, Column.GRADE, Column.GRADE_MODIFIED)
-                .map(column -> roster.headings().getOrDefault(column, "Full name"))
+                .map(column -> original.headings().getOrDefault(column, "Full name"))
                 .toList());
-        for (Entry entry : students) {
-            Student student = entry.student().orElseThrow();
-            String grade =
-                    SiteCsv.number(entry.pointsForASite(exercises).map(points -> Score.scaled(points, ours, theirs)));
-            rows.add(List.of(student.cell(Column.ID), SiteCsv.name(entry), grade, modified(student)));
+        for (Line line : lines) {
+            rows.add(List.of(
+                    line.row().cells().cell(Column.ID),
+                    SiteCsv.name(line.entry()),
+                    SiteCsv.number(grade(line)),
+                    modified(line.row())));
         }
         List<String> notes = new ArrayList<>();
-        String scaled = ours.compareTo(theirs) == 0
-                ? ""
-                : ", scaled from " + ours + " to the assignment's maximum of " + theirs;
-        notes.add("The grade is the points of " + String.join(" + ", exercises) + scaled + ".");
-        notes.addAll(SiteCsv.notes(
-                students, grades.entries().stream().filter(grades::isUnmatched).toList(), exercises));
-        notes.addAll(skipped(students, exercises));
-        return new Written(SiteCsv.write(folder.resolve("worksheet.csv"), rows), notes);
+        BigDecimal theirs = maximum(original).orElseThrow();
+        if (ours.compareTo(theirs) != 0) {
+            notes.add(Message.of(
+                    "The points are scaled from {0} to Moodle's maximum of {1}.",
+                    Score.plain(ours), Score.plain(theirs)));
+        }
+        SiteCsv.latePenalties(lines.stream().map(Line::entry).toList(), exercises)
+                .ifPresent(notes::add);
+        return new Written(SiteCsv.write(file, rows), notes, warnings());
+    }
+
+    /** Moodle leaves an empty grade out of the course total, so overdue work gets a 0, unless the teacher has graded it there. */
+    private Optional<BigDecimal> grade(Line line) {
+        BigDecimal theirs = line.row()
+                .number(Column.MAXIMUM_GRADE)
+                .or(() -> maximum(original))
+                .orElseThrow();
+        boolean getsZero = line.isOverdue()
+                && line.row().number(Column.GRADE).isEmpty()
+                && line.entry()
+                        .of(exercises)
+                        .allMatch(each -> each.result().nothingHandedIn() && !each.is(Adjustment.Flag.OVERRIDDEN));
+        return line.entry()
+                .pointsForASite(exercises)
+                .map(points -> Score.scaled(points, ours, theirs))
+                .or(() -> Optional.of(BigDecimal.ZERO.setScale(2)).filter(any -> getsZero));
     }
 
     /** Moodle writes this time in the teacher's language, but reads it with PHP's {@code strtotime}, which knows only English. */
-    private static String modified(Student student) {
-        Arrival time = student.time(Column.GRADE_MODIFIED);
-        return time.equals(Arrival.UNKNOWN)
-                ? student.cell(Column.GRADE_MODIFIED)
-                : time.time().replace('T', ' ');
+    private static String modified(MoodleRow row) {
+        return row.graded().equals(Arrival.UNKNOWN)
+                ? row.cells().cell(Column.GRADE_MODIFIED)
+                : row.graded().time().replace('T', ' ');
     }
 
-    /** The cases in which the upload skips a student without an error. */
-    private static List<String> skipped(List<Entry> students, List<String> exercises) {
-        List<String> notes = new ArrayList<>();
-        notes.add(
-                "Upload the worksheet first, and moodle-feedback.zip after it. The zip marks each student as changed, and Moodle then skips their grade.");
-        SiteCsv.note(
-                notes,
-                "Some versions of Moodle skip a grade of 0. Check these students after the upload: ",
-                students.stream()
-                        .filter(entry -> entry.pointsForASite(exercises)
-                                .filter(points -> points.signum() == 0)
-                                .isPresent())
-                        .toList());
-        SiteCsv.note(
-                notes,
-                "The time of the last grade is not understood. Let the upload update records that were modified more recently, or it may skip: ",
-                students.stream()
-                        .filter(entry -> entry.student()
-                                .filter(each -> each.time(Column.GRADE_MODIFIED).equals(Arrival.UNKNOWN)
-                                        && !each.cell(Column.GRADE_MODIFIED).matches("-?"))
-                                .isPresent())
-                        .toList());
-        return notes;
+    /** The rows that the upload skips without an error, and those that it changes. */
+    private List<String> warnings() {
+        List<String> locked = new ArrayList<>();
+        List<String> replaced = new ArrayList<>();
+        List<String> undated = new ArrayList<>();
+        for (Line line : lines) {
+            MoodleRow row = line.row();
+            String name = line.entry().name();
+            Optional<BigDecimal> grade = grade(line);
+            if (grade.isPresent() && row.isLocked()) {
+                locked.add(Texts.of("{0} ({1})", name, Score.plain(grade.get())));
+            } else if (grade.isPresent()) {
+                SiteCsv.replacement(name, row.number(Column.GRADE), grade.get()).ifPresent(replaced::add);
+            }
+            if (row.graded().equals(Arrival.UNKNOWN) && !modified(row).matches("-?")) {
+                undated.add(name);
+            }
+        }
+        return Stream.of(
+                        SiteCsv.naming(
+                                "Moodle will skip these grades, because they are locked or overridden in its gradebook: {0}. Unlock them or enter them there.",
+                                locked),
+                        SiteCsv.replacements(replaced),
+                        SiteCsv.naming(
+                                "The time of the last grade is not understood, so Moodle may skip {0}. Let the upload update records that were modified more recently.",
+                                undated))
+                .flatMap(Optional::stream)
+                .toList();
     }
 }

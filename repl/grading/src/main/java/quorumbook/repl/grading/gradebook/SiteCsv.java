@@ -5,14 +5,16 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.io.AtomicFiles;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.grading.format.CleanText;
+import quorumbook.repl.grading.rubric.Adjustment;
+import quorumbook.repl.grading.rubric.Score;
 
 /** What the import files of the sites share: UTF-8, commas, a decimal point, and an empty cell where there are no final points. */
 final class SiteCsv {
@@ -45,32 +47,47 @@ final class SiteCsv {
         return name.matches("[=+\\-@\uff1d\uff0b\uff0d\uff20].*") ? "'" + name : name;
     }
 
-    /** Who is not in the file, and who has no points in it. */
-    static List<String> notes(List<Entry> written, List<Entry> leftOut, List<String> exercises) {
-        List<String> notes = new ArrayList<>();
-        note(notes, "Not in the file, because no id for the site is known: ", leftOut);
-        note(
-                notes,
-                "Open points are empty cells: ",
-                written.stream()
-                        .filter(entry -> entry.of(exercises).anyMatch(each -> each.isForAPerson()))
-                        .toList());
-        note(
-                notes,
-                "Without a submission the cells are empty, not 0: ",
-                written.stream()
-                        .filter(entry -> entry.absent().containsAll(exercises)
-                                && entry.points(exercises).isPresent())
-                        .toList());
-        return notes;
+    /**
+     * @param leftOut those who have points, and no id
+     * @param erased those whose row has points in some columns only
+     */
+    static List<String> warnings(List<String> leftOut, List<String> erased) {
+        return Stream.of(
+                        naming(
+                                "These learners are not in the file, because no id for the site is known: {0}.",
+                                leftOut),
+                        naming(
+                                "An empty cell erases a grade or an \"excused\" on the site, and these students have one: {0}. To avoid that, import one assignment at a time.",
+                                erased))
+                .flatMap(Optional::stream)
+                .toList();
     }
 
-    static void note(List<String> notes, String beginning, List<Entry> entries) {
-        if (!entries.isEmpty()) {
-            String names = entries.stream().limit(MOST_NAMES).map(Entry::name).collect(Collectors.joining("; "));
-            notes.add(beginning
-                    + names
-                    + (entries.size() > MOST_NAMES ? "; and " + (entries.size() - MOST_NAMES) + " more." : "."));
-        }
+    static Optional<String> latePenalties(List<Entry> entries, List<String> exercises) {
+        return entries.stream()
+                .flatMap(entry -> entry.of(exercises))
+                .filter(each -> each.is(Adjustment.Flag.LATE) && !each.is(Adjustment.Flag.OVERRIDDEN))
+                .filter(each ->
+                        !each.points().beforeLateRule().equals(each.points().checks()))
+                .findFirst()
+                .map(any -> Message.of("The points include late penalties, so the site must not deduct again."));
+    }
+
+    /** A 0 on the site is usually ours, for work that was missing. */
+    static Optional<String> replacement(String name, Optional<BigDecimal> theirs, BigDecimal ours) {
+        return theirs.filter(each -> each.signum() > 0 && each.compareTo(ours) != 0)
+                .map(each -> Message.of("{0} ({1} by {2})", name, Score.plain(each), Score.plain(ours)));
+    }
+
+    static Optional<String> replacements(List<String> replaced) {
+        return naming(
+                "It replaces grades that the site has: {0}. To keep one, give it as a mark with --web.", replaced);
+    }
+
+    /** Empty without names. */
+    static Optional<String> naming(String template, List<String> names) {
+        String some = names.stream().limit(MOST_NAMES).collect(Texts.joining("; "));
+        String all = names.size() > MOST_NAMES ? Message.of("{0} and {1} more", some, names.size() - MOST_NAMES) : some;
+        return Optional.of(template).filter(any -> !names.isEmpty()).map(any -> Message.of(template, all));
     }
 }

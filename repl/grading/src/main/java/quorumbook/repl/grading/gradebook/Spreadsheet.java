@@ -42,7 +42,7 @@ final class Spreadsheet implements GradebookFormat {
     }
 
     @Override
-    public Written write(Path folder, ClassGrades grades, Exercises exercises) throws IOException {
+    public Written write(Path folder, String name, ClassGrades grades, Exercises exercises) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (Workbook workbook = new Workbook(bytes, "Quorumbook", null)) {
             Worksheet sheet = workbook.newWorksheet("Grades");
@@ -73,7 +73,8 @@ final class Spreadsheet implements GradebookFormat {
                 text(sheet, row++, column, note(entry, grades, assigned));
             }
         }
-        return new Written(AtomicFiles.write(folder.resolve("gradebook.xlsx"), bytes.toByteArray()), List.of());
+        return new Written(
+                AtomicFiles.write(folder.resolve(name + ".xlsx"), bytes.toByteArray()), List.of(), List.of());
     }
 
     private static void header(Worksheet sheet, List<String> exercises) {

@@ -33,8 +33,12 @@ public record Arrival(Kind kind, String time) {
 
     /** Unknown unless the text has that format. */
     public static Arrival parse(String text, String pattern, Locale locale) {
+        return parse(text, DateTimeFormatter.ofPattern(pattern, locale));
+    }
+
+    public static Arrival parse(String text, DateTimeFormatter format) {
         try {
-            var time = DateTimeFormatter.ofPattern(pattern, locale).parseBest(text, Instant::from, LocalDateTime::from);
+            var time = format.parseBest(text, Instant::from, LocalDateTime::from);
             return new Arrival(time instanceof Instant ? Kind.INSTANT : Kind.LOCAL_TIME, time.toString());
         } catch (DateTimeException e) {
             return UNKNOWN;

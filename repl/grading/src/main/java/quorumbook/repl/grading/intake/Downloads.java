@@ -2,7 +2,6 @@ package quorumbook.repl.grading.intake;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -25,12 +24,16 @@ import quorumbook.repl.grading.intake.Identity.Site;
 
 /** Recognizes the bulk downloads of course sites by the names in them. */
 final class Downloads {
-    /** mod/assign/classes/downloader.php: a folder for each learner and plugin, or that as a prefix of each file. */
-    private static final Pattern MOODLE = Pattern.compile("(?s)(.+)_(\\d+)_assignsubmission_([a-z]+)(?:_(.*))?");
+    /** mod/assign/classes/downloader.php: a folder for each learner and plugin, or that as a prefix of each file. The default group has no number. */
+    private static final Pattern MOODLE = Pattern.compile("(?s)(.+?)(?:_(\\d+))?_assignsubmission_([a-z]+)(?:_(.*))?");
 
-    /** lib/content_zipper.rb: name, user id, and then the file's id and name, or a typed text. */
-    private static final Pattern CANVAS =
-            Pattern.compile("(?si)([^_]+)(?:_late)?_(\\d+)_(?:(\\d+)_(.+)|((?:text|link)\\.html))");
+    /**
+     * lib/content_zipper.rb: name, user id, and then the file's id and name, or a typed text. A group's name may end in a small number, as in
+     * {@code team_1}. Anonymous grading leaves out the name, and has five characters in place of the user id.
+     */
+    private static final Pattern CANVAS = Pattern.compile("(?si)(?:(?<hidden>(?:late_)?anon_[a-z0-9]{5})"
+            + "|(?<name>[^_]+(?:_\\d\\d?(?=(?:_late)?_\\d{3,}_\\d+_))?)(?<late>_late)?_(?<user>\\d+))"
+            + "_(?:(?<id>\\d+)_(?<file>.+)|(?<typed>(?:text|link)\\.html))");
 
     private static final Pattern BLACKBOARD =
             Pattern.compile("(?s)(.+)_attempt_(\\d{4}(?:-\\d\\d){5})(?:_(.+)|\\.txt)");
@@ -68,7 +71,8 @@ final class Downloads {
         }
         // hw_1_2_ana.zip and hw_1_2_ben.zip fit the pattern too, but Canvas never gives two files of a user one id.
         boolean distinctIds = matching(CANVAS).values().stream()
-                        .map(name -> name.group(2) + "_" + name.group(3) + name.group(5))
+                        .map(name -> name.group("hidden") + name.group("user") + "_" + name.group("id")
+                                + name.group("typed"))
                         .distinct()
                         .count()
                 == matching(CANVAS).size();
@@ -100,53 +104,57 @@ final class Downloads {
                 remarks));
     }
 
-    /** Moodle's number is drawn for each assignment, so the name is the key. Only namesakes need the number. */
+    /** Moodle's number is drawn for each assignment, so the name is the key. Only namesakes and anonymous students need the number. */
     private List<Upload> moodle() {
         Map<Item, Matcher> names = matching(MOODLE);
         Map<String, Set<String>> numbers = names.values().stream()
                 .collect(Collectors.groupingBy(
                         name -> Names.folded(Names.key(name.group(1))),
                         TreeMap::new,
-                        Collectors.mapping(name -> name.group(2), Collectors.toSet())));
-        Set<String> said = new HashSet<>();
+                        Collectors.mapping(Downloads::moodleNumber, Collectors.toSet())));
         List<Upload> uploads = new ArrayList<>();
         names.forEach((item, name) -> {
-            boolean shared = numbers.getOrDefault(Names.folded(Names.key(name.group(1))), Set.of())
-                            .size()
-                    > 1;
-            if (shared && said.add(name.group(1))) {
-                remarks.add(
-                        "Several learners are called %s. They are told apart by Moodle's number, which differs in each assignment."
-                                .formatted(Names.shown(name.group(1))));
-            }
+            Identity identity = new Identity(name.group(1), Site.MOODLE, moodleNumber(name), "");
+            boolean shared = identity.hidesName()
+                    || numbers.getOrDefault(Names.folded(Names.key(name.group(1))), Set.of())
+                                    .size()
+                            > 1;
             String own = name.group(4) == null || name.group(4).isEmpty() ? name.group(3) : name.group(4);
             uploads.add(new Upload(
-                    new Identity(name.group(1), Site.MOODLE, name.group(2), ""),
-                    shared ? name.group(1) + "_" + name.group(2) : name.group(1),
+                    identity,
+                    shared ? name.group(1) + "_" + identity.id() : name.group(1),
                     item.name(),
                     new Renamed(own, item),
-                    Arrival.UNKNOWN,
+                    new SiteUpload(identity.id(), Arrival.UNKNOWN),
                     false));
         });
         return uploads;
     }
 
-    private List<Upload> canvas() {
-        List<Upload> uploads = new ArrayList<>();
-        matching(CANVAS)
-                .forEach((item, name) -> uploads.add(new Upload(
-                        new Identity(name.group(1), Site.CANVAS, name.group(2), ""),
-                        name.group(1) + "_" + name.group(2),
-                        item.name(),
-                        new Renamed(name.group(4) == null ? name.group(5) : name.group(4), item),
-                        canvasMark(name),
-                        false)));
-        return uploads;
+    private static String moodleNumber(Matcher name) {
+        return Objects.requireNonNullElse(name.group(2), "");
     }
 
-    private static Arrival canvasMark(Matcher name) {
-        boolean late = name.group().substring(name.end(1), name.start(2)).equalsIgnoreCase("_late_");
-        return new Arrival(late ? Arrival.Kind.MARKED_LATE : Arrival.Kind.MARKED_PUNCTUAL, "");
+    private List<Upload> canvas() {
+        List<Upload> uploads = new ArrayList<>();
+        matching(CANVAS).forEach((item, name) -> {
+            String hidden = Objects.requireNonNullElse(name.group("hidden"), "");
+            String anonymous = hidden.replaceFirst("(?i)^late_", "");
+            boolean isLate = name.group("late") != null || !hidden.equals(anonymous);
+            Identity identity = hidden.isEmpty()
+                    ? new Identity(name.group("name"), Site.CANVAS, name.group("user"), "")
+                    : new Identity(anonymous, Site.CANVAS, "", "");
+            uploads.add(new Upload(
+                    identity,
+                    hidden.isEmpty() ? name.group("name") + "_" + identity.id() : anonymous,
+                    item.name(),
+                    new Renamed(Objects.requireNonNullElse(name.group("file"), name.group("typed")), item),
+                    new SiteUpload(
+                            Objects.requireNonNullElse(name.group("id"), ""),
+                            new Arrival(isLate ? Arrival.Kind.MARKED_LATE : Arrival.Kind.MARKED_PUNCTUAL, "")),
+                    false));
+        });
+        return uploads;
     }
 
     /** The names are TITLE_USER_attempt_TIME_FILE. Each attempt also has a receipt, which gives the user's name. */
@@ -177,7 +185,8 @@ final class Downloads {
                     identity.login(),
                     item.name(),
                     new Renamed(own.apply(item).orElse("receipt"), item),
-                    Arrival.parse(time, "uuuu-MM-dd-HH-mm-ss", Locale.ROOT),
+                    new SiteUpload(
+                            identity.login() + " " + time, Arrival.parse(time, "uuuu-MM-dd-HH-mm-ss", Locale.ROOT)),
                     !time.equals(byTime.lastKey())))));
         });
         return uploads;
@@ -254,7 +263,7 @@ final class Downloads {
                         key,
                         members.size() == 1 ? folder.name() : key,
                         folder,
-                        createdAt(submissions.get(folder.name())),
+                        new SiteUpload(folder.name(), createdAt(submissions.get(folder.name()))),
                         false));
             }
         }

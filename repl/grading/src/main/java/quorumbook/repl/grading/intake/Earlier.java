@@ -8,7 +8,7 @@ import java.util.TreeSet;
 /**
  * Who has been graded into the output folder before.
  *
- * @param keys of the learners who have receipts
+ * @param keys of the learners who have receipts, or are in an import
  */
 public record Earlier(Set<String> keys, Learners learners) {
     public static final Earlier NOBODY = new Earlier(Set.of(), Learners.NONE);
@@ -29,6 +29,9 @@ public record Earlier(Set<String> keys, Learners learners) {
     String keyOf(List<Upload> uploads) {
         Identity identity = uploads.get(0).identity();
         String fresh = Names.key(uploads.get(0).key());
+        if (knows(fresh)) {
+            return fresh;
+        }
         // A Moodle key with the number belongs to one of several namesakes, whom nothing identifies across assignments.
         boolean isNamesake =
                 identity.site() == Identity.Site.MOODLE && !uploads.get(0).key().equals(identity.name());
@@ -42,9 +45,7 @@ public record Earlier(Set<String> keys, Learners learners) {
         List<String> released = keys.stream()
                 .filter(key -> !isNamesake && Downloads.wasKeyOf(identity, key))
                 .toList();
-        if (knows(fresh)) {
-            return fresh;
-        }
+
         if (samePerson.size() == 1) {
             return samePerson.get(0);
         }
@@ -59,7 +60,7 @@ public record Earlier(Set<String> keys, Learners learners) {
     private static boolean isSame(Identity now, Identity before) {
         return now.site() == before.site()
                 && switch (now.site()) {
-                    case CANVAS -> now.id().equals(before.id());
+                    case CANVAS -> !now.hidesName() && now.id().equals(before.id());
                     case MOODLE -> now.name().equals(before.name());
                     case BLACKBOARD, GRADESCOPE ->
                         !now.login().isEmpty() && now.login().equalsIgnoreCase(before.login());

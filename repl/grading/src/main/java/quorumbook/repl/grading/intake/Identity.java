@@ -9,6 +9,9 @@ package quorumbook.repl.grading.intake;
  * @param login Blackboard: the user name. Gradescope: the email address.
  */
 public record Identity(String name, Site site, String id, String login) {
+    /** What Moodle calls a student while marking is anonymous. */
+    public static final String PARTICIPANT = "Participant";
+
     /** Where the submission was downloaded from. */
     public enum Site {
         NONE,
@@ -33,5 +36,21 @@ public record Identity(String name, Site site, String id, String login) {
     /** A learner who is known only by the name of their folder or archive. */
     public static Identity named(String name) {
         return new Identity(name, Site.NONE, "", "");
+    }
+
+    /** Whether the site grades anonymously. */
+    public boolean hidesName() {
+        return site == Site.MOODLE
+                ? name.matches(PARTICIPANT + "|Teilnehmer.{0,4}")
+                : site == Site.CANVAS && id.isEmpty();
+    }
+
+    public String key() {
+        return Names.key(name);
+    }
+
+    /** The key of one of several learners with this name. */
+    public String numberedKey() {
+        return Names.key(name + "_" + id);
     }
 }

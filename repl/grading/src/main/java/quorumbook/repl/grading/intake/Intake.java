@@ -1,6 +1,5 @@
 package quorumbook.repl.grading.intake;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -16,14 +15,15 @@ import quorumbook.labs.text.Texts;
  * @param learner the learner's key: safe for a file's name, a table and a page
  * @param exercises by their id, in the order in which they were asked for; what was not handed in is absent
  * @param remarks sentences for the teacher: what was assumed, what was not taken and why
- * @param revisions the versions that the classroom or the course site knows of, the oldest first
+ * @param revisions the versions that a classroom or Blackboard knows of, the oldest first
  */
 public record Intake(
         String learner,
         Identity identity,
         Map<String, Handed> exercises,
         List<String> remarks,
-        List<Revision> revisions) {
+        List<Revision> revisions,
+        SiteUpload upload) {
     public Intake {
         exercises = Collections.unmodifiableMap(new LinkedHashMap<>(exercises));
         remarks = List.copyOf(remarks);
@@ -31,7 +31,7 @@ public record Intake(
     }
 
     public Intake(String learner, Identity identity, Map<String, Handed> exercises, List<String> remarks) {
-        this(learner, identity, exercises, remarks, List.of());
+        this(learner, identity, exercises, remarks, List.of(), SiteUpload.NONE);
     }
 
     /**
@@ -70,46 +70,22 @@ public record Intake(
                 identity,
                 exercises,
                 Stream.concat(remarks.stream(), Stream.of(why)).toList(),
-                revisions);
-    }
-
-    /** Adds the same learner's upload to another assignment. */
-    Intake and(Intake other) {
-        Map<String, Handed> both = new LinkedHashMap<>(exercises);
-        both.putAll(other.exercises);
-        return new Intake(
-                learner,
-                identity,
-                both,
-                Stream.concat(remarks.stream(), other.remarks.stream())
-                        .distinct()
-                        .toList(),
-                Stream.concat(revisions.stream(), other.revisions.stream()).toList());
+                revisions,
+                upload);
     }
 
     /** The same without the other exercises. */
     Intake only(Set<String> kept) {
         Map<String, Handed> some = new LinkedHashMap<>(exercises);
         some.keySet().retainAll(kept);
-        return new Intake(learner, identity, some, remarks, revisions);
+        return new Intake(learner, identity, some, remarks, revisions, upload);
     }
 
     public Intake with(Identity known, List<Revision> history) {
-        return new Intake(learner, known, exercises, remarks, history);
+        return new Intake(learner, known, exercises, remarks, history, upload);
     }
 
-    /** The revisions, and any answer that is none of them. An exercise whose file needs a person has no versions. */
-    public List<Revision> versions() {
-        List<Revision> versions = new ArrayList<>(revisions);
-        exercises.forEach((exercise, handed) -> {
-            if (!(handed instanceof Handed.Text text)) {
-                versions.removeIf(each -> each.exercise().equals(exercise));
-            } else if (revisions.stream()
-                    .noneMatch(each ->
-                            each.exercise().equals(exercise) && each.text().equals(text))) {
-                versions.add(new Revision(exercise, text, Arrival.UNKNOWN, ""));
-            }
-        });
-        return versions;
+    Intake with(SiteUpload last) {
+        return new Intake(learner, identity, exercises, remarks, revisions, last);
     }
 }

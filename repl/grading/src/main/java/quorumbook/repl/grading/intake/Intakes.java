@@ -33,23 +33,18 @@ public record Intakes(List<Intake> learners, List<String> remarks, Map<Path, Str
      */
     public static Intakes of(
             List<Path> submissions, Collection<String> exercises, Collection<String> known, Earlier earlier) {
-        return of(submissions, exercises, known, earlier, Map.of());
+        return new Submitters(exercises, known, earlier).open(submissions, false);
     }
 
-    /** @param scopes by the real path of a download, the only exercises to take out of it */
-    public static Intakes of(
-            List<Path> submissions,
-            Collection<String> exercises,
-            Collection<String> known,
-            Earlier earlier,
-            Map<Path, List<String>> scopes) {
-        return new Submitters(exercises, known, earlier, scopes).open(submissions, false);
+    /** Whether it is a course site's download, packed or not. */
+    public static boolean isDownload(Path path) {
+        return Submitters.isDownload(path);
     }
 
     /** The same where each path is one submission, whatever it looks like. */
     public static Intakes ofOneEach(
             List<Path> submissions, Collection<String> exercises, Collection<String> known, Earlier earlier) {
-        return new Submitters(exercises, known, earlier, Map.of()).open(submissions, true);
+        return new Submitters(exercises, known, earlier).open(submissions, true);
     }
 
     /** What submissions for this book can be named after: its exercises, and its projects. */

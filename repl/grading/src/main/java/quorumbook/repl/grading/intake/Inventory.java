@@ -1,11 +1,13 @@
 package quorumbook.repl.grading.intake;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -119,7 +121,7 @@ final class Inventory {
         } else if (item.kind() == Item.Kind.LINK
                 && known.stream().map(AnswerName::trackOf).anyMatch(item.name()::equalsIgnoreCase)) {
             obstacles.add(new Handed.Unopened(Texts.of("{0} is a link, where a folder should be.", shown(path))));
-        } else {
+        } else if (!addOnlineText(path, item)) {
             file(path, item);
         }
     }
@@ -192,6 +194,25 @@ final class Inventory {
                 add(below(path, inside), item, true);
             }
         });
+    }
+
+    /** Returns false unless it is a course site's online text with an answer in it. */
+    private boolean addOnlineText(List<String> path, Item item) {
+        if (item.kind() != Item.Kind.FILE || !OnlineText.isNameOfOne(item.name())) {
+            return false;
+        }
+        try {
+            String html = new String(item.bytes(SubmittedText.LARGEST), StandardCharsets.UTF_8);
+            Map<String, String> answers = OnlineText.answers(html, known);
+            answers.forEach((exercise, text) -> files.add(new Found(
+                    path,
+                    new AnswerName(AnswerName.Form.CODE, Optional.of(exercise), false),
+                    Optional.of(Handed.Text.of(text)),
+                    List.of())));
+            return !answers.isEmpty();
+        } catch (IOException e) {
+            return false; // as a document, it is left to the teacher
+        }
     }
 
     private void file(List<String> path, Item item) {

@@ -9,12 +9,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * One version of an answer, which a later one may have replaced.
- *
- * @param participant Moodle's number of the upload, by which the grading worksheet gives its time; otherwise empty
- */
-public record Revision(String exercise, Handed.Text text, Arrival arrival, String participant) {
+/** One version of an answer, which a later one may have replaced. */
+public record Revision(String exercise, Handed.Text text, Arrival arrival) {
 
     /** Reads a classroom's file as any submission is read, so that the same file gives the same text. Empty if it is no answer. */
     public static Optional<Revision> of(String exercise, byte[] file, Arrival arrival) {
@@ -22,27 +18,21 @@ public record Revision(String exercise, Handed.Text text, Arrival arrival, Strin
         Tar.visit(exercise + ".jsh", Item.Kind.FILE, new ByteArrayInputStream(file), (path, item) -> items.add(item));
         List<String> only = List.of(exercise);
         return new Choice(Inventory.of(items, only, only), only).handed().get(exercise) instanceof Handed.Text text
-                ? Optional.of(new Revision(exercise, text, arrival, ""))
+                ? Optional.of(new Revision(exercise, text, arrival))
                 : Optional.empty();
     }
 
     /** The versions in one learner's uploads, the oldest first. Files that arrived together are one hand-in. */
     static List<Revision> in(List<Upload> uploads, Function<List<Upload>, Intake> open) {
         Map<String, List<Upload>> handIns = uploads.stream()
-                .collect(Collectors.groupingBy(
-                        each -> each.arrival().time() + " " + each.arrival().kind() + " "
-                                + each.identity().id(),
-                        TreeMap::new,
-                        Collectors.toList()));
+                .collect(
+                        Collectors.groupingBy(each -> each.sent().arrival().time(), TreeMap::new, Collectors.toList()));
         List<Revision> revisions = new ArrayList<>();
         for (List<Upload> files : handIns.values()) {
-            Upload first = files.get(0);
-            String participant = first.identity().site() == Identity.Site.MOODLE
-                    ? first.identity().id()
-                    : "";
+            Arrival arrival = files.get(0).sent().arrival();
             open.apply(files).exercises().forEach((exercise, handed) -> {
                 if (handed instanceof Handed.Text text) {
-                    revisions.add(new Revision(exercise, text, first.arrival(), participant));
+                    revisions.add(new Revision(exercise, text, arrival));
                 }
             });
         }

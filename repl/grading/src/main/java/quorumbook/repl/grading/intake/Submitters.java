@@ -29,7 +29,7 @@ final class Submitters {
     private final Collection<String> exercises;
     private final Collection<String> known;
     private final Earlier earlier;
-    private final Map<Path, List<String>> scopes;
+
     private final OneOrMany oneOrMany;
     private final List<String> remarks = new ArrayList<>();
 
@@ -39,15 +39,14 @@ final class Submitters {
     /** Learners in a folder that was one of several paths and has answers of at most one learner. */
     private final Set<Path> alone = new HashSet<>();
 
-    /** By site and key, and then by the exercises to take. Two weeks of one learner are one submission. */
-    private final Map<String, Map<Collection<String>, List<Upload>>> uploads = new TreeMap<>();
+    /** By site and key. */
+    private final Map<String, List<Upload>> uploads = new TreeMap<>();
 
-    Submitters(
-            Collection<String> exercises, Collection<String> known, Earlier earlier, Map<Path, List<String>> scopes) {
+    Submitters(Collection<String> exercises, Collection<String> known, Earlier earlier) {
         this.exercises = exercises;
         this.known = known;
         this.earlier = earlier;
-        this.scopes = scopes;
+
         this.oneOrMany = new OneOrMany(known);
     }
 
@@ -66,15 +65,12 @@ final class Submitters {
             }
         }
         Set<String> taken = new HashSet<>();
-        uploads.forEach((id, byScope) -> {
-            List<Upload> own = byScope.values().stream()
-                    .flatMap(all -> latest(all).stream())
-                    .toList();
+        uploads.forEach((id, all) -> {
+            List<Upload> own = latest(all);
             String key = earlier.keyOf(own);
             // If two learners match the same earlier key, the second gets a new one.
             String free = taken.add(key) ? key : Names.key(own.get(0).key());
-            byScope.forEach((scope, all) ->
-                    opened.merge(place(Path.of("downloads"), id), intake(free, all, scope), Intake::and));
+            opened.put(place(Path.of("downloads"), id), intake(free, all));
         });
         List<Intake> learners = narrowed(new Namesakes(earlier::knows).toldApart(opened, alone));
         Map<Path, String> keys = new HashMap<>();
@@ -87,21 +83,32 @@ final class Submitters {
         return all.stream().filter(each -> !each.replaced()).toList();
     }
 
-    private Intake intake(String key, List<Upload> all, Collection<String> scope) {
+    private Intake intake(String key, List<Upload> all) {
         Function<List<Upload>, Intake> open = files -> Intake.of(
-                key, files.get(0).identity(), files.stream().map(Upload::item).toList(), scope, known);
-        Intake latest = open.apply(latest(all));
-        return latest.with(
-                latest.identity(), Revision.in(all, some -> some.equals(latest(all)) ? latest : open.apply(some)));
+                key, files.get(0).identity(), files.stream().map(Upload::item).toList(), exercises, known);
+        List<Upload> last = latest(all);
+        Intake latest = open.apply(last)
+                .with(Collections.max(
+                        last.stream().map(Upload::sent).toList(),
+                        Comparator.comparing((SiteUpload each) -> each.id().length())
+                                .thenComparing(SiteUpload::id)));
+        return last.equals(all)
+                ? latest
+                : latest.with(
+                        latest.identity(), Revision.in(all, some -> some.equals(last) ? latest : open.apply(some)));
     }
 
-    /** It also holds for work that the teacher has put into a download's folder. */
-    private Collection<String> scope(Path place) {
-        return scopes.keySet().stream()
-                .filter(place::startsWith)
-                .findFirst()
-                .<Collection<String>>map(scopes::get)
-                .orElse(exercises);
+    static boolean isDownload(Path path) {
+        DiskItem given = real(path);
+        try {
+            boolean isZip = given.kind() == Item.Kind.FILE && Archives.isZip(given.name());
+            return (isZip || given.kind() == Item.Kind.FOLDER)
+                    && Downloads.in(visible(unwrapped(
+                                    isZip ? Zip.open(given.bytes(Zip.LARGEST)).root() : given)))
+                            .isPresent();
+        } catch (IOException e) {
+            return false; // opened as a submission, it says why it cannot be read
+        }
     }
 
     /**
@@ -194,8 +201,7 @@ final class Submitters {
         download.ifPresent(found -> {
             found.uploads()
                     .forEach(upload -> uploads.computeIfAbsent(
-                                    upload.identity().site() + " " + upload.key(), any -> new LinkedHashMap<>())
-                            .computeIfAbsent(scope(place), any -> new ArrayList<>())
+                                    upload.identity().site() + " " + upload.key(), any -> new ArrayList<>())
                             .add(upload));
             remarks.addAll(found.remarks());
             openEach(place, found.others());
@@ -266,7 +272,7 @@ final class Submitters {
                         && items.get(0).kind() == Item.Kind.FILE
                 ? released
                 : Names.key(name);
-        Intake intake = Intake.of(key, Identity.named(name), items, scope(place), known);
+        Intake intake = Intake.of(key, Identity.named(name), items, exercises, known);
         opened.put(
                 place,
                 key.equals(name)

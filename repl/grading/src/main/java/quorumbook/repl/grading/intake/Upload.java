@@ -7,4 +7,4 @@ package quorumbook.repl.grading.intake;
  * @param entry its name in the download, after which the first release named the learner
  * @param replaced whether the download also has a later attempt
  */
-record Upload(Identity identity, String key, String entry, Item item, Arrival arrival, boolean replaced) {}
+record Upload(Identity identity, String key, String entry, Item item, SiteUpload sent, boolean replaced) {}

@@ -13,6 +13,7 @@ import quorumbook.repl.grading.rubric.Total;
  * @param names by the learner's key; who has none is shown by their key
  * @param marks by the id of the attempt
  * @param warnings for the top of the report
+ * @param imports a sentence on each
  */
 public record ClassInfo(
         List<String> order,
@@ -21,7 +22,8 @@ public record ClassInfo(
         List<String> remarks,
         List<Total> assignments,
         Map<String, Set<SubmissionMark>> marks,
-        List<String> warnings) {
+        List<String> warnings,
+        List<String> imports) {
 
     public ClassInfo(
             List<String> order,
@@ -30,7 +32,7 @@ public record ClassInfo(
             List<String> remarks,
             List<Total> assignments,
             Map<String, Set<SubmissionMark>> marks) {
-        this(order, assigned, names, remarks, assignments, marks, List.of());
+        this(order, assigned, names, remarks, assignments, marks, List.of(), List.of());
     }
 
     public ClassInfo {
@@ -38,6 +40,11 @@ public record ClassInfo(
         assigned = Set.copyOf(assigned);
         names = Map.copyOf(names);
         remarks = List.copyOf(remarks);
+    }
+
+    /** For the page of one learner or group. */
+    public ClassInfo naming(String learner, String name) {
+        return new ClassInfo(order, assigned, Map.of(learner, name), List.of(), assignments, marks);
     }
 
     String name(String learner) {

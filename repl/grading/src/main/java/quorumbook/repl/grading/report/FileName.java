@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import quorumbook.repl.file.Sha256;
 
 /** The name of a file, made of a name that anybody may have chosen: any system can have it, and no two names share it. */
-final class FileName {
+public final class FileName {
     private static final Pattern TAME = Pattern.compile("[a-z0-9](?:[a-z0-9-]{0,48}[a-z0-9])?");
     private static final Pattern DEVICE = Pattern.compile("con|prn|aux|nul|com\\d|lpt\\d|index");
     private static final int LONGEST = 40;
@@ -35,7 +35,7 @@ final class FileName {
     }
 
     /** For each key: itself if it is tame, else the learner's name in any script. Names that would collide get digits of the key's hash. */
-    static Map<String, String> readable(Collection<String> keys, UnaryOperator<String> names) {
+    public static Map<String, String> readable(Collection<String> keys, UnaryOperator<String> names) {
         Map<String, String> files = new HashMap<>();
         keys.stream()
                 .collect(Collectors.groupingBy(key -> of(key).equals(key) ? key : stem(key, names.apply(key))))

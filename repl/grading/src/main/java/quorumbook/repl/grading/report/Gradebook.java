@@ -106,6 +106,10 @@ public final class Gradebook {
         return info.warnings();
     }
 
+    public List<String> imports() {
+        return info.imports();
+    }
+
     public List<String> remarks() {
         return info.remarks();
     }

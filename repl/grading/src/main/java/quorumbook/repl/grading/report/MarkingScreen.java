@@ -14,9 +14,32 @@ import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.term.MarkedWork;
 
-/** One submission to mark, beside the others of its group. */
+/**
+ * One submission to mark, beside the others of its group.
+ *
+ * @param judged the work whose code and checks are shown
+ */
 public record MarkingScreen(
-        ClassPage page, List<ClassPage.Group> groups, ClassPage.Group group, Scored shown, Stored receipt) {
+        ClassPage page,
+        List<ClassPage.Group> groups,
+        ClassPage.Group group,
+        Scored shown,
+        Scored judged,
+        Stored receipt) {
+    static MarkingScreen of(ClassPage page, List<ClassPage.Group> groups, ClassPage.Group group, Scored shown) {
+        ServedReport report = page.served().orElseThrow();
+        Scored judged = report.uncounted()
+                .apply(shown.result())
+                .map(ServedReport.Uncounted::scored)
+                .orElseGet(() -> report.work().apply(shown.result()).byGrader());
+        return new MarkingScreen(
+                page, groups, group, shown, judged, page.texts().read(judged.result()));
+    }
+
+    public Optional<ServedReport.Uncounted> uncounted() {
+        return page.served().orElseThrow().uncounted().apply(shown.result());
+    }
+
     /** The relative address of a submission's screen. */
     public static String link(String learner, String exercise) {
         return "mark?exercise=" + exercise + "&learner=" + URLEncoder.encode(learner, StandardCharsets.UTF_8);
@@ -46,14 +69,14 @@ public record MarkingScreen(
     public List<String> notes() {
         return Stream.of(
                         shown.result().trouble().stream(),
-                        shown.result().limits().stream(),
-                        byGrader().points().capped().stream())
+                        judged.result().limits().stream(),
+                        judged.points().capped().stream())
                 .flatMap(notes -> notes.map(receipt.translatableNote()))
                 .toList();
     }
 
     public List<CheckResult> checksNotPassed() {
-        return receipt.checksOf(shown.result()).stream()
+        return receipt.checksOf(judged.result()).stream()
                 .filter(check -> check.verdict() != Outcome.PASS)
                 .toList();
     }

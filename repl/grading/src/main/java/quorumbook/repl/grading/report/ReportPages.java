@@ -82,7 +82,7 @@ public final class ReportPages {
                 .filter(group -> group.exercise().id().equals(exercise))
                 .flatMap(group -> group.members().stream()
                         .filter(each -> each.result().learner().equals(learner))
-                        .map(each -> new MarkingScreen(page, groups, group, each, texts.read(each.result()))))
+                        .map(each -> MarkingScreen.of(page, groups, group, each)))
                 .findFirst()
                 .map(screen -> Document.render("report/marking.jte", screen));
     }

@@ -10,6 +10,7 @@ import quorumbook.repl.grading.term.MarkedWork;
 /**
  * The present state of a class that is marked in the browser.
  *
+ * @param uncounted gives a draft, or work from an import for other exercises, where a result has no work that counts
  * @param problem why the files in the grades folder lack the present marks
  * @param hasLostMarks whether another program has reverted marks that were saved in the page
  * @param toAccept identifies what has gone since the last run, if anything has
@@ -21,6 +22,7 @@ public record ServedReport(
         List<Scored> results,
         ClassInfo info,
         Function<AttemptResult, MarkedWork> work,
+        Function<AttemptResult, Optional<Uncounted>> uncounted,
         Optional<String> problem,
         boolean hasLostMarks,
         Optional<String> toAccept,
@@ -28,6 +30,12 @@ public record ServedReport(
         List<String> toRescale,
         List<String> downloads,
         List<String> notes) {
+    /**
+     * @param scored without the late rule
+     * @param source the name of its import
+     */
+    public record Uncounted(Scored scored, String source) {}
+
     /**
      * The last change, which may be that of another tab.
      *

@@ -18,6 +18,7 @@ public enum SubmissionMark {
     UNEQUAL_POINTS("unequal points", "another learner has the same work, but got different points"),
     NOT_COMPILED("compile error", "the program is written, but the grader cannot compile or call a part of it"),
     LEFT_OUT("code left out", "the check has not run code that changes a variable of the program"),
+    OTHER_UPLOAD("other upload", "it arrived only in another assignment's upload, where it does not count"),
     ONE_CAUSE("one cause", "its checks all fail for the same reason, so one slip may have cost them all"),
     FEW_POINTS("few points", "it has the learner's own work, but earned less than a third of the points");
 
@@ -40,7 +41,14 @@ public enum SubmissionMark {
     /** Whether a person who reads the submission may well give it other points. */
     public boolean questionsThePoints() {
         return switch (this) {
-            case LOST_PASS, OTHER_VERDICT, UNEQUAL_POINTS, NOT_COMPILED, LEFT_OUT, ONE_CAUSE, FEW_POINTS -> true;
+            case LOST_PASS,
+                    OTHER_VERDICT,
+                    UNEQUAL_POINTS,
+                    NOT_COMPILED,
+                    LEFT_OUT,
+                    OTHER_UPLOAD,
+                    ONE_CAUSE,
+                    FEW_POINTS -> true;
             case SAME_AS_ANOTHER, PUBLISHED, ANSWER_OPENED, INCOMPLETE, NO_DRAW -> false;
         };
     }

@@ -34,7 +34,11 @@ public enum Column {
     GRADE("grade", "bewertung"),
     MAXIMUM_GRADE("maximumgrade", "bestwertung"),
     SUBMISSION_MODIFIED("lastmodifiedsubmission", "zuletztgeandertabgabe"),
-    GRADE_MODIFIED("lastmodifiedgrade", "zuletztgeandertbewertung");
+    GRADE_MODIFIED("lastmodifiedgrade", "zuletztgeandertbewertung"),
+    STATUS("status"),
+    GROUP("group", "gruppe"),
+    DUE("duedate", "falligkeitsdatum"),
+    CHANGEABLE("gradecanbechanged", "bewertungkanngeandertwerden");
 
     private static final Pattern PARTS = Pattern.compile("[/／]");
 

@@ -27,7 +27,7 @@ public record Matching(
         Map<String, List<Student>> unmatched,
         List<String> left,
         Set<String> ofChangedRows) {
-    /** No learner's key begins like this, so these remarks are not kept from one run to the next. */
+
     private static final String PREFIX = "--roster: ";
 
     private static final int MOST_NAMES = 20;
@@ -72,7 +72,7 @@ public record Matching(
     public List<Student> absent() {
         Set<Student> present = new HashSet<>(matched.values());
         return roster.students().stream()
-                .filter(student -> !present.contains(student))
+                .filter(student -> !present.contains(student) && !student.isTestStudent())
                 .toList();
     }
 
@@ -83,8 +83,8 @@ public record Matching(
                 .toList();
     }
 
-    /** What a teacher has to know: each submission that is not matched, and who has none. */
-    public List<String> remarks() {
+    /** Each submission that is not matched, and what to do about it. */
+    public List<String> problems() {
         List<String> remarks = new ArrayList<>();
         unmatched.forEach((key, students) -> remarks.add(PREFIX + key + " " + explanation(key, students)));
         if (!unmatched.isEmpty()) {
@@ -93,6 +93,12 @@ public record Matching(
                             + unmatched.keySet().iterator().next()
                             + ", for example, into the student's row. List all of a student's submissions there, with spaces between them.");
         }
+        return remarks;
+    }
+
+    /** The problems, and who has left or has no submission. */
+    public List<String> remarks() {
+        List<String> remarks = new ArrayList<>(problems());
         if (!left.isEmpty()) {
             remarks.add(PREFIX
                     + "These learners are no longer on the roster, so the files for course sites leave them out: "

@@ -22,6 +22,7 @@ import quorumbook.repl.grading.intake.Learners;
 public final class People {
     private final List<Person> all = new ArrayList<>();
     private final Map<String, Person> byKey = new HashMap<>();
+    private final Map<Student, Person> byStudent = new HashMap<>();
     private final Optional<Matching> matching;
     private final Optional<Lookup> lookup;
     private final Learners learners;
@@ -66,6 +67,9 @@ public final class People {
                         rows.computeIfAbsent(student, any -> new ArrayList<>()).add(key));
         for (Student student : found.roster().students()) {
             List<String> own = rows.getOrDefault(student, List.of());
+            if (own.isEmpty() && student.isTestStudent()) {
+                continue;
+            }
             // A site's key goes first: its identity has the id that the site's import needs.
             String key = own.stream()
                     .min(Comparator.comparing(
@@ -95,6 +99,7 @@ public final class People {
 
     private void add(Person person) {
         all.add(person);
+        person.student().ifPresent(student -> byStudent.put(student, person));
         if (!person.sources().isEmpty()) {
             byKey.put(person.key(), person);
             person.keys().forEach(key -> byKey.put(key, person));
@@ -111,8 +116,8 @@ public final class People {
         return matching;
     }
 
-    public boolean isFromCourseSite(String key) {
-        return learners.identity(key).site().isCourseSite();
+    public Optional<Person> of(Student student) {
+        return Optional.ofNullable(byStudent.get(student));
     }
 
     /** Whose submission has that key. */

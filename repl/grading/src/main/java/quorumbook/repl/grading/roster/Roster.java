@@ -4,21 +4,24 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import quorumbook.repl.grading.intake.Arrival;
-import quorumbook.repl.grading.intake.Intake;
-import quorumbook.repl.grading.intake.Revision;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import quorumbook.repl.grading.intake.Identity;
 
 /**
  * The students of a course, in the order of the file.
  *
  * @param headings as the file spells them
  * @param pointsPossible the maximums in a Canvas export, by the heading of each assignment
+ * @param grades the cells of those assignments that are not empty, by the student's line and the heading
  * @param remarks what was guessed or left out when the file was read
  */
 public record Roster(
         List<Student> students,
         Map<Column, String> headings,
         Map<String, BigDecimal> pointsPossible,
+        Map<Long, Map<String, String>> grades,
         List<String> remarks) {
     public Roster {
         students = List.copyOf(students);
@@ -32,9 +35,9 @@ public record Roster(
         return new RosterFile(file).read();
     }
 
-    /** Whether it has the three columns that Moodle's "Upload grading worksheet" requires. */
+    /** Whether it has Moodle's numbers of participants, which only a grading worksheet has. */
     public boolean isMoodleWorksheet() {
-        return headings.keySet().containsAll(List.of(Column.ID, Column.GRADE, Column.GRADE_MODIFIED));
+        return students.stream().anyMatch(each -> !each.participant().isEmpty());
     }
 
     /** The headings in {@link #pointsPossible} with that title, whatever its case and punctuation. Canvas appends its id to a title. */
@@ -45,24 +48,28 @@ public record Roster(
                 .toList();
     }
 
-    /** The same submission, with the times that Moodle's grading worksheet gives for its uploads. */
-    public Intake dated(Intake intake) {
-        return intake.with(
-                intake.identity(),
-                intake.revisions().stream()
-                        .map(each -> each.participant().isEmpty()
-                                ? each
-                                : new Revision(
-                                        each.exercise(), each.text(), arrival(each.participant()), each.participant()))
-                        .toList());
+    public Set<String> participants() {
+        return students.stream().map(Student::participant).collect(Collectors.toSet());
     }
 
-    private Arrival arrival(String participant) {
+    /** Whether it is the worksheet of an assignment that students submit in groups. */
+    public boolean hasGroups() {
+        return isMoodleWorksheet() && headings.containsKey(Column.GROUP);
+    }
+
+    /** The rows of a worksheet that an upload to Moodle belongs to. */
+    public List<Student> authorsOf(Identity upload) {
         return students.stream()
-                .filter(student -> student.participant().equals(participant))
-                .map(student -> student.time(Column.SUBMISSION_MODIFIED))
-                .filter(arrival -> !arrival.equals(Arrival.UNKNOWN))
-                .findFirst()
-                .orElse(Arrival.UNKNOWN);
+                .filter(each -> hasGroups()
+                        ? each.isInGroup(upload.name())
+                        : each.participant().equals(upload.id()))
+                .toList();
+    }
+
+    /** A grade or maximum, with a decimal point or comma. */
+    public static Optional<BigDecimal> number(String cell) {
+        return Optional.of(cell.replace(',', '.'))
+                .filter(text -> text.matches("\\d+(\\.\\d+)?"))
+                .map(BigDecimal::new);
     }
 }

@@ -26,6 +26,7 @@ import quorumbook.repl.grading.table.Table;
 final class RosterFile {
     private static final int LARGEST = 16 * 1024 * 1024;
 
+    private static final int NARROWEST_WORKSHEET = 7;
     private static final Pattern PARTICIPANT = Pattern.compile("\\D+(\\d+)");
     private static final Pattern NUMBER = Pattern.compile("\\S*\\d\\S*");
     private static final Pattern POINTS = Pattern.compile("(\\d+(?:[., ]\\d{3})*)(?:[.,](\\d\\d?))?");
@@ -46,6 +47,7 @@ final class RosterFile {
         Map<Column, String> headings = new EnumMap<>(Column.class);
         table.columns()
                 .forEach((column, index) -> headings.put(column, table.header().get(index)));
+        refuseForeignWorksheet(table);
         if (!headings.isEmpty()) {
             RosterLayout.check(table, remarks::add);
         }
@@ -57,7 +59,38 @@ final class RosterFile {
                             remarks.stream())
                     .collect(Collectors.joining(" ")));
         }
-        return new Roster(students, headings, pointsPossible(table), remarks);
+        Map<String, BigDecimal> maximums = pointsPossible(table);
+        return new Roster(students, headings, maximums, grades(table, maximums.keySet()), remarks);
+    }
+
+    /** In every language, a worksheet's rows begin with one word and a number, and have a maximum such as 10.00. */
+    private void refuseForeignWorksheet(Table<Column> table) {
+        List<Row> rows =
+                table.rows().stream().skip(table.header().isEmpty() ? 1 : 0).toList();
+        boolean looksLikeOne = !rows.isEmpty()
+                && rows.stream()
+                        .allMatch(row -> row.cells().size() >= NARROWEST_WORKSHEET
+                                && row.cell(0).matches("\\p{L}{3}\\D*\\d+")
+                                && row.cells().stream().anyMatch(cell -> cell.matches("\\d+[.,]00")));
+        if (looksLikeOne
+                && table.columns().getOrDefault(Column.ID, -1) != 0
+                && !table.columns().containsKey(Column.GRADE_MODIFIED)) {
+            throw refused(
+                    "it looks like Moodle's grading worksheet, but its headings are neither English nor German. Choose one of these languages in Moodle's user menu for the download and for the upload.");
+        }
+    }
+
+    private static Map<Long, Map<String, String>> grades(Table<Column> table, Set<String> assignments) {
+        Map<Long, Map<String, String>> grades = new HashMap<>();
+        for (Row row : table.rows()) {
+            for (int i = 0; i < table.header().size(); i++) {
+                if (assignments.contains(table.header().get(i)) && !row.cell(i).isEmpty()) {
+                    grades.computeIfAbsent(row.line(), any -> new HashMap<>())
+                            .put(table.header().get(i), row.cell(i));
+                }
+            }
+        }
+        return grades;
     }
 
     private List<Student> students(Table<Column> table) {
@@ -163,6 +196,10 @@ final class RosterFile {
         boolean isMoodle =
                 participant.matches() && (id.startsWith("Participant") || cells.containsKey(Column.GRADE_MODIFIED));
         boolean isCanvas = isCanvas(table);
+        if (!isMoodle) {
+            // Other lists repeat a student for each of their groups.
+            cells.keySet().removeAll(Set.of(Column.STATUS, Column.GROUP, Column.DUE));
+        }
         if (!isMoodle && !isCanvas) {
             cells.putIfAbsent(Column.NUMBER, id);
         }

@@ -45,7 +45,7 @@ public final class Spelling {
     }
 
     /** The words, numbers and single Chinese characters of a text, in which they may follow each other without a space. */
-    static List<String> parts(String text) {
+    public static List<String> parts(String text) {
         return words(text).stream().flatMap(WITHIN_A_WORD::splitAsStream).toList();
     }
 

@@ -1,8 +1,11 @@
 package quorumbook.repl.grading.roster;
 
+import java.text.Normalizer;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import quorumbook.repl.grading.intake.Arrival;
 
@@ -14,6 +17,12 @@ import quorumbook.repl.grading.intake.Arrival;
  * @param participant Moodle's number for this student in one assignment
  */
 public record Student(long line, String name, String canvasId, String participant, Map<Column, String> cells) {
+    private static final Pattern SIGNS = Pattern.compile("[&<>\"`|':\\\\/_\\s]");
+    private static final List<DateTimeFormatter> TIMES = List.of(
+            DateTimeFormatter.ofPattern("EEEE, [d MMMM][MMMM d,] uuuu, h:mm a", Locale.US),
+            DateTimeFormatter.ofPattern("EEEE, [d MMMM][MMMM d,] uuuu, H:mm", Locale.US),
+            DateTimeFormatter.ofPattern("EEEE, d. MMMM uuuu, H:mm", Locale.GERMAN));
+
     public Student {
         cells = Map.copyOf(cells);
     }
@@ -37,11 +46,36 @@ public record Student(long line, String name, String canvasId, String participan
 
     /** A time of Moodle's English or German grading worksheet. */
     public Arrival time(Column column) {
-        String text = cell(column).replaceAll("\\p{Zs}+", " ");
-        Arrival english = Arrival.parse(text, "EEEE, [d MMMM][MMMM d,] uuuu, h:mm a", Locale.US);
-        return english.equals(Arrival.UNKNOWN)
-                ? Arrival.parse(text, "EEEE, d. MMMM uuuu, H:mm", Locale.GERMAN)
-                : english;
+        return time(cell(column));
+    }
+
+    static Arrival time(String cell) {
+        String text = cell.replaceAll("\\p{Zs}+", " ").strip();
+        return TIMES.stream()
+                .filter(any -> text.contains(":"))
+                .map(format -> Arrival.parse(text, format))
+                .filter(time -> !time.equals(Arrival.UNKNOWN))
+                .findFirst()
+                .orElse(Arrival.UNKNOWN);
+    }
+
+    /** @param folder the group's name in Moodle's download, which leaves out some signs, and turns {@code &} into {@code amp;} */
+    public boolean isInGroup(String folder) {
+        return withoutSigns(cell(Column.GROUP)).equals(withoutSigns(folder.replace("amp;", "")));
+    }
+
+    private static String withoutSigns(String group) {
+        return SIGNS.matcher(Normalizer.normalize(group, Normalizer.Form.NFC)).replaceAll("");
+    }
+
+    /** Whether it is a row of a worksheet for anonymous marking. */
+    public boolean isAnonymous() {
+        return !participant.isEmpty() && label().equals(cell(Column.ID));
+    }
+
+    /** Canvas adds this one for its student view. */
+    boolean isTestStudent() {
+        return !canvasId.isEmpty() && Spelling.rotations(name).contains("teststudent");
     }
 
     /** The name, or an id if the roster has no name. */

@@ -26,7 +26,6 @@ import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.engine.program.TrialLine;
-import quorumbook.repl.grading.intake.Handed;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
 import quorumbook.repl.grading.result.CheckResult;
@@ -41,7 +40,7 @@ public final class Results {
     private final Supplier<Engine> engine;
     private final Clock clock;
     /** One result of each exercise. Asking the book for every learner would read the lesson's file and build its checks each time. */
-    private final Map<LessonId, AttemptResult> unjudged = new ConcurrentHashMap<>();
+    private final Map<LessonId, Optional<AttemptResult>> blanks = new ConcurrentHashMap<>();
 
     public Results(Book book, Engine engine, Clock clock) {
         this(book, () -> engine, clock);
@@ -113,13 +112,10 @@ public final class Results {
         return of(paper, new RunResult.Crashed(why), graded.result().again());
     }
 
-    /** There is no text to judge: nothing was handed in, or what was is not to be taken, or cannot be read here. */
-    public NotRun unjudged(String learner, LessonId exercise, long seed, Optional<Handed> handed) {
-        NotRun.State state = handed.map(NotRun.State::of).orElse(NotRun.State.MISSING);
-        String why = handed.map(NotRun::reason).orElse(AttemptResult.NOTHING_HANDED_IN);
-        AttemptResult like =
-                unjudged.computeIfAbsent(exercise, id -> troubled(new Paper("", id, "", "", 0), "", false));
-        return new NotRun(like.withoutRun(learner, UUID.randomUUID().toString(), seed, why, state.blame), state);
+    /** What the results without a run are made from. Empty if the course has no such exercise. */
+    public Optional<AttemptResult> blank(LessonId exercise) {
+        return blanks.computeIfAbsent(
+                exercise, id -> book.lab(id).map(any -> troubled(new Paper("", id, "", "", 0), "", false)));
     }
 
     private AttemptResult result(

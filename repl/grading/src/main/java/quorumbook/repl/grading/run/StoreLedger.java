@@ -2,12 +2,8 @@ package quorumbook.repl.grading.run;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.ExtendedCheck;
 import quorumbook.repl.course.Book;
@@ -16,24 +12,21 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.result.Outcome;
-import quorumbook.repl.grading.store.Progress;
 import quorumbook.repl.grading.store.RunInput;
 import quorumbook.repl.grading.store.RunRecord;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.store.Task;
+import quorumbook.repl.runtime.JavaLevelNotes;
 
 /**
  * Verdicts kept in an output folder, each with what it rests on.
  *
  * @param sandbox what the learner's code is locked in
  * @param timeLimit how long one submission may run
- * @param rejudgingVersion the running version, if all unknown results are judged again, and the failures that another version found
+ * @param rejudgingVersion the running version, if all unknown results are judged again, and the failures that another version found or that use newer Java
  */
 public record StoreLedger(Store store, Book book, String sandbox, Duration timeLimit, Optional<String> rejudgingVersion)
         implements Grading.Ledger {
-    private static final String IN_DOUBT =
-            "Something was judged earlier, and its receipt was changed since, so nobody can tell what it came to. "
-                    + "Grade what was handed in then once more, or delete the receipt's folder.";
 
     public StoreLedger(Store store, Book book, String sandbox, Duration timeLimit) {
         this(store, book, sandbox, timeLimit, Optional.empty());
@@ -80,9 +73,11 @@ public record StoreLedger(Store store, Book book, String sandbox, Duration timeL
     }
 
     private boolean isFailureToRejudge(AttemptResult result) {
+        boolean usesNewerJava = result.limits().stream().anyMatch(JavaLevelNotes::isOne);
         return result.failsOrdinaryCheck()
                 && rejudgingVersion
-                        .filter(running -> !running.equals(result.engine().version()))
+                        .filter(running ->
+                                usesNewerJava || !running.equals(result.engine().version()))
                         .isPresent();
     }
 
@@ -108,36 +103,5 @@ public record StoreLedger(Store store, Book book, String sandbox, Duration timeL
     public void keep(Paper paper, RunRecord run) throws IOException {
         String shape = book.lab(paper.exercise()).orElseThrow().cluster().describe();
         store.keep(run, new RunInput(shape, Optional.of(paper.text()), Optional.of(timeLimit)));
-    }
-
-    /** Stores each of these once, unless an earlier verdict still counts. Returns the results that count. */
-    public List<AttemptResult> keepUnjudged(List<NotRun> results, Progress progress) throws IOException {
-        Map<String, List<NotRun>> learners = results.stream()
-                .collect(Collectors.groupingBy(each -> each.result().learner(), TreeMap::new, Collectors.toList()));
-        List<AttemptResult> counted = new ArrayList<>();
-        int done = 0;
-        for (Map.Entry<String, List<NotRun>> learner : learners.entrySet()) {
-            progress.reached(done++, learners.size());
-            counted.addAll(keepUnjudged(learner.getKey(), learner.getValue()));
-        }
-        return counted;
-    }
-
-    private List<AttemptResult> keepUnjudged(String learner, List<NotRun> results) throws IOException {
-        List<AttemptResult> counted = new ArrayList<>();
-        List<AttemptResult> toKeep = new ArrayList<>();
-        for (NotRun each : results) {
-            AttemptResult result = each.result();
-            boolean fallsBack = each.state().keepsEarlierVerdict();
-            Optional<AttemptResult> earlier = fallsBack ? store.judged(learner, result.exercise()) : Optional.empty();
-            if (earlier.isPresent()) {
-                counted.add(earlier.get());
-            } else {
-                toKeep.add(
-                        fallsBack && store.isInDoubt(learner, result.exercise()) ? result.troubled(IN_DOUBT) : result);
-            }
-        }
-        counted.addAll(store.keepUnjudged(learner, toKeep));
-        return counted;
     }
 }

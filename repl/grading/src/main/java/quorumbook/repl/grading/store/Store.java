@@ -19,7 +19,6 @@ import java.util.stream.Stream;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.io.LockFile;
-import quorumbook.labs.kit.Message;
 import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.ResultJson;
@@ -139,26 +138,16 @@ public final class Store implements AutoCloseable {
                 .toList();
     }
 
-    /**
-     * What a run came to last at a text that this learner handed in for that exercise, if they ever did. Empty if that is
-     * {@linkplain #isInDoubt in doubt}: an earlier one does not speak for it.
-     */
-    public synchronized Optional<AttemptResult> judged(String learner, String exercise) {
-        return isInDoubt(learner, exercise)
+    /** What a run came to last for the text with that SHA-256. Empty if that receipt was changed since: an earlier one does not speak for it. */
+    public synchronized Optional<AttemptResult> judged(String learner, String exercise, String submitted) {
+        Predicate<Index.Line> isOfText =
+                line -> line.isOfText(learner, exercise) && line.submitted().equals(submitted);
+        return isLastInDoubt(List.of(learner, exercise), isOfText)
                 ? Optional.empty()
                 : attempts(learner, exercise).stream()
-                        .filter(each -> each.line().isOfText(learner, exercise))
+                        .filter(each -> isOfText.test(each.line()))
                         .reduce((earlier, later) -> later)
                         .map(Kept::result);
-    }
-
-    /** The newest result for the text with that SHA-256. */
-    public synchronized Optional<AttemptResult> judged(String learner, String exercise, String submitted) {
-        return newest(
-                learner,
-                exercise,
-                each -> each.line().isOfText(learner, exercise)
-                        && each.line().submitted().equals(submitted));
     }
 
     private Optional<AttemptResult> newest(String learner, String exercise, Predicate<Kept> fits) {
@@ -194,11 +183,6 @@ public final class Store implements AutoCloseable {
                 .map(each -> each.getValue().get(each.getValue().size() - 1));
     }
 
-    /** Whether the receipt of the last text of this learner that was judged for that exercise was changed since. */
-    public synchronized boolean isInDoubt(String learner, String exercise) {
-        return isLastInDoubt(List.of(learner, exercise), line -> line.isOfText(learner, exercise));
-    }
-
     private boolean isLastInDoubt(List<String> answer, Predicate<Index.Line> among) {
         List<Index.Line> changed = inDoubt.get(answer);
         return changed != null
@@ -226,8 +210,7 @@ public final class Store implements AutoCloseable {
                 putLast(again);
             }
         }
-        // Otherwise they would count again when the teacher deletes the receipt.
-        unjudged.removeIf(this::hasReceipts);
+
         return latest();
     }
 
@@ -240,37 +223,6 @@ public final class Store implements AutoCloseable {
         return found == null
                 ? Optional.empty()
                 : Optional.of(Receipt.read(out.resolve(found.line().receipt())));
-    }
-
-    /**
-     * Keeps results of one learner for which no text was run, each once, and returns them as they are kept. Only one that follows a
-     * receipt of its exercise gets a receipt too, because the index has to say which of them came last.
-     */
-    public synchronized List<AttemptResult> keepUnjudged(String learner, List<AttemptResult> results)
-            throws StoreException {
-        List<AttemptResult> stored = new ArrayList<>();
-        for (AttemptResult result : results.stream().filter(this::hasReceipts).toList()) {
-            Optional<AttemptResult> known = newest(
-                    learner,
-                    result.exercise(),
-                    each -> each.line().submitted().isEmpty()
-                            && each.result().trouble().equals(result.trouble()));
-            if (known.isEmpty()) {
-                keep(RunRecord.withoutEvidence(result), RunInput.NONE);
-            }
-            stored.add(known.orElse(result));
-        }
-        try {
-            stored.addAll(unjudged.keep(
-                    learner, results.stream().filter(each -> !hasReceipts(each)).toList()));
-        } catch (IOException e) {
-            throw new StoreException(
-                    Message.of(
-                            "Cannot write to {0} ({1}). Make room, and type the same command to go on from there.",
-                            out, Disk.why(e)),
-                    e);
-        }
-        return stored;
     }
 
     /** Whether any receipt, whole or not, is of the same learner and exercise. */

@@ -7,19 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
-import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.result.AttemptResult;
@@ -28,9 +23,8 @@ import quorumbook.repl.grading.result.Engine;
 import tools.jackson.core.JacksonException;
 
 /**
- * The results for which no text was run, because nothing readable was handed in. Early in a term these are nearly all results, and
- * they have no evidence, so a learner's share one file. It is in the learner's folder of receipts, so that deleting the folder removes
- * the learner. Guarded by its store.
+ * Reads the results that releases up to 1.11.0 have stored for work that was missing or unreadable. A learner's share one file. Guarded by
+ * its store.
  */
 final class UnjudgedFiles {
     static final String FILE = "unjudged.json";
@@ -85,66 +79,8 @@ final class UnjudgedFiles {
         return results.values().stream().flatMap(own -> own.values().stream());
     }
 
-    /**
-     * Adds results of one run for one learner, and returns them as they are stored. An unchanged one keeps its time, so that grading
-     * again writes the same tables.
-     */
-    List<AttemptResult> keep(String learner, List<AttemptResult> run) throws IOException {
-        Map<String, AttemptResult> own = new TreeMap<>(results.getOrDefault(learner, Map.of()));
-        Map<List<Object>, Reason> reasons = new HashMap<>();
-        for (AttemptResult each : run) {
-            AttemptResult before = own.get(each.exercise());
-            if (before == null
-                    || before.seed() != each.seed()
-                    || !before.trouble().equals(each.trouble())) {
-                Reason reason = reasons.computeIfAbsent(List.of(each.trouble(), each.blame()), any -> reason(each));
-                own.put(each.exercise(), result(learner, reason, exercise(each)));
-            }
-        }
-        if (!reasons.isEmpty()) {
-            write(learner, own);
-        }
-        return run.stream().map(each -> own.getOrDefault(each.exercise(), each)).toList();
-    }
-
-    void removeIf(Predicate<AttemptResult> isReplaced) throws IOException {
-        for (String learner :
-                all().filter(isReplaced).map(AttemptResult::learner).distinct().toList()) {
-            Map<String, AttemptResult> own = new TreeMap<>(results.getOrDefault(learner, Map.of()));
-            own.values().removeIf(isReplaced);
-            write(learner, own);
-        }
-    }
-
-    private void write(String learner, Map<String, AttemptResult> own) throws IOException {
-        if (own.isEmpty()) {
-            Files.deleteIfExists(file(learner));
-        } else {
-            AtomicFiles.writeDurably(
-                    file(learner),
-                    Manifest.MAPPER.writeValueAsString(new Content(FORMAT, learner, groups(own.values()))) + "\n");
-        }
-        results.put(learner, own);
-    }
-
     private Path file(String learner) {
         return receipts.resolve(FileName.of(learner)).resolve(FILE);
-    }
-
-    private static List<Group> groups(Collection<AttemptResult> own) {
-        Map<Reason, Group> groups = new LinkedHashMap<>();
-        own.forEach(each -> groups.computeIfAbsent(reason(each), reason -> new Group(reason, new ArrayList<>()))
-                .exercises()
-                .add(exercise(each)));
-        return List.copyOf(groups.values());
-    }
-
-    private static Reason reason(AttemptResult result) {
-        return new Reason(result.trouble().orElseThrow(), result.blame(), result.gradedAt(), result.engine());
-    }
-
-    private static Exercise exercise(AttemptResult result) {
-        return new Exercise(result.exercise(), result.title(), result.declared(), result.seed());
     }
 
     private static AttemptResult result(String learner, Reason reason, Exercise exercise) {

@@ -1,9 +1,8 @@
 package quorumbook.repl.grading.term;
 
 import java.time.ZonedDateTime;
-import java.util.Comparator;
+import java.util.Collection;
 import java.util.List;
-import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.rubric.Total;
 
 /** Exercises that are due together. */
@@ -26,15 +25,8 @@ public record Assignment(
     }
 
     /** Whether most of the work with a known time first arrived months after the due time, as with last year's dates. */
-    public boolean isMonthsLate(List<Intake> intakes) {
-        List<ZonedDateTime> arrivals = intakes.stream()
-                .flatMap(intake -> intake.versions().stream()
-                        .filter(each -> exercises.contains(each.exercise()))
-                        .flatMap(each -> each.arrival().in(due.getZone()).stream())
-                        .min(Comparator.naturalOrder())
-                        .stream())
-                .toList();
-        return 2 * arrivals.stream().filter(due.plusMonths(2)::isBefore).count() > arrivals.size();
+    public boolean isMonthsLate(Collection<ZonedDateTime> firstArrivals) {
+        return 2 * firstArrivals.stream().filter(due.plusMonths(2)::isBefore).count() > firstArrivals.size();
     }
 
     public Total total() {

@@ -52,12 +52,18 @@ public final class Deadlines {
 
     private void grant(Assignment.Extension extension, Person person, Assignment assignment) {
         students.put(extension, person);
+        extend(person, assignment, extension.due());
+    }
+
+    /** Of several due times, the latest counts. */
+    public void extend(Person person, Assignment assignment, ZonedDateTime due) {
+        if (!due.isAfter(assignment.due())) {
+            return;
+        }
         // A student without a submission has only the key of their row.
         Stream.concat(Stream.of(person.key()), person.keys().stream())
                 .forEach(key -> extensions.merge(
-                        new Grant(key, assignment.name()),
-                        extension.due(),
-                        (one, other) -> one.isAfter(other) ? one : other));
+                        new Grant(key, assignment.name()), due, (one, other) -> one.isAfter(other) ? one : other));
     }
 
     /** What the term's file calls this person in their extensions. */
@@ -68,6 +74,10 @@ public final class Deadlines {
                 .distinct()
                 .sorted()
                 .toList();
+    }
+
+    public boolean isExtendedByTerm(Person person, Assignment assignment) {
+        return assignment.extensions().stream().anyMatch(each -> person.equals(students.get(each)));
     }
 
     /** The extensions that name nobody in this class. The term's file may be that of a course with several sections. */
@@ -84,40 +94,40 @@ public final class Deadlines {
     }
 
     /** The days that have begun since the due minute ended. A site's mark counts as one day, and an unknown time as none. */
-    long daysLate(HandIn handIn) {
-        if (handIn.arrival().kind() == Arrival.Kind.MARKED_LATE) {
+    public long daysLate(String learner, String exercise, Arrival arrival) {
+        if (arrival.kind() == Arrival.Kind.MARKED_LATE) {
             return 1;
         }
-        return term.with(handIn.exercise())
+        return term.with(exercise)
                 .flatMap(assignment -> {
-                    ZonedDateTime end = due(handIn.learner(), assignment).plusMinutes(1);
-                    return handIn.arrival()
-                            .in(assignment.due().getZone())
+                    ZonedDateTime end = due(learner, assignment).plusMinutes(1);
+                    return arrival.in(assignment.due().getZone())
                             .filter(time -> !time.isBefore(end))
                             .map(time -> ChronoUnit.DAYS.between(end, time) + 1);
                 })
                 .orElse(0L);
     }
 
-    /** Marks the result if that hand-in was late, and applies the late rule. */
-    Scored apply(HandIn handIn, Scored scored) {
-        long days = daysLate(handIn);
-        if (days == 0) {
+    /** Marks the result if its text arrived late, and applies the late rule. */
+    public Scored apply(Arrival arrival, Scored scored) {
+        String learner = scored.result().learner();
+        long days = daysLate(learner, scored.result().exercise(), arrival);
+        Optional<Assignment> assignment = term.with(scored.result().exercise());
+        // Without a time, nobody can tell whether an extension was kept.
+        boolean mayBeWithinExtension = arrival.kind() == Arrival.Kind.MARKED_LATE
+                && assignment
+                        .filter(each -> extensions.containsKey(new Grant(learner, each.name())))
+                        .isPresent();
+        if (days == 0 || mayBeWithinExtension) {
             return scored;
         }
-        Optional<Assignment> assignment = term.with(handIn.exercise());
-        Optional<Sentence> times = assignment.flatMap(each -> handIn.arrival()
-                .in(each.due().getZone())
+        Optional<Sentence> times = assignment.flatMap(each -> arrival.in(
+                        each.due().getZone())
                 .map(time -> Sentence.of(
-                        "Late: handed in {0}, due {1}.",
-                        DueTime.format(time), DueTime.format(due(handIn.learner(), each)))));
+                        "Late: handed in {0}, due {1}.", DueTime.format(time), DueTime.format(due(learner, each)))));
         Adjustment late = scored.adjustment()
                 .with(times.orElse(Sentence.of("The course site marks this as late.")), Adjustment.Flag.LATE);
-        // Without a time, nobody can tell whether an extension was kept.
-        int percent = assignment
-                .filter(each -> times.isPresent() || !extensions.containsKey(new Grant(handIn.learner(), each.name())))
-                .map(each -> each.late().percentAfter(days))
-                .orElse(0);
+        int percent = assignment.map(each -> each.late().percentAfter(days)).orElse(0);
         return percent == 0
                 ? scored.with(late)
                 : new Scored(

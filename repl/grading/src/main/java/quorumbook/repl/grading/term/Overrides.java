@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.roster.People;
 import quorumbook.repl.grading.roster.Person;
@@ -54,15 +54,16 @@ public final class Overrides {
     }
 
     /**
-     * Stores which submission each new line is about: the one on the pages that the teacher has read, or the present one if the exercise
-     * was never graded. Also creates the teacher's file if it is missing.
+     * Stores which submissions each new line is about. Also creates the teacher's file if it is missing.
+     *
+     * @param seen gives the SHA-256 of the texts that the teacher has seen of a person and an exercise
      */
-    public void record(List<Intake> intakes, List<AttemptResult> earlier, Path out, Store store) throws IOException {
+    public void record(BiFunction<Person, String, List<String>> seen, Path out, Store store) throws IOException {
         if (Files.notExists(out.resolve(FILE))) {
             // With the byte order mark, Excel reads and saves the file as UTF-8.
             store.keep(FILE, "\uFEFF" + String.join(",", OverridesFile.HEADER) + "\n");
         }
-        lines.values().forEach(line -> memory.addSubmissions(line, () -> submissions(line, intakes, earlier)));
+        lines.values().forEach(line -> memory.addSubmissions(line, () -> seen.apply(line.person(), line.exercise())));
         memory.save(store);
     }
 
@@ -75,24 +76,6 @@ public final class Overrides {
     /** The teacher's and the assistants' files in that folder. */
     public static List<Path> files(Path out) {
         return new OverridesFolder(out, remark -> {}).files();
-    }
-
-    private static List<String> submissions(Line line, List<Intake> intakes, List<AttemptResult> earlier) {
-        List<String> keys = line.person().keys();
-        List<AttemptResult> graded = earlier.stream()
-                .filter(each -> each.exercise().equals(line.exercise()))
-                .toList();
-        return graded.isEmpty()
-                ? intakes.stream()
-                        .filter(each -> keys.contains(each.learner()))
-                        .flatMap(each -> each.versions().stream())
-                        .filter(each -> each.exercise().equals(line.exercise()))
-                        .map(each -> each.text().sha256())
-                        .toList()
-                : graded.stream()
-                        .filter(each -> keys.contains(each.learner()))
-                        .map(AttemptResult::submitted)
-                        .toList();
     }
 
     public List<String> exercises() {

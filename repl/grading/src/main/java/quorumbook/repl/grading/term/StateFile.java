@@ -21,10 +21,17 @@ public record StateFile<T>(String name, Class<T> type) {
     public Optional<T> read(Path out) {
         Path file = out.resolve(name);
         try {
-            return Files.exists(file) ? Optional.of(JSON.readValue(StoredFile.bytes(file), type)) : Optional.empty();
+            if (!Files.exists(file)) {
+                return Optional.empty();
+            }
+            T content = JSON.readValue(StoredFile.bytes(file), type);
+            if (content == null) {
+                throw new IOException("The file holds no object.");
+            }
+            return Optional.of(content);
         } catch (IOException | JacksonException e) {
             throw new IllegalArgumentException(
-                    "Cannot read %s. Restore it from a backup, or delete it and grade all submissions again."
+                    "Cannot read %s. Restore it from a backup, or grade all submissions into a new folder and copy overrides.csv there."
                             .formatted(file),
                     e);
         }

@@ -3,6 +3,7 @@ package quorumbook.repl.grading.term;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -48,6 +49,13 @@ public record Term(List<Assignment> assignments, Optional<Path> rubric, List<Str
         return assignments.stream()
                 .filter(each -> each.exercises().contains(exercise))
                 .findFirst();
+    }
+
+    /** Those that have any of these exercises. */
+    public List<Assignment> with(Collection<String> exercises) {
+        return assignments.stream()
+                .filter(each -> !Collections.disjoint(each.exercises(), exercises))
+                .toList();
     }
 
     /** The next one that is due, or else the last. */

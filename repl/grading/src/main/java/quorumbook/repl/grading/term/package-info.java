@@ -1,4 +1,4 @@
-/** The teacher's rules for a term: assignments, deadlines and overrides, and when work arrived. It changes no verdict or receipt. */
+/** The teacher's rules for a term: assignments, deadlines and overrides. It changes no verdict or receipt. */
 @NullMarked
 package quorumbook.repl.grading.term;
 

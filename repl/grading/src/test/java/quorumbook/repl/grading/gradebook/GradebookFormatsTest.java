@@ -3,9 +3,11 @@ package quorumbook.repl.grading.gradebook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +24,7 @@ import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.report.Handmade;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
+import quorumbook.repl.grading.roster.MoodleRow;
 import quorumbook.repl.grading.roster.People;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Rubric;
@@ -45,7 +48,7 @@ class GradebookFormatsTest {
     private Optional<Roster> roster = Optional.empty();
 
     @Test
-    void canvasGetsIdsAndEmptyCellsForOpenPointsAndMissingSubmissions() throws IOException {
+    void canvasGetsIdsAndNoRowWithoutPointsAndIsToldOfEmptyCells() throws IOException {
         roster(CANVAS);
         add(Site.CANVAS, "oneilzoe", "1", twoOfThree("z", TREE), nothing("z", LOCK));
         add(Site.CANVAS, "张伟", "2", passed("w", TREE), unreadable("w", LOCK));
@@ -57,13 +60,31 @@ class GradebookFormatsTest {
                         "Student,ID,SIS User ID,SIS Login ID,Section,zookeeper/tree,zookeeper/lock,Quorumbook total",
                         "Points Possible,,,,,10.00,10.00,20.00",
                         "\"O'Neil, Zoé\",1,007123,zoneil,A,6.67,0.00,6.67",
-                        "张伟,2,,wei,A,10.00,,",
-                        "\"Late, Lee\",3,,lee,B,,,");
+                        "张伟,2,,wei,A,10.00,,");
+        assertThat(written.warnings()).singleElement().asString().contains("An empty cell erases", "张伟");
         assertThat(written.notes())
                 .containsExactly(
-                        "Open points are empty cells: 张伟.",
-                        "Without a submission the cells are empty, not 0: Late, Lee.",
-                        "An assignment that exists in Canvas keeps its maximum. Give it ours (zookeeper/tree 10.00, zookeeper/lock 10.00, Quorumbook total 20.00), or name it the same in --term and give Canvas's export as --roster to have the points scaled.");
+                        "An assignment that exists in Canvas must have our maximum: zookeeper/tree 10, zookeeper/lock 10, Quorumbook total 20.");
+    }
+
+    @Test
+    void canvasKeepsAnExcusedAndAGradeThatWeLackAndNamesOneThatIsReplaced() throws IOException {
+        roster("""
+                Student,ID,SIS User ID,SIS Login ID,Section,Tree (77),Lock (78)
+                Points Possible,,,,,10.00,10.00
+                Ana,1,,ana,A,EX,4.00
+                Ben,2,,ben,A,3.00,5.00
+                "Student, Test",3,,test,A,,
+                """);
+        add(Site.CANVAS, "ana", "1", passed("a", TREE), passed("a", LOCK));
+        add(Site.CANVAS, "ben", "2", unreadable("b", TREE), nothing("b", LOCK));
+
+        GradebookFormat.Written written = write(new CanvasCsv(), TREE, LOCK);
+
+        assertThat(grades().entries()).hasSize(2);
+        assertThat(Files.readAllLines(written.file()))
+                .endsWith("Ana,1,,ana,A,EX,10.00,20.00", "Ben,2,,ben,A,3.00,0.00,");
+        assertThat(written.warnings().toString()).contains("Ana (4 by 10); Ben (5 by 0)", "Ana (EX); Ben (3.00)");
     }
 
     @Test
@@ -74,7 +95,7 @@ class GradebookFormatsTest {
         GradebookFormat.Written written = write(new CanvasCsv(), TREE);
 
         assertThat(Files.readAllLines(written.file())).hasSize(3).endsWith("'=points possible,1,,,,10.00");
-        assertThat(written.notes()).hasSize(2).first().asString().endsWith("is known: ben.");
+        assertThat(written.warnings()).singleElement().asString().endsWith("is known: ben.");
     }
 
     @Test
@@ -131,14 +152,14 @@ class GradebookFormatsTest {
         add(Site.MOODLE, "Zoé ONeil", "7", twoOfThree("z", TREE));
         add(Site.MOODLE, "张伟", "8", unreadable("w", TREE));
 
-        GradebookFormat.Written written = write(new MoodleCsv(), TREE);
+        GradebookFormat.Written written = writeWorksheet();
 
         assertThat(Files.readAllLines(written.file()))
                 .containsExactly(
                         "ID,Vollständiger Name,Bewertung,Zuletzt geändert (Bewertung)",
                         "Teilnehmer/in7,Zoé O'Neil,66.70,-",
                         "Teilnehmer/in8,张伟,,-");
-        assertThat(written.notes().get(0)).contains("scaled from 10.00 to the assignment's maximum of 100.00");
+        assertThat(written.notes().get(0)).contains("scaled from 10 to Moodle's maximum of 100");
     }
 
     @ParameterizedTest
@@ -159,7 +180,10 @@ class GradebookFormatsTest {
                         "Student,ID,SIS User ID,SIS Login ID,Section,Tree (77)",
                         "Points Possible,,,,," + maximum,
                         "Zoé,1,007123,zoneil,A," + points);
-        assertThat(written.notes()).singleElement().asString().contains("scaled from 10.00 to the " + maximum);
+        assertThat(written.notes())
+                .singleElement()
+                .asString()
+                .contains("scaled from 10 to the " + maximum.replaceFirst("\\.0+$", " "));
     }
 
     @Test
@@ -172,13 +196,13 @@ class GradebookFormatsTest {
         add(Site.MOODLE, "Ana", "7", nothing("a", TREE));
         add(Site.MOODLE, "Ben", "8", passed("b", TREE));
 
-        GradebookFormat.Written written = write(new MoodleCsv(), TREE);
+        GradebookFormat.Written written = writeWorksheet();
 
         assertThat(Files.readAllLines(written.file())).contains("Teilnehmer/in7,Ana,0.00,2097-03-05 14:20");
-        assertThat(written.notes())
-                .anyMatch(note -> note.startsWith("Upload the worksheet first"))
-                .anyMatch(note -> note.contains("a grade of 0") && note.endsWith(": Ana."))
-                .anyMatch(note -> note.contains("is not understood") && note.endsWith(": Ben."));
+        assertThat(written.warnings())
+                .singleElement()
+                .asString()
+                .contains("is not understood, so Moodle may skip Ben.");
     }
 
     @Test
@@ -187,7 +211,7 @@ class GradebookFormatsTest {
         add(Site.MOODLE, "Zoé ONeil", "7", passed("z", TREE));
 
         assertThat(Files.readAllLines(write(new MoodleCsv(), TREE).file()))
-                .containsExactly("ID number,Full name,zookeeper/tree", "007123,Zoé O'Neil,10.00", "8,Lee Late,");
+                .containsExactly("ID number,Full name,zookeeper/tree", "007123,Zoé O'Neil,10.00");
     }
 
     @Test
@@ -200,7 +224,7 @@ class GradebookFormatsTest {
         roster("Ana\n");
         assertThat(new MoodleCsv().refusal(roster, List.of()).orElseThrow()).contains("'Email address'");
         roster("Identifier,Full name,Grade,Scale,Last modified (grade)\nParticipant 1,Ana,,\"no\nyes\",-\n");
-        assertThat(new MoodleCsv().refusal(roster, List.of()).orElseThrow()).contains("Maximum grade");
+        assertThat(MoodleWorksheet.refusal(roster.orElseThrow()).orElseThrow()).contains("Maximum grade");
     }
 
     @Test
@@ -260,6 +284,15 @@ class GradebookFormatsTest {
         assertThat(format.refusal(roster, learners.values())).isEmpty();
         return format.write(
                 folder, grades(), new GradebookFormat.Exercises(List.of(exercises), List.of(exercises), List.of()));
+    }
+
+    private GradebookFormat.Written writeWorksheet() throws IOException {
+        List<MoodleWorksheet.Line> lines = grades().entries().stream()
+                .map(each -> new MoodleWorksheet.Line(
+                        MoodleRow.of(each.student().orElseThrow(), Instant.EPOCH), each, false))
+                .toList();
+        return new MoodleWorksheet(roster.orElseThrow(), lines, List.of(TREE), BigDecimal.TEN)
+                .write(folder.resolve("worksheet.csv"));
     }
 
     private static AttemptResult passed(String learner, String exercise) {

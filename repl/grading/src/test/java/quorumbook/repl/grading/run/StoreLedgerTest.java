@@ -11,15 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import quorumbook.labs.cluster.Folders;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
-import quorumbook.repl.grading.intake.Handed;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.result.ResultJson;
-import quorumbook.repl.grading.store.Progress;
 import quorumbook.repl.grading.store.Receipt;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.testing.Checkout;
@@ -145,82 +142,6 @@ class StoreLedgerTest {
     }
 
     @Test
-    void whoHandedInNothingIsToldTheSameAttemptEachTime() throws Exception {
-        AttemptResult first = keepUnjudged(Optional.empty());
-
-        assertThat(keepUnjudged(Optional.empty())).isEqualTo(first);
-        assertThat(latest()).containsExactly(first);
-
-        AttemptResult refused = keepUnjudged(Optional.of(new Handed.Refused("It is a link.")));
-        assertThat(refused.attempt()).isNotEqualTo(first.attempt());
-        assertThat(refused.trouble()).contains("It is a link.");
-        assertThat(latest()).containsExactly(refused);
-    }
-
-    @Test
-    void aLaterVerdictReplacesMissingWorkAlsoIfItsRunWasStoppedAndLeavesNothingWhenItIsDeleted() throws Exception {
-        keepUnjudged(Optional.empty());
-        AttemptResult judged = grade("right", "none", USUAL);
-        assertThat(latest()).containsExactly(judged);
-
-        try (Store store = Store.open(out)) {
-            assertThat(store.settle(List.of(judged))).containsExactly(judged);
-        }
-        Folders.delete(receiptOf(judged).folder());
-        assertThat(latest()).isEmpty();
-    }
-
-    @Test
-    void anUnreadableFileThatFollowsAVerdictReplacesItUntilItIsWithdrawn() throws Exception {
-        AttemptResult judged = grade("right", "none", USUAL);
-        AttemptResult refused = keepUnjudged(Optional.of(new Handed.Refused("It is a link.")));
-
-        assertThat(receiptOf(refused).result()).isEqualTo(refused);
-        assertThat(latest()).containsExactly(refused);
-        AttemptResult withdrawn = keepUnjudged(Optional.empty());
-        try (Store store = Store.open(out)) {
-            assertThat(store.settle(List.of(withdrawn))).containsExactly(judged);
-        }
-    }
-
-    @Test
-    void whoHandsInNothingThisTimeKeepsTheVerdictOnWhatTheyHandedInEarlier() throws Exception {
-        AttemptResult judged = grade("right", "none", USUAL);
-
-        assertThat(keepUnjudged(Optional.empty())).isEqualTo(judged);
-        assertThat(keepUnjudged(Optional.of(new Handed.Refused("It is a link.")))
-                        .verdict())
-                .isEqualTo(Outcome.UNKNOWN);
-        assertThat(keepUnjudged(Optional.empty())).isEqualTo(judged);
-    }
-
-    @Test
-    void whoseWholeSubmissionCannotBeOpenedKeepsTheVerdictOnWhatTheyHandedInEarlier() throws Exception {
-        Optional<Handed> cutOff = Optional.of(new Handed.Unopened("The zip is damaged."));
-        assertThat(keepUnjudged(cutOff).trouble())
-                .contains("nothing was handed in that can be opened: The zip is damaged.");
-
-        AttemptResult judged = grade("right", "none", USUAL);
-
-        assertThat(keepUnjudged(cutOff)).isEqualTo(judged);
-    }
-
-    @Test
-    void whoseReceiptWasChangedIsNotSaidToHaveHandedInNothing() throws Exception {
-        AttemptResult judged = grade("right", "none", USUAL);
-        Path submission = receiptOf(judged).folder().resolve("submission.jsh");
-        Files.writeString(submission, "wrong");
-
-        AttemptResult inDoubt = keepUnjudged(Optional.empty());
-        assertThat(inDoubt.verdict()).isEqualTo(Outcome.UNKNOWN);
-        assertThat(inDoubt.trouble().orElseThrow()).contains("its receipt was changed since");
-        assertThat(keepUnjudged(Optional.empty())).isEqualTo(inDoubt);
-
-        Files.writeString(submission, "right");
-        assertThat(keepUnjudged(Optional.empty())).isEqualTo(judged);
-    }
-
-    @Test
     void anEarlierVerdictDoesNotSpeakForALaterOneWhoseReceiptWasChanged() throws Exception {
         grade("wrong", "none", USUAL);
         AttemptResult last = grade("right", "none", USUAL);
@@ -228,24 +149,18 @@ class StoreLedgerTest {
 
         try (Store store = Store.open(out)) {
             assertThat(store.settle(List.of())).isEmpty();
-        }
-        assertThat(keepUnjudged(Optional.empty()).verdict()).isEqualTo(Outcome.UNKNOWN);
-    }
-
-    private List<AttemptResult> latest() throws IOException {
-        try (Store store = Store.open(out)) {
-            return store.latest();
+            assertThat(store.judged("ana", "zookeeper/tree", last.submitted())).isEmpty();
         }
     }
 
-    private AttemptResult keepUnjudged(Optional<Handed> handed) throws IOException {
-        Engine engine = new Engine("0", "3", "4", "3", "processes", "none", "17");
-        NotRun result =
-                new Results(book, engine, Clock.systemUTC()).unjudged("ana", LessonId.of("zookeeper/tree"), 7, handed);
+    @Test
+    void aTextHasTheVerdictThatARunCameToLast() throws Exception {
+        AttemptResult first = grade("wrong", "none", USUAL);
+        grade("wrong", "container", USUAL);
+
         try (Store store = Store.open(out)) {
-            return new StoreLedger(store, book, "none", USUAL)
-                    .keepUnjudged(List.of(result), Progress.NONE)
-                    .get(0);
+            store.settle(List.of(first));
+            assertThat(store.judged("ana", "zookeeper/tree", first.submitted())).contains(first);
         }
     }
 

@@ -1,0 +1,153 @@
+package quorumbook.repl.batch;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.grading.imports.Import;
+import quorumbook.repl.grading.imports.Imports;
+import quorumbook.repl.grading.imports.Scopes;
+import quorumbook.repl.grading.term.Assignment;
+import quorumbook.repl.grading.term.Term;
+
+/**
+ * Finds the assignment of each download that a command was given.
+ *
+ * @param scopes of the imports that the folder has so far
+ */
+record AssignmentChoice(GradeRequest request, List<SiteDownload> downloads, Scopes scopes) {
+    /** @throws GradeRequest.UnclearException if the teacher has to name the assignment */
+    List<String> exercises(SiteDownload download) {
+        if (request.assignments().isEmpty()) {
+            return request.named();
+        }
+        List<Assignment> chosen =
+                request.isNamedByTeacher() && downloads.size() == 1 ? named(download) : found(download);
+        List<String> all =
+                chosen.stream().flatMap(each -> each.exercises().stream()).toList();
+        boolean isNamed = request.isNamedByTeacher() && !Collections.disjoint(all, request.named());
+        return isNamed
+                ? request.named().stream()
+                        .filter(id -> all.contains(id) || term().with(id).isEmpty())
+                        .toList()
+                : all;
+    }
+
+    /** Of several assignments, those that have a download of their own are taken to be named only for the export. */
+    private List<Assignment> named(SiteDownload download) {
+        List<Assignment> named = request.assignments();
+        Optional<Assignment> exact = download.byExactName(term());
+        if (exact.isPresent() && !named.contains(exact.get())) {
+            throw unclear(Message.of(
+                    "{0} looks like the download of {1}, which this command does not grade. If it is not, rename it after its assignment.",
+                    download.path(), exact.get().name()));
+        }
+        List<Assignment> withWork = named.stream().filter(download::hasWorkFor).toList();
+        if (exact.isPresent() || withWork.isEmpty()) {
+            return exact.map(List::of).orElse(named);
+        }
+        Assignment last = download.byName(term()).filter(withWork::contains).orElse(withWork.get(withWork.size() - 1));
+        return withWork.stream()
+                .filter(each ->
+                        each.equals(last) || (each.due().isBefore(last.due()) && !hasOtherDownload(each, download)))
+                .toList();
+    }
+
+    private List<Assignment> found(SiteDownload download) {
+        Optional<Assignment> only = Optional.of(request.assignments().get(0))
+                .filter(first -> request.assignments().size() == 1)
+                .filter(first -> downloads.size() == 1
+                        || downloads.stream()
+                                .allMatch(each ->
+                                        each.lastThatMostHaveWorkFor(term()).equals(Optional.of(first))));
+        List<Assignment> candidates = request.isNamedByTeacher() ? term().assignments() : request.assignments();
+        List<Assignment> known = earlierAssignments(download);
+        return download.byName(term())
+                .map(List::of)
+                .or(() -> Optional.of(known).filter(any -> !known.isEmpty() && !request.isNamedByTeacher()))
+                .or(() -> only.or(() -> download.byContent(candidates, term()))
+                        .or(() -> nextWeek(download))
+                        .map(List::of))
+                .orElseThrow(() -> unclear(
+                        Message.of("It is not clear which assignment {0} was downloaded from.", download.path())));
+    }
+
+    /** The first assignment without a download, if most uploads end with its work. */
+    private Optional<Assignment> nextWeek(SiteDownload download) {
+        return term().assignments().stream()
+                .filter(each -> !hasOtherDownload(each, download))
+                .findFirst()
+                .filter(each -> request.assignments().contains(each))
+                .filter(each -> download.lastThatMostHaveWorkFor(term()).equals(Optional.of(each)));
+    }
+
+    private List<Import> ofSameAssignment(SiteDownload download) {
+        Set<String> participants = download.worksheets().values().stream()
+                .flatMap(each -> each.participants().stream())
+                .collect(Collectors.toSet());
+        return scopes.imports().ofSameAssignment(Imports.Reading.uploads(download.uploads()), participants);
+    }
+
+    private List<Assignment> earlierAssignments(SiteDownload download) {
+        return term().with(ofSameAssignment(download).stream()
+                .flatMap(each -> scopes.named(each).stream())
+                .toList());
+    }
+
+    private boolean hasOtherDownload(Assignment assignment, SiteDownload download) {
+        List<Import> same = ofSameAssignment(download);
+        return scopes.imports().counting().stream()
+                .filter(each -> each.kind() == Import.Kind.DOWNLOAD || each.kind() == Import.Kind.EARLIER_RELEASE)
+                .anyMatch(each ->
+                        !same.contains(each) && !Collections.disjoint(scopes.named(each), assignment.exercises()));
+    }
+
+    /** Names what suggests that the teacher has meant something else. */
+    List<String> doubts(SiteDownload download, List<String> exercises) {
+        List<Assignment> chosen = term().with(exercises);
+        if (chosen.isEmpty()) {
+            return List.of();
+        }
+        Assignment last = chosen.get(chosen.size() - 1);
+        List<String> doubts = new ArrayList<>();
+        for (Assignment former : earlierAssignments(download)) {
+            if (!chosen.contains(former) && !hasOtherDownload(former, download)) {
+                doubts.add(Message.of(
+                        "{0} no longer counts for {1}, which now has no download. If it is meant for both, give it with --assignment \"{1}\" --assignment \"{2}\".",
+                        download.path(), former.name(), last.name()));
+            }
+        }
+        download.byName(term())
+                .or(() -> download.lastThatMostHaveWorkFor(term())
+                        .filter(other -> other.due().isAfter(last.due())))
+                .filter(other -> !chosen.contains(other))
+                .ifPresent(other -> doubts.add(Message.of(
+                        "{0} counts for {1}, but it looks like the download of {2}. If it is, give it again with --assignment \"{2}\".",
+                        download.path(), last.name(), other.name())));
+        return doubts;
+    }
+
+    private GradeRequest.UnclearException unclear(String why) {
+        Map<List<Path>, Assignment> runs = new LinkedHashMap<>();
+        for (SiteDownload each : downloads) {
+            runs.put(
+                    Stream.concat(Stream.of(each.path()), each.worksheets().keySet().stream())
+                            .toList(),
+                    each.byName(term())
+                            .or(() -> each.lastThatMostHaveWorkFor(term()))
+                            .orElse(request.assignments().get(0)));
+        }
+        return new GradeRequest.UnclearException(why, runs);
+    }
+
+    private Term term() {
+        return request.term();
+    }
+}

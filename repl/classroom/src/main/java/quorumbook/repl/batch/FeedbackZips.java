@@ -1,0 +1,128 @@
+package quorumbook.repl.batch;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.file.Sha256;
+import quorumbook.repl.grading.gradebook.Entry;
+import quorumbook.repl.grading.gradebook.MoodleFeedback;
+import quorumbook.repl.grading.imports.MoodleWeek;
+import quorumbook.repl.grading.report.ClassInfo;
+import quorumbook.repl.grading.report.ReportPages;
+import quorumbook.repl.grading.rubric.Scored;
+
+/** Writes Moodle's zip of feedback pages for each assignment, and {@code moodle-feedback.zip} for the one of this run. */
+record FeedbackZips(ClassScores scores, ClassInfo info, StoredAttempts attempts) {
+    static final String FOLDER = "moodle-feedback";
+
+    /** Returns the zip of this run's assignment, and gives its warnings. */
+    Optional<Path> write(Path out, Consumer<String> warnings) throws IOException {
+        SiteFiles files = new SiteFiles(scores);
+        Map<String, Entry> rows = scores.rows();
+        List<Path> written = new ArrayList<>();
+        Optional<Path> current = Optional.empty();
+        for (MoodleWeek week : files.moodleWeeks()) {
+            List<String> exercises = files.exercises(week);
+            List<String> unreached = new ArrayList<>();
+            List<MoodleFeedback.Page> pages = new ArrayList<>();
+            recipients(week, rows)
+                    .forEach((number, entries) ->
+                            page(number, entries, exercises, unreached).ifPresent(pages::add));
+            if (pages.isEmpty()) {
+                continue;
+            }
+            Path zip = MoodleFeedback.write(path(out, files.fileName(exercises)), pages);
+            written.add(zip);
+            if (!Collections.disjoint(exercises, scores.focus())) {
+                current = Optional.of(zip);
+                if (!unreached.isEmpty()) {
+                    warnings.accept(Message.of(
+                            "{0} lacks the own pages of {1}, because Moodle takes one file for a whole group, and none for the default group. Attach them from {2}.",
+                            zip, Remarks.some(unreached), out.resolve(ReportPages.LEARNERS)));
+                }
+            }
+        }
+        if (!written.isEmpty() || Leftovers.wasWritten(out.resolve(FOLDER))) {
+            Leftovers.remove(out.resolve(FOLDER), written);
+        }
+        Files.deleteIfExists(out.resolve(MoodleFeedback.FILE));
+        if (current.isPresent()) {
+            Files.copy(current.get(), out.resolve(MoodleFeedback.FILE));
+        }
+        return current;
+    }
+
+    static Path path(Path out, String assignment) {
+        return out.resolve(FOLDER).resolve(assignment + ".zip");
+    }
+
+    /** By the number that Moodle knows them by. A student may have a mark without an upload. */
+    private Map<String, List<Entry>> recipients(MoodleWeek week, Map<String, Entry> rows) {
+        GradeClass group = scores.group();
+        Map<String, List<Entry>> recipients = new TreeMap<>();
+        week.recipients()
+                .forEach((number, keys) -> recipients.put(
+                        number,
+                        keys.stream()
+                                .flatMap(
+                                        key -> group.people().owner(key).map(person -> rows.get(person.key())).stream())
+                                .toList()));
+        if (!week.hasGroups()) {
+            week.rows()
+                    .forEach((number, row) -> group.person(row)
+                            .map(person -> rows.get(person.key()))
+                            .ifPresent(entry -> recipients.put(number, List.of(entry))));
+        }
+        return recipients;
+    }
+
+    /** Members whose points or comments differ get a page with the verdicts alone, so that nobody reads another's mark or lateness. */
+    private Optional<MoodleFeedback.Page> page(
+            String number, List<Entry> members, List<String> exercises, List<String> unreached) {
+        List<Entry> graded = members.stream()
+                .filter(entry -> entry.of(exercises)
+                        .anyMatch(each -> !entry.absent().contains(each.result().exercise())))
+                .toList();
+        boolean differ = graded.stream()
+                        .map(each -> summary(each.of(exercises)))
+                        .distinct()
+                        .count()
+                > 1;
+        if (differ || number.isEmpty()) {
+            graded.forEach(each -> unreached.add(each.name()));
+        }
+        if (graded.isEmpty() || number.isEmpty()) {
+            return Optional.empty();
+        }
+        Entry first = graded.get(0);
+        List<Scored> results = first.of(exercises)
+                .map(each -> differ ? scores.request().rubric().scored(each.result()) : each)
+                .toList();
+        String name = graded.stream().map(Entry::name).collect(Collectors.joining(", "));
+        String version = Sha256.of(String.join(
+                "\n",
+                name,
+                attempts.book().translator().language(),
+                summary(results.stream()),
+                results.stream().map(each -> each.result().attempt()).toList().toString()));
+        return Optional.of(new MoodleFeedback.Page(
+                first.name(),
+                number,
+                version,
+                () -> ReportPages.handOut(results, info.naming(first.key(), name), attempts::stored)));
+    }
+
+    private static String summary(Stream<Scored> results) {
+        return results.map(each -> each.points() + each.adjustment().text()).collect(Collectors.joining("\n"));
+    }
+}

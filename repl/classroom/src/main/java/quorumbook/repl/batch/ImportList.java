@@ -1,0 +1,72 @@
+package quorumbook.repl.batch;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import quorumbook.labs.kit.Message;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.DueTime;
+import quorumbook.repl.grading.imports.Import;
+import quorumbook.repl.grading.imports.Scopes;
+import quorumbook.repl.grading.term.Assignment;
+import quorumbook.repl.grading.term.Term;
+
+/** Describes the imports for the terminal and the report. */
+record ImportList(GradeClass group) {
+    List<String> all() {
+        return group.work().imports().counting().stream()
+                .sorted(Comparator.comparingInt(Import::number))
+                .map(this::describe)
+                .toList();
+    }
+
+    /** With the due time, so that the teacher sees how it was understood. */
+    List<String> ofThisCommand() {
+        List<String> lines = new ArrayList<>();
+        group.request().withdrawn().forEach(number -> lines.add(Message.of("Import {0} is withdrawn.", number)));
+        group.added().forEach(each -> lines.add(describe(each)));
+        List<Assignment> assignments = group.request()
+                .term()
+                .with(group.downloaded().isEmpty() ? group.request().named() : group.downloaded());
+        if (assignments.size() == 1) {
+            Assignment only = assignments.get(0);
+            lines.add(Message.of(
+                    "{0} is due {1}, and late work loses {2}.",
+                    only.name(), DueTime.format(only.due()), only.late().text()));
+        }
+        return lines;
+    }
+
+    private String describe(Import source) {
+        return source.worksheets().isEmpty() || source.kind() == Import.Kind.WORKSHEET
+                ? Message.of("Import {0}, for {1}: {2}.", source.number(), subject(source), source.name())
+                : Message.of(
+                        "Import {0}, for {1}: {2}, with {3}.",
+                        source.number(),
+                        subject(source),
+                        source.name(),
+                        source.worksheets().get(0).name());
+    }
+
+    /** The names of its assignments, or else of its exercises. */
+    String subject(Import source) {
+        Scopes scopes = group.work().scopes();
+        List<String> exercises = source.kind() == Import.Kind.WORKSHEET ? scopes.named(source) : scopes.counted(source);
+        if (exercises.containsAll(scopes.course())) {
+            return Message.of("all exercises");
+        }
+        return exercises.isEmpty() ? Message.of("no assignment") : Remarks.some(names(exercises, scopes.term()));
+    }
+
+    static List<String> names(List<String> exercises, Term term) {
+        return exercises.stream()
+                .sorted(Comparator.comparing(
+                        id -> term.with(id).map(term.assignments()::indexOf).orElse(Integer.MAX_VALUE)))
+                .map(id -> term.with(id)
+                        .filter(each -> exercises.containsAll(each.exercises()))
+                        .map(Assignment::name)
+                        .orElse(LessonId.of(id).name()))
+                .distinct()
+                .toList();
+    }
+}

@@ -1,0 +1,198 @@
+package quorumbook.repl.batch;
+
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.grading.imports.HandIn;
+import quorumbook.repl.grading.imports.Import;
+import quorumbook.repl.grading.imports.Import.Kind;
+import quorumbook.repl.grading.imports.Imports;
+import quorumbook.repl.grading.imports.MoodleWeek;
+import quorumbook.repl.grading.intake.Arrival;
+import quorumbook.repl.grading.intake.Identity;
+import quorumbook.repl.grading.roster.MoodleRow;
+import quorumbook.repl.grading.roster.Person;
+import quorumbook.repl.grading.term.Assignment;
+import quorumbook.repl.grading.term.Deadlines;
+import quorumbook.repl.grading.term.Term;
+
+/**
+ * What the teacher has to know about the imports, each with the next step.
+ *
+ * @param exercises those of this run. Notices that the teacher may never resolve are limited to them, so that they do not come every week.
+ */
+record ImportNotices(GradeClass group, List<String> exercises) {
+    List<String> all() {
+        List<String> notices = new ArrayList<>();
+        for (Import each : group.work().imports().counting()) {
+            if (each.kind() == Kind.DOWNLOAD
+                    && group.work().scopes().counted(each).isEmpty()) {
+                notices.add(Message.of(
+                        "Import {0}, {1}, counts for no assignment. Give it again with --assignment, or add --withdraw {0}.",
+                        each.number(), each.name()));
+            }
+            goneFrom(each).ifPresent(notices::add);
+            unconfirmed(each).ifPresent(notices::add);
+        }
+        notices.addAll(uncounted());
+        Stream.of(undated(), doubtfulTimes(), anonymous())
+                .flatMap(Optional::stream)
+                .forEach(notices::add);
+        for (MoodleWeek week : group.work().moodleWeeks()) {
+            if (!Collections.disjoint(week.exercises(), exercises)) {
+                Stream.of(newerThanDownload(week), otherLateness(week))
+                        .flatMap(Optional::stream)
+                        .forEach(notices::add);
+            }
+        }
+        return notices;
+    }
+
+    private Optional<String> goneFrom(Import earlier) {
+        Imports imports = group.work().imports();
+        Term term = group.request().term();
+        return group.added().stream()
+                .filter(later -> later.kind() == Kind.FOLDER && later.number() != earlier.number())
+                .filter(later -> earlier.kind() == Kind.FOLDER && imports.isOfSameFolder(earlier, later, term))
+                .findFirst()
+                .map(later -> Message.of(
+                        "{0} no longer has all work of {1}, which still counts from import {2}. To remove it, add --withdraw {2}.",
+                        later.name(), Remarks.some(imports.onlyIn(earlier, later, term)), earlier.number()));
+    }
+
+    /** Releases up to 1.11.0 may have stored another week's upload, or a wrong time. */
+    private Optional<String> unconfirmed(Import earlier) {
+        if (earlier.kind() != Kind.EARLIER_RELEASE) {
+            return Optional.empty();
+        }
+        List<String> downloaded = group.downloaded();
+        Stream<HandIn> doubtful = group.handIns()
+                .candidates()
+                .filter(each -> each.source().equals(earlier) && downloaded.contains(each.exercise()))
+                .filter(each -> each.upload().identity().site().isCourseSite());
+        return naming(doubtful)
+                .map(names -> Message.of(
+                        "An earlier release has stored work that this download does not have: {0}. If it came with another week's download, add --withdraw {1}. Marks are kept.",
+                        names, earlier.number()));
+    }
+
+    private List<String> uncounted() {
+        Map<Boolean, List<HandIn>> isDraft = group.uncounted().stream()
+                .filter(each -> group.isUnmarked(each)
+                        && each.upload().identity().site().isCourseSite())
+                .collect(Collectors.partitioningBy(
+                        each -> group.work().scopes().counted(each.source()).contains(each.exercise())));
+        return Stream.of(
+                        naming(isDraft.getOrDefault(true, List.of()).stream())
+                                .map(names -> Message.of(
+                                        "Moodle has only a draft of this work, which was not submitted: {0}. Read it with --web, and give it points or a 0.",
+                                        names)),
+                        naming(isDraft.getOrDefault(false, List.of()).stream())
+                                .map(names -> Message.of(
+                                        "This work arrived only in another assignment's upload, where it does not count: {0}. Read it with --web, and give it points or a 0.",
+                                        names)))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Optional<String> undated() {
+        Stream<HandIn> undated = group.handIns()
+                .candidates()
+                .filter(each -> each.isUndated() && each.upload().identity().site() == Identity.Site.MOODLE)
+                .filter(each -> exercises.contains(each.exercise())
+                        && group.request().term().with(each.exercise()).isPresent());
+        return learners(undated)
+                .map(names -> Message.of(
+                        "No grading worksheet has the time of the uploads of {0}, so they count as punctual. Give the download again with a new worksheet.",
+                        names));
+    }
+
+    private Optional<String> doubtfulTimes() {
+        return learners(group.work().doubtfulTimes().stream())
+                .map(names -> Message.of(
+                        "Two different uploads of {0} have the same time, so a worksheet is older or newer than its download. Give each download again with its own worksheet.",
+                        names));
+    }
+
+    private Optional<String> anonymous() {
+        return group.work().handIns().stream()
+                .filter(each -> each.upload().identity().site() == Identity.Site.CANVAS
+                        && each.upload().identity().hidesName())
+                .filter(each -> each.learner().equals(each.upload().key()))
+                .findFirst()
+                .map(each -> Message.of(
+                        "Canvas hides the authors in import {0}, so its points cannot be exported. Post the assignment's grades in Canvas, download it again, and grade that. Marks are kept.",
+                        each.source().number()));
+    }
+
+    private Optional<String> newerThanDownload(MoodleWeek week) {
+        Set<List<Object>> downloaded = group.work().handIns().stream()
+                .filter(each -> week.exercises().contains(each.exercise()))
+                .flatMap(each -> group.people().owner(each.learner()).stream()
+                        .map(person -> List.<Object>of(person.key(), each.arrival())))
+                .collect(Collectors.toSet());
+        Stream<String> names = week.rows().values().stream()
+                .filter(row -> !week.recipients().isEmpty() && !row.submitted().equals(Arrival.UNKNOWN))
+                .flatMap(row -> group.person(row).stream()
+                        .filter(person -> !downloaded.contains(List.of(person.key(), row.submitted()))))
+                .map(Person::name);
+        return some(names)
+                .map(all -> Message.of(
+                        "The worksheet has an upload of {0} that no download has. Download the submissions and the worksheet again, and grade both.",
+                        all));
+    }
+
+    /** Moodle knows nothing of the extensions in the term's file, and counts the seconds of the due minute. */
+    private Optional<String> otherLateness(MoodleWeek week) {
+        List<Assignment> assignments = group.request().term().with(week.exercises());
+        if (assignments.size() != 1 || assignments.get(0).late().percent() == 0) {
+            return Optional.empty();
+        }
+        Assignment assignment = assignments.get(0);
+        Deadlines deadlines = group.handIns().deadlines();
+        List<String> names = new ArrayList<>();
+        for (MoodleRow row : week.rows().values()) {
+            Optional<ZonedDateTime> time = row.submitted().in(assignment.due().getZone());
+            Optional<Person> person = group.person(row).filter(each -> !deadlines.isExtendedByTerm(each, assignment));
+            if (time.isPresent() && person.isPresent()) {
+                String key = person.get().key();
+                long ours = deadlines.daysLate(key, assignment.exercises().get(0), row.submitted());
+                if (ours != row.daysLate() && !time.get().isEqual(deadlines.due(key, assignment))) {
+                    names.add(Message.of(
+                            "{0} (days late: {1} here, {2} in Moodle)",
+                            person.get().name(), ours, row.daysLate()));
+                }
+            }
+        }
+        return some(names.stream())
+                .map(all -> Message.of(
+                        "Lateness differs from Moodle's for {0}. Check that {1} is due at the same time there, and that your profile has the time zone {2}. Then grade the download with a new worksheet.",
+                        all, assignment.name(), assignment.due().getZone().getId()));
+    }
+
+    private Optional<String> naming(Stream<HandIn> handIns) {
+        return some(handIns.map(each -> Texts.of("{0} ({1})", name(each), each.exercise())));
+    }
+
+    private Optional<String> learners(Stream<HandIn> handIns) {
+        return some(handIns.map(this::name));
+    }
+
+    private String name(HandIn handIn) {
+        return group.people().owner(handIn.learner()).map(Person::name).orElse(handIn.learner());
+    }
+
+    private static Optional<String> some(Stream<String> names) {
+        return Optional.of(names.distinct().sorted().toList())
+                .filter(all -> !all.isEmpty())
+                .map(Remarks::some);
+    }
+}

@@ -1,0 +1,98 @@
+package quorumbook.repl.batch;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.batch.SiteFiles.SiteFile;
+
+/**
+ * Tells the teacher which of a course site's files to import, and what to know first.
+ *
+ * @param files all that were written for that site
+ */
+record SiteAdvice(ClassScores scores, List<SiteFile> files) {
+    private static final int MOST_FILES = 2;
+
+    /** What is said every week. */
+    List<String> steps() {
+        List<SiteFile> current = SiteFiles.covering(scores.focus(), files);
+        Stream<String> steps = current.size() <= MOST_FILES
+                ? current.stream().map(this::step)
+                : Stream.of(Message.of(
+                        "{0} has a file for each assignment. Upload a worksheet before its zip of feedback in {1}.",
+                        String.valueOf(current.get(0).path().getParent()),
+                        scores.request().out().resolve(FeedbackZips.FOLDER)));
+        return Stream.concat(steps, current.stream().flatMap(each -> each.written().notes().stream()))
+                .distinct()
+                .toList();
+    }
+
+    /** The zip marks each student as changed, and Moodle would then skip their grades. */
+    private String step(SiteFile file) {
+        Path zip = FeedbackZips.path(scores.request().out(), new SiteFiles(scores).fileName(file.exercises()));
+        if (file.kind() != SiteFile.Kind.WORKSHEET) {
+            return Message.of("Import {0} in the site's gradebook.", file.path());
+        }
+        return Files.exists(zip)
+                ? Message.of("Upload {0} first, and then {1}.", file.path(), zip)
+                : Message.of("Upload {0}.", file.path());
+    }
+
+    /** Those of the files to import, and the files of other weeks whose points have changed. */
+    List<String> warnings() {
+        List<SiteFile> current = SiteFiles.covering(scores.focus(), files);
+        Set<String> covered =
+                current.stream().flatMap(each -> each.exercises().stream()).collect(Collectors.toSet());
+        List<String> warnings = new ArrayList<>(warningsOf(current));
+        List<String> uncovered =
+                scores.focus().stream().filter(id -> !covered.contains(id)).toList();
+        if (!uncovered.isEmpty()) {
+            warnings.add(
+                    Message.of("There is no file for {0}. Give its grading worksheet to grade.", names(uncovered)));
+        }
+        warnings.addAll(changed(scores.changes().exercises().stream()
+                .filter(id -> !scores.focus().contains(id))
+                .toList()));
+        return warnings;
+    }
+
+    /** Names the files that have these exercises' new points. */
+    List<String> changed(List<String> exercises) {
+        List<SiteFile> own = SiteFiles.covering(exercises, files);
+        List<String> lines = new ArrayList<>();
+        own.forEach(
+                each -> lines.add(Message.of("Points of {0} have changed. {1}", names(each.exercises()), step(each))));
+        lines.addAll(warningsOf(own));
+        List<String> others = exercises.stream()
+                .filter(id -> own.stream().noneMatch(each -> each.exercises().contains(id)))
+                .toList();
+        if (!others.isEmpty()) {
+            lines.add(Message.of(
+                    "Points of {0} have changed. To export them, run grade without a download; for Moodle, add their worksheet.",
+                    names(others)));
+        }
+        return lines;
+    }
+
+    private static List<String> warningsOf(List<SiteFile> some) {
+        return some.stream()
+                .flatMap(each ->
+                        each.written().warnings().stream().map(warning -> Texts.of("{0}: {1}", each.path(), warning)))
+                .toList();
+    }
+
+    /** Also of the files that this run does not ask the teacher to import. */
+    List<String> allWarnings() {
+        return warningsOf(files);
+    }
+
+    private String names(List<String> exercises) {
+        return Remarks.some(ImportList.names(exercises, scores.request().term()));
+    }
+}

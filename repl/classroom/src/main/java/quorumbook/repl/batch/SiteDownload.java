@@ -1,0 +1,124 @@
+package quorumbook.repl.batch;
+
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import quorumbook.repl.grading.intake.Arrival;
+import quorumbook.repl.grading.intake.Handed;
+import quorumbook.repl.grading.intake.Identity;
+import quorumbook.repl.grading.intake.Intake;
+import quorumbook.repl.grading.roster.Column;
+import quorumbook.repl.grading.roster.Roster;
+import quorumbook.repl.grading.roster.Spelling;
+import quorumbook.repl.grading.roster.Student;
+import quorumbook.repl.grading.term.Assignment;
+import quorumbook.repl.grading.term.Term;
+
+/**
+ * A course site's download of one assignment. {@code /submit} writes every solved exercise, so its uploads also have work for others.
+ *
+ * @param uploads with the work for all assignments
+ * @param worksheets those of the command that are of the same assignment in Moodle
+ */
+record SiteDownload(Path path, List<Intake> uploads, Map<Path, Roster> worksheets) {
+    static SiteDownload of(Path path, List<Intake> uploads, Map<Path, Roster> worksheets, Term term) {
+        Map<Path, Roster> own = new LinkedHashMap<>(worksheets);
+        // Groups are the same in each assignment, so only the files' names can tell that a worksheet is of another one.
+        own.entrySet()
+                .removeIf(each -> uploads.stream()
+                                .allMatch(
+                                        upload -> rows(upload, each.getValue()).isEmpty())
+                        || (each.getValue().hasGroups() && areOfTwoAssignments(path, each.getKey(), term)));
+        return new SiteDownload(path, uploads, own);
+    }
+
+    private static boolean areOfTwoAssignments(Path one, Path other, Term term) {
+        return Stream.of(one, other)
+                        .flatMap(each -> mentionedIn(each, term).stream())
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
+    private static List<Student> rows(Intake upload, Roster worksheet) {
+        return upload.identity().site() == Identity.Site.MOODLE ? worksheet.authorsOf(upload.identity()) : List.of();
+    }
+
+    boolean isFromMoodle() {
+        return uploads.stream().anyMatch(each -> each.identity().site() == Identity.Site.MOODLE);
+    }
+
+    /** Such as {@code week-2} for {@code Week 2.zip}. */
+    Optional<Assignment> byExactName(Term term) {
+        String name = Spelling.letters(String.valueOf(path.getFileName()).replaceFirst("(?i)\\.zip$", ""));
+        return only(term.assignments(), each -> Spelling.letters(each.name()).equals(name));
+    }
+
+    Optional<Assignment> byName(Term term) {
+        return byExactName(term)
+                .or(() -> Stream.concat(Stream.of(path), worksheets.keySet().stream())
+                        .flatMap(each -> mentionedIn(each, term).stream())
+                        .findFirst());
+    }
+
+    /** Such as {@code week-1} for Moodle's {@code DS101-Week 1-77 (1).zip}, where the last numbers are Moodle's and the browser's. */
+    static Optional<Assignment> mentionedIn(Path file, Term term) {
+        Matcher name = Pattern.compile("(?s)(.+-.+)-\\d+(?: ?\\(\\d+\\))?(?:\\.\\w+)?")
+                .matcher(String.valueOf(file.getFileName()));
+        List<String> parts = Spelling.parts(name.matches() ? name.group(1) : "");
+        return only(term.assignments(), each -> Collections.indexOfSubList(parts, Spelling.parts(each.name())) > 0);
+    }
+
+    /** The only one of these that it has work for, or else the one that most uploads have work for and were made in the period of. */
+    Optional<Assignment> byContent(List<Assignment> candidates, Term term) {
+        return only(candidates, this::hasWorkFor)
+                .or(() -> only(candidates, each -> mostHave(each, upload -> wasNextDue(each, upload, term))));
+    }
+
+    boolean hasWorkFor(Assignment assignment) {
+        return uploads.stream().anyMatch(upload -> hasWorkFor(assignment, upload));
+    }
+
+    /** Only a guess, because a class may work ahead. */
+    Optional<Assignment> lastThatMostHaveWorkFor(Term term) {
+        return term.assignments().stream()
+                .filter(each -> mostHave(each, any -> true))
+                .reduce((earlier, later) -> later);
+    }
+
+    private boolean wasNextDue(Assignment assignment, Intake upload, Term term) {
+        Arrival arrival = worksheets.values().stream()
+                .flatMap(worksheet -> rows(upload, worksheet).stream())
+                .map(row -> row.time(Column.SUBMISSION_MODIFIED))
+                .findFirst()
+                .orElse(upload.upload().arrival());
+        return arrival.in(assignment.due().getZone())
+                .filter(time -> !time.isAfter(assignment.due()))
+                .flatMap(time -> term.current(time.toInstant()))
+                .equals(Optional.of(assignment));
+    }
+
+    private boolean mostHave(Assignment assignment, Predicate<Intake> when) {
+        return 2
+                        * uploads.stream()
+                                .filter(each -> hasWorkFor(assignment, each) && when.test(each))
+                                .count()
+                > uploads.size();
+    }
+
+    private static boolean hasWorkFor(Assignment assignment, Intake upload) {
+        return assignment.exercises().stream().anyMatch(id -> upload.exercises().get(id) instanceof Handed.Text);
+    }
+
+    private static Optional<Assignment> only(List<Assignment> all, Predicate<Assignment> test) {
+        List<Assignment> found = all.stream().filter(test).toList();
+        return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
+    }
+}

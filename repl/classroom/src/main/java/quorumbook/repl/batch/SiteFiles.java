@@ -1,0 +1,137 @@
+package quorumbook.repl.batch;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import quorumbook.repl.grading.gradebook.ClassGrades;
+import quorumbook.repl.grading.gradebook.Entry;
+import quorumbook.repl.grading.gradebook.GradebookFormat;
+import quorumbook.repl.grading.gradebook.MoodleWorksheet;
+import quorumbook.repl.grading.imports.MoodleWeek;
+import quorumbook.repl.grading.report.FileName;
+import quorumbook.repl.grading.roster.Roster;
+import quorumbook.repl.grading.rubric.Total;
+import quorumbook.repl.grading.term.Term;
+
+/**
+ * Writes a course site's files: one for each assignment, and {@code gradebook.csv} or {@code worksheet.csv} for those that this run exports.
+ * All are renewed in each run, so none depends on which command came last.
+ */
+record SiteFiles(ClassScores scores) {
+    /** @param exercises those whose points it has */
+    record SiteFile(Kind kind, List<String> exercises, GradebookFormat.Written written) {
+        /** From the one that is best to import. */
+        enum Kind {
+            WORKSHEET,
+            WHOLE_RUN,
+            ASSIGNMENT
+        }
+
+        Path path() {
+            return written.file();
+        }
+    }
+
+    List<SiteFile> writeGradebooks(GradebookFormat format, Path folder, Optional<Roster> roster) throws IOException {
+        ClassGrades grades = new ClassGrades(withoutEarlyZeros(), roster);
+        GradebookFormat.Exercises run = scores.forSites();
+        List<SiteFile> files = new ArrayList<>();
+        files.add(new SiteFile(SiteFile.Kind.WHOLE_RUN, run.current(), format.write(folder, grades, run)));
+        for (Total each : run.assignments()) {
+            var own = new GradebookFormat.Exercises(run.assigned(), each.exercises(), run.assignments());
+            files.add(new SiteFile(
+                    SiteFile.Kind.ASSIGNMENT,
+                    each.exercises(),
+                    format.write(folder, fileName(each.exercises()), grades, own)));
+        }
+        return files;
+    }
+
+    List<SiteFile> writeWorksheets(Path folder) throws IOException {
+        ClassGrades grades = new ClassGrades(withoutEarlyZeros(), scores.group().roster());
+        Map<String, Entry> rows = grades.entries().stream().collect(Collectors.toMap(Entry::key, entry -> entry));
+        SiteSelection selection = scores.group().forSites();
+        List<SiteFile> files = new ArrayList<>();
+        for (MoodleWeek week : worksheetWeeks()) {
+            List<String> exercises = exercises(week);
+            List<MoodleWorksheet.Line> lines = week.rows().values().stream()
+                    .flatMap(row -> scores.group().person(row).map(person -> rows.get(person.key())).stream()
+                            .map(entry ->
+                                    new MoodleWorksheet.Line(row, entry, selection.isOverdue(row, entry, exercises))))
+                    .toList();
+            MoodleWorksheet worksheet =
+                    new MoodleWorksheet(week.worksheet().orElseThrow(), lines, exercises, grades.max(exercises));
+            files.add(new SiteFile(
+                    SiteFile.Kind.WORKSHEET,
+                    exercises,
+                    worksheet.write(folder.resolve(fileName(exercises) + "-worksheet.csv"))));
+        }
+        return files;
+    }
+
+    /** Those that are graded, in the order of the term. */
+    List<MoodleWeek> moodleWeeks() {
+        Term term = scores.request().term();
+        return scores.group().work().moodleWeeks().stream()
+                .filter(week -> !exercises(week).isEmpty())
+                .sorted(Comparator.comparing((MoodleWeek week) -> term.with(week.exercises()).stream()
+                                .mapToInt(term.assignments()::indexOf)
+                                .max()
+                                .orElse(0))
+                        .thenComparing(week -> week.exercises().toString()))
+                .toList();
+    }
+
+    List<MoodleWeek> worksheetWeeks() {
+        return moodleWeeks().stream()
+                .filter(week -> week.worksheet()
+                        .filter(each -> MoodleWorksheet.refusal(each).isEmpty())
+                        .isPresent())
+                .toList();
+    }
+
+    List<String> exercises(MoodleWeek week) {
+        boolean isWholeCourse =
+                week.exercises().isEmpty() && scores.request().term().equals(Term.NONE);
+        return scores.exercises().assigned().stream()
+                .filter(id -> isWholeCourse || week.exercises().contains(id))
+                .toList();
+    }
+
+    /** Of an assignment's files, without their ending. */
+    String fileName(List<String> exercises) {
+        String name =
+                String.join("-", ImportList.names(exercises, scores.request().term()));
+        return Objects.requireNonNull(
+                FileName.readable(List.of(name), each -> each).get(name));
+    }
+
+    /** The files to import for these exercises, so that each exercise is in one of them. */
+    static List<SiteFile> covering(List<String> exercises, List<SiteFile> files) {
+        Set<String> left = new HashSet<>(exercises);
+        List<SiteFile> chosen = new ArrayList<>();
+        for (SiteFile each :
+                files.stream().sorted(Comparator.comparing(SiteFile::kind)).toList()) {
+            boolean hasOtherWeeks = each.kind() == SiteFile.Kind.WHOLE_RUN && !left.containsAll(each.exercises());
+            if (!hasOtherWeeks && left.removeAll(each.exercises())) {
+                chosen.add(each);
+            }
+        }
+        return chosen;
+    }
+
+    private List<Entry> withoutEarlyZeros() {
+        SiteSelection selection = scores.group().forSites();
+        return scores.grades().entries().stream()
+                .map(entry -> entry.withAbsent(selection.unfinished(entry)))
+                .toList();
+    }
+}

@@ -1,0 +1,300 @@
+package quorumbook.repl.batch;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.batch.GradeInput.Addition;
+import quorumbook.repl.classroom.room.ClassRecords;
+import quorumbook.repl.grading.imports.Import;
+import quorumbook.repl.grading.imports.Import.Kind;
+import quorumbook.repl.grading.imports.Imports;
+import quorumbook.repl.grading.imports.Imports.Reading;
+import quorumbook.repl.grading.imports.Scope;
+import quorumbook.repl.grading.imports.Scopes;
+import quorumbook.repl.grading.intake.Arrival;
+import quorumbook.repl.grading.intake.Earlier;
+import quorumbook.repl.grading.intake.Intake;
+import quorumbook.repl.grading.intake.Intakes;
+import quorumbook.repl.grading.intake.Learners;
+import quorumbook.repl.grading.roster.Column;
+import quorumbook.repl.grading.roster.Roster;
+import quorumbook.repl.grading.roster.Student;
+import quorumbook.repl.grading.store.Store;
+import quorumbook.repl.grading.term.Assignment;
+import quorumbook.repl.grading.term.Term;
+
+/** Reads the downloads, worksheets and folders of one command, and adds them to the imports in memory. */
+final class SubmissionReader {
+    private final GradeRequest request;
+    private final Scopes scopes;
+    private final Term term;
+    private final Map<Path, Roster> worksheets = new LinkedHashMap<>();
+    private final Set<String> keys;
+    private final List<Addition> additions = new ArrayList<>();
+    private final List<Import> added = new ArrayList<>();
+    private final List<Intake> intakes = new ArrayList<>();
+    private final List<String> remarks = new ArrayList<>();
+    private final List<ClassRecords> classes = new ArrayList<>();
+    private final List<String> doubts = new ArrayList<>();
+    private Learners learners;
+
+    SubmissionReader(GradeRequest request, Imports imports) throws IOException {
+        this.request = request;
+        term = request.term();
+        scopes = new Scopes(imports, term, request.book().exerciseIds());
+        keys = new TreeSet<>(Store.learners(request.out()));
+        learners = Learners.in(request.out());
+    }
+
+    /** @throws IllegalArgumentException if there is nothing to grade, or a path cannot be used */
+    GradeInput read() throws IOException {
+        Path out = request.out().toAbsolutePath().normalize();
+        if (request.submissions().stream()
+                .anyMatch(each -> each.toAbsolutePath().normalize().equals(out))) {
+            throw new IllegalArgumentException("Results cannot go to " + request.out()
+                    + ", where submissions are. Name another folder with --out.");
+        }
+        if (request.submissions().isEmpty()
+                && scopes.imports().counting().isEmpty()
+                && keys.isEmpty()
+                && request.withdrawn().isEmpty()) {
+            throw new IllegalArgumentException(Message.of(
+                    "Nothing was graded into {0} yet. Give a course site's download or a folder of submissions, or name the grades folder with --out.",
+                    request.out()));
+        }
+        request.withdrawn().forEach(scopes.imports()::withdraw);
+        scopes.imports()
+                .counting()
+                .forEach(each -> scopes.imports().uploads(each).forEach(upload -> keys.add(upload.key())));
+        request.worksheets().forEach(file -> worksheets.put(file, worksheet(file)));
+        Map<Boolean, List<Path>> isDownload = request.submissions().stream()
+                .distinct()
+                .collect(Collectors.partitioningBy(each -> !request.oneEach() && Intakes.isDownload(each)));
+        List<SiteDownload> downloads = readDownloads(isDownload.getOrDefault(true, List.of()));
+        List<Path> folders = isDownload.getOrDefault(false, List.of());
+        if (!folders.isEmpty()) {
+            readFolders(folders, request.named());
+        }
+        if (request.submissions().isEmpty()) {
+            readClassroomsAgain();
+        }
+        addOtherWorksheets(downloads);
+        return new GradeInput(additions, new Intakes(intakes, remarks, Map.of()), learners, classes, doubts);
+    }
+
+    List<Import> added() {
+        return added;
+    }
+
+    /** Without a term, no time decides any point. */
+    private Roster worksheet(Path file) {
+        Roster worksheet = Roster.read(file);
+        for (Student row : worksheet.students()) {
+            String time = row.cell(Column.SUBMISSION_MODIFIED);
+            boolean isUnreadable =
+                    !time.matches("-?") && row.time(Column.SUBMISSION_MODIFIED).equals(Arrival.UNKNOWN);
+            if (row.participant().isEmpty() || (isUnreadable && !term.equals(Term.NONE))) {
+                throw new IllegalArgumentException(Message.of(
+                        "{0}:{1}: '{2}' is not understood. Download the grading worksheet again while Moodle is in English or German, and do not save it with a spreadsheet.",
+                        file, row.line(), row.participant().isEmpty() ? row.cell(Column.ID) : time));
+            }
+        }
+        return worksheet;
+    }
+
+    private List<SiteDownload> readDownloads(List<Path> paths) throws IOException {
+        // Without the term, copies of earlier weeks would count as hand-ins.
+        if (!paths.isEmpty()
+                && term.equals(Term.NONE)
+                && !request.acceptsChanges()
+                && LastRun.in(request, List.of()).term()) {
+            throw new IllegalArgumentException(
+                    "An earlier run had --term, and without it a download belongs to no assignment. Nothing is written. Add --term FILE --assignment NAME, or --accept-changes to go on without due times.");
+        }
+        Map<SiteDownload, Earlier> downloads = new LinkedHashMap<>();
+        for (Path path : paths) {
+            Earlier earlier = new Earlier(keys, learners);
+            List<Intake> whole = open(List.of(path), List.of(), earlier).learners();
+            downloads.put(SiteDownload.of(path, whole, worksheets, term), earlier);
+            remember(whole);
+        }
+        AssignmentChoice choice = new AssignmentChoice(request, List.copyOf(downloads.keySet()), scopes);
+        for (Map.Entry<SiteDownload, Earlier> each : downloads.entrySet()) {
+            SiteDownload download = each.getKey();
+            // One download may be given twice, under the names of two assignments.
+            List<String> exercises = choice.downloads().stream()
+                    .filter(other -> other.uploads().equals(download.uploads()))
+                    .flatMap(other -> choice.exercises(other).stream())
+                    .toList();
+            doubts.addAll(choice.doubts(download, exercises));
+            Intakes named = open(List.of(download.path()), exercises, each.getValue());
+            add(
+                    Reading.of(Kind.DOWNLOAD, List.of(download.path()), named, download.uploads()),
+                    named,
+                    exercises,
+                    download.worksheets().keySet());
+        }
+        return choice.downloads();
+    }
+
+    /** A class goes on receiving work, so a run without submissions reads it again, with the assignments that have become due. */
+    private void readClassroomsAgain() throws IOException {
+        Map<List<String>, List<String>> classrooms = new LinkedHashMap<>();
+        scopes.imports().counting().stream()
+                .filter(each -> each.kind() == Kind.CLASSROOM)
+                .forEach(each -> classrooms.put(each.paths(), scopes.named(each)));
+        List<String> due = request.named().stream()
+                .filter(id -> term.with(id).stream().allMatch(each -> request.isDue(each, each.due())))
+                .toList();
+        for (Map.Entry<List<String>, List<String>> each : classrooms.entrySet()) {
+            List<Path> paths = each.getKey().stream().map(Path::of).toList();
+            boolean isWholeCourse = each.getValue().isEmpty() && term.equals(Term.NONE);
+            if (paths.stream().allMatch(Files::isDirectory)) {
+                readFolders(
+                        paths,
+                        isWholeCourse
+                                ? List.of()
+                                : Stream.concat(each.getValue().stream(), due.stream())
+                                        .toList());
+            }
+        }
+    }
+
+    private void readFolders(List<Path> paths, List<String> named) throws IOException {
+        Set<Path> roots = new TreeSet<>();
+        for (Path path : paths) {
+            ClassRecords.around(path).ifPresent(roots::add);
+        }
+        List<String> exercises = roots.isEmpty() || named.isEmpty() ? named : withEarlierExercises(paths, named);
+        Earlier earlier = new Earlier(keys, learners);
+        Intakes found = open(paths, exercises, earlier);
+        if (found.learners().isEmpty()) {
+            throw new IllegalArgumentException("There is no submission in "
+                    + paths.stream().map(Path::toString).collect(Collectors.joining(", "))
+                    + ". Give a folder that holds a folder or a zip of each learner, or such submissions.");
+        }
+        List<Intake> own = found.learners();
+        List<Intake> whole =
+                exercises.isEmpty() ? own : open(paths, List.of(), earlier).learners();
+        List<String> said = new ArrayList<>(found.remarks());
+        remember(own);
+        for (Path root : roots) {
+            ClassRecords records = ClassRecords.read(root, folder -> key(folder, found, earlier), said::add);
+            own = records.complete(own);
+            whole = records.complete(whole);
+            learners = learners.and(records.learners());
+            classes.add(records);
+            records.rows().stream()
+                    .filter(row -> row.removed() && !records.keys(row).isEmpty())
+                    .forEach(row ->
+                            said.add(Message.of("{0} is removed from the class, and is not graded.", row.name())));
+        }
+        doubts.addAll(found.remarks());
+        Intakes complete = new Intakes(own, said, found.keys());
+        add(
+                Reading.of(roots.isEmpty() ? Kind.FOLDER : Kind.CLASSROOM, paths, complete, whole),
+                complete,
+                exercises,
+                Set.of());
+    }
+
+    /** A classroom's hand-ins have their own times, and belong to no week. So they count for all that was ever named for it. */
+    private List<String> withEarlierExercises(List<Path> paths, List<String> named) {
+        return Stream.concat(
+                        scopes.imports().counting().stream()
+                                .filter(each -> each.paths().equals(Import.absolute(paths)))
+                                .flatMap(each -> scopes.named(each).stream()),
+                        named.stream())
+                .distinct()
+                .toList();
+    }
+
+    /** A folder that is not part of this run has the key that an earlier run gave it. */
+    private static Optional<String> key(Path folder, Intakes found, Earlier earlier) {
+        return Optional.ofNullable(found.keys().get(folder))
+                .or(() -> Optional.of(String.valueOf(folder.getFileName()))
+                        .filter(name -> earlier.keys().contains(name)
+                                && !found.keys().containsValue(name)
+                                && Files.isDirectory(folder)));
+    }
+
+    /** Adds the worksheets that belong to no download of this command. */
+    private void addOtherWorksheets(List<SiteDownload> downloads) throws IOException {
+        downloads.forEach(
+                each -> worksheets.keySet().removeAll(each.worksheets().keySet()));
+        boolean isForExport = Exports.isWanted(Exports.MOODLE, request);
+        boolean lacksItsOwn = downloads.stream()
+                .anyMatch(each -> each.isFromMoodle() && each.worksheets().isEmpty());
+        for (Map.Entry<Path, Roster> each : worksheets.entrySet()) {
+            if (lacksItsOwn && isForExport) {
+                throw new IllegalArgumentException(Message.of(
+                        "{0} and the download are of different assignments, because their participants' numbers or their names differ. Give the grading worksheet of the download's assignment.",
+                        each.getKey()));
+            }
+            Optional<List<String>> exercises = scopes.downloadOf(each.getValue().participants())
+                    .map(scopes::named)
+                    .or(() -> lacksItsOwn ? Optional.empty() : exercisesOf(each.getKey()));
+            if (exercises.isEmpty() && isForExport) {
+                throw new GradeRequest.UnclearException(
+                        "A grading worksheet takes the grade of one assignment, and it is not clear which.",
+                        Map.of(
+                                Stream.concat(request.submissions().stream(), Stream.of(each.getKey()))
+                                        .toList(),
+                                request.assignments().get(request.assignments().size() - 1)));
+            }
+            Intakes none = new Intakes(List.of(), List.of(), Map.of());
+            add(
+                    Reading.of(Kind.WORKSHEET, List.of(each.getKey()), none, List.of()),
+                    none,
+                    exercises.orElse(List.of()),
+                    Set.of(each.getKey()));
+        }
+    }
+
+    /** Those of the only assignment that is named or due, or else of the one in the file's name. */
+    private Optional<List<String>> exercisesOf(Path worksheet) {
+        List<Assignment> due = request.assignments().stream()
+                .filter(each -> request.isDue(each, each.due()))
+                .toList();
+        if (request.assignments().size() <= 1) {
+            return Optional.of(request.named());
+        }
+        return SiteDownload.mentionedIn(worksheet, term)
+                .or(() -> due.stream().findFirst().filter(any -> due.size() == 1))
+                .map(Assignment::exercises);
+    }
+
+    /** @param exercises empty for all */
+    private Intakes open(List<Path> paths, List<String> exercises, Earlier earlier) {
+        List<String> wanted = request.book().exerciseIds().stream()
+                .filter(id -> exercises.isEmpty() || exercises.contains(id))
+                .toList();
+        List<String> known = Intakes.knownIn(request.book());
+        return request.oneEach()
+                ? Intakes.ofOneEach(paths, wanted, known, earlier)
+                : Intakes.of(paths, wanted, known, earlier);
+    }
+
+    private void remember(List<Intake> found) {
+        found.forEach(each -> keys.add(each.learner()));
+        learners = learners.with(found);
+    }
+
+    private void add(Reading reading, Intakes found, List<String> exercises, Set<Path> sheets) throws IOException {
+        Addition addition = new Addition(reading, Scope.of(exercises, term), List.copyOf(sheets));
+        additions.add(addition);
+        added.add(addition.addTo(scopes.imports(), term));
+        intakes.addAll(found.learners());
+        remarks.addAll(found.remarks());
+    }
+}

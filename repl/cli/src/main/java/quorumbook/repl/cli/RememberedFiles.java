@@ -1,0 +1,83 @@
+package quorumbook.repl.cli;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.grading.store.Store;
+import quorumbook.repl.grading.term.StateFile;
+
+/** The roster, the term's file and the rubric that a grades folder was last given. It keeps their paths, so it follows their edits. */
+final class RememberedFiles {
+    private static final StateFile<Content> FILE = new StateFile<>("options.json", Content.class);
+
+    private final Path out;
+    private final Map<String, StoredPath> before;
+    private final boolean acceptsChanges;
+    private final boolean hasSubmissions;
+    private final Map<String, StoredPath> used = new TreeMap<>();
+
+    /** @param files by option */
+    record Content(Map<String, StoredPath> files) {}
+
+    /**
+     * @param relative to the grades folder, which finds the file after both were moved
+     * @param given whether the last command had the option
+     */
+    record StoredPath(String relative, String absolute, boolean given) {}
+
+    RememberedFiles(Path out, boolean acceptsChanges, boolean hasSubmissions) {
+        this.out = out.toAbsolutePath().normalize();
+        this.acceptsChanges = acceptsChanges;
+        this.hasSubmissions = hasSubmissions;
+        before = FILE.read(out).map(Content::files).orElse(Map.of());
+    }
+
+    /**
+     * The given file, or else the remembered one.
+     *
+     * @throws IllegalArgumentException if that is gone
+     */
+    Optional<Path> file(String option, Optional<Path> given) {
+        Optional<Path> file = given.or(() -> remembered(option));
+        used.remove(option);
+        file.map(each -> each.toAbsolutePath().normalize())
+                .ifPresent(
+                        each -> used.put(option, new StoredPath(relative(each), each.toString(), given.isPresent())));
+        return file;
+    }
+
+    private Optional<Path> remembered(String option) {
+        StoredPath stored = before.get(option);
+        // Commands that were written for 1.11.0 repeat all options, and drop one by leaving it out and accepting the
+        // change.
+        if (stored == null || (acceptsChanges && hasSubmissions && stored.given())) {
+            return Optional.empty();
+        }
+        Optional<Path> found = Stream.of(out.resolve(stored.relative()).normalize(), Path.of(stored.absolute()))
+                .filter(Files::exists)
+                .findFirst();
+        if (found.isEmpty() && !acceptsChanges) {
+            throw new IllegalArgumentException(Message.of(
+                    "Earlier runs had {0} {1}, and that file is gone. Give it with {0}, or add --accept-changes to go on without it.",
+                    option, stored.absolute()));
+        }
+        Path here = Path.of("").toAbsolutePath();
+        return found.map(each -> each.startsWith(here) ? here.relativize(each) : each);
+    }
+
+    /** Windows has no relative path to another drive. */
+    private String relative(Path file) {
+        boolean hasSameRoot = Objects.equals(file.getRoot(), out.getRoot());
+        return (hasSameRoot ? out.relativize(file) : file).toString().replace('\\', '/');
+    }
+
+    void save(Store store) throws IOException {
+        FILE.write(store, new Content(used));
+    }
+}

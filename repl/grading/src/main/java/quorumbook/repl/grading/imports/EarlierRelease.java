@@ -1,0 +1,132 @@
+package quorumbook.repl.grading.imports;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import quorumbook.repl.file.StoredFile;
+import quorumbook.repl.grading.imports.Submitted.Version;
+import quorumbook.repl.grading.intake.Arrival;
+import quorumbook.repl.grading.intake.Learners;
+import quorumbook.repl.grading.intake.SiteUpload;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.store.Receipt;
+import quorumbook.repl.grading.store.Store;
+import quorumbook.repl.grading.term.Assignment;
+import quorumbook.repl.grading.term.StateFile;
+import quorumbook.repl.grading.term.Term;
+
+/**
+ * Turns what releases up to 1.11.0 have stored into imports that give the same points. Each assignment gets its own, so that the teacher
+ * can withdraw one week whose points were wrong. The old files are left as they are.
+ */
+public final class EarlierRelease {
+    private static final StateFile<HandInsFile> HAND_INS = new StateFile<>("hand-ins.json", HandInsFile.class);
+
+    private final Path out;
+    private final Store store;
+
+    /** @param term whether any run had assignments */
+    record HandInsFile(boolean term, List<StoredHandIn> handIns) {}
+
+    /** @param origin {@code COPY} for a text that was only uploaded to another assignment */
+    record StoredHandIn(String learner, String exercise, String submitted, Arrival arrival, Optional<String> origin) {
+        boolean isCopy() {
+            return origin.equals(Optional.of("COPY"));
+        }
+    }
+
+    public EarlierRelease(Path out, Store store) {
+        this.out = out;
+        this.store = store;
+    }
+
+    public static boolean hadTerm(Path out) {
+        return HAND_INS.read(out).filter(HandInsFile::term).isPresent();
+    }
+
+    public void addTo(Imports imports, Term term) throws IOException {
+        Map<List<String>, List<StoredHandIn>> handIns = HAND_INS.read(out).stream()
+                .flatMap(each -> each.handIns().stream())
+                .collect(Collectors.groupingBy(each -> List.of(each.learner(), each.exercise())));
+        Function<AttemptResult, List<StoredHandIn>> history =
+                result -> handIns.getOrDefault(List.of(result.learner(), result.exercise()), List.of());
+        Map<String, List<AttemptResult>> byAssignment = store.latest().stream()
+                .filter(result -> history.apply(result).stream()
+                        .noneMatch(each -> each.isCopy() && each.submitted().equals(result.submitted())))
+                .collect(Collectors.groupingBy(
+                        result -> term.with(result.exercise())
+                                .map(Assignment::name)
+                                .orElse(""),
+                        TreeMap::new,
+                        Collectors.toList()));
+        Path assigned = out.resolve("assigned.txt");
+        List<String> named = Files.exists(assigned)
+                ? new String(StoredFile.bytes(assigned), StandardCharsets.UTF_8)
+                        .lines()
+                        .map(String::strip)
+                        .toList()
+                : List.of();
+        for (List<AttemptResult> results : byAssignment.values()) {
+            List<String> exercises = results.stream()
+                    .map(AttemptResult::exercise)
+                    .filter(named::contains)
+                    .toList();
+            imports.add(read(results, history), Scope.of(exercises, Term.NONE), List.of(), term);
+        }
+    }
+
+    private Imports.Reading read(List<AttemptResult> latest, Function<AttemptResult, List<StoredHandIn>> history)
+            throws IOException {
+        Learners learners = Learners.in(out);
+        Map<String, Submitted> uploads = new TreeMap<>();
+        Map<String, String> texts = new HashMap<>();
+        for (AttemptResult result : latest) {
+            Submitted own = uploads.computeIfAbsent(
+                    result.learner(),
+                    key -> new Submitted(
+                            key,
+                            "",
+                            learners.identity(key),
+                            SiteUpload.NONE,
+                            new TreeMap<>(),
+                            new TreeMap<>(),
+                            new ArrayList<>(),
+                            List.of()));
+            for (StoredHandIn each : history.apply(result)) {
+                if (!each.isCopy() && addText(result, each.submitted(), texts)) {
+                    own.versions().add(new Version(each.exercise(), each.submitted(), each.arrival()));
+                }
+            }
+            if (addText(result, result.submitted(), texts)) {
+                own.texts().put(result.exercise(), result.submitted());
+            } else {
+                String reason = result.trouble().orElse(AttemptResult.NOT_GRADED_YET);
+                own.problems().put(result.exercise(), new Problem(reason, result.blame(), !result.nothingHandedIn()));
+            }
+        }
+        return new Imports.Reading(
+                Import.Kind.EARLIER_RELEASE, List.of(), List.copyOf(uploads.values()), texts, List.of());
+    }
+
+    /** Returns false if no receipt of that learner and exercise has the text. */
+    private boolean addText(AttemptResult answer, String sha256, Map<String, String> texts) throws IOException {
+        Optional<AttemptResult> judged = store.judged(answer.learner(), answer.exercise(), sha256);
+        if (judged.isPresent()) {
+            texts.put(
+                    sha256,
+                    store.receipt(judged.get().attempt())
+                            .flatMap(Receipt::submission)
+                            .orElse(""));
+        }
+        return judged.isPresent();
+    }
+}

@@ -1,0 +1,52 @@
+package quorumbook.repl.grading.imports;
+
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import quorumbook.repl.grading.intake.Arrival;
+import quorumbook.repl.grading.intake.Identity;
+
+/**
+ * One version of one learner's answer, or the reason why an import has none.
+ *
+ * @param submitted the SHA-256 of its text; empty if there is a problem
+ * @param upload in which it came. The members of a group have the same.
+ */
+public record HandIn(
+        String learner,
+        String exercise,
+        String submitted,
+        Optional<Problem> problem,
+        Arrival arrival,
+        Submitted upload,
+        Import source) {
+    public boolean isText() {
+        return problem.isEmpty();
+    }
+
+    public boolean isUndated() {
+        return arrival.equals(Arrival.UNKNOWN);
+    }
+
+    /** The key under which its verdict is stored. */
+    public String receiptKey() {
+        return upload.receiptKey();
+    }
+
+    List<String> answer() {
+        return List.of(learner, exercise);
+    }
+
+    HandIn with(Problem instead) {
+        return new HandIn(learner, exercise, "", Optional.of(instead), arrival, upload, source);
+    }
+
+    /** Its place among the versions of the same answer, if the site tells it. Canvas has no times, but numbers all files as they arrive. */
+    Optional<Long> position() {
+        boolean hasFileNumber = upload.identity().site() == Identity.Site.CANVAS
+                && upload.upload().id().matches("\\d{1,18}");
+        return hasFileNumber
+                ? Optional.of(Long.parseLong(upload.upload().id()))
+                : arrival.in(ZoneOffset.UTC).map(time -> time.toInstant().toEpochMilli());
+    }
+}

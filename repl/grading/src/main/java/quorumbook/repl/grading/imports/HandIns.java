@@ -1,0 +1,171 @@
+package quorumbook.repl.grading.imports;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.labs.history.Sentence;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.rubric.Adjustment;
+import quorumbook.repl.grading.rubric.Rubric;
+import quorumbook.repl.grading.rubric.Score;
+import quorumbook.repl.grading.rubric.Scored;
+import quorumbook.repl.grading.term.Deadlines;
+
+/**
+ * The versions of each answer, and which of them counts. The candidates are the last punctual version and the last one of each late day.
+ * The one with the most points after the late rule counts, so handing in late cannot lower a grade.
+ */
+public final class HandIns {
+    /** Open points count as if earned: such a version may be the best, and only a person can tell. */
+    private static final Comparator<Scored> BY_WORTH = Comparator.comparing(
+                    (Scored each) -> each.points().earned().add(each.points().open()))
+            .thenComparing(each -> !each.isForAPerson())
+            .thenComparing(each -> !each.is(Adjustment.Flag.LATE));
+
+    /** By learner and exercise, the oldest first. */
+    private final Map<List<String>, List<HandIn>> versions;
+
+    private final Deadlines deadlines;
+
+    /** @param all in the order of their imports */
+    public HandIns(List<HandIn> all, Deadlines deadlines) {
+        this.deadlines = deadlines;
+        versions = all.stream().collect(Collectors.groupingBy(HandIn::answer, LinkedHashMap::new, Collectors.toList()));
+        versions.replaceAll((answer, own) -> own.size() == 1 ? own : inOrder(own));
+    }
+
+    /** Those with a position are sorted by it, and the others keep their places. A text that has a time somewhere needs no guess. */
+    static List<HandIn> inOrder(List<HandIn> own) {
+        List<HandIn> dated = own.stream()
+                .map(each -> own.stream()
+                        .filter(other -> each.isText() && each.isUndated() && !other.isUndated())
+                        .filter(other -> other.submitted().equals(each.submitted()))
+                        .findFirst()
+                        .orElse(each))
+                .toList();
+        Iterator<HandIn> sorted = dated.stream()
+                .filter(each -> each.position().isPresent())
+                .sorted(Comparator.comparing(each -> each.position().orElseThrow()))
+                .iterator();
+        List<HandIn> ordered = new ArrayList<>();
+        dated.forEach(each -> ordered.add(each.position().isPresent() ? sorted.next() : each));
+        return ordered;
+    }
+
+    public Deadlines deadlines() {
+        return deadlines;
+    }
+
+    /** Whether any import counts for that exercise. */
+    public boolean has(String exercise) {
+        return versions.keySet().stream().anyMatch(answer -> answer.get(1).equals(exercise));
+    }
+
+    /** The versions that have a text. */
+    public Stream<HandIn> texts(String learner, String exercise) {
+        return of(learner, exercise).stream().filter(HandIn::isText);
+    }
+
+    private List<HandIn> of(String learner, String exercise) {
+        return versions.getOrDefault(List.of(learner, exercise), List.of());
+    }
+
+    /** The last of each answer, unless that is only missing or unopened and an earlier text stays. */
+    public Stream<HandIn> latest() {
+        return versions.values().stream().map(HandIns::latest);
+    }
+
+    private static HandIn latest(List<HandIn> own) {
+        HandIn last = own.get(own.size() - 1);
+        return last.problem().filter(each -> !each.replacesEarlierWork()).isEmpty()
+                ? last
+                : own.stream()
+                        .filter(HandIn::isText)
+                        .reduce((older, newer) -> newer)
+                        .orElse(last);
+    }
+
+    /** What was handed in last and cannot be judged, even where an earlier text stays. */
+    public Stream<HandIn> unreadable() {
+        return versions.values().stream()
+                .map(own -> own.get(own.size() - 1))
+                .filter(each -> each.problem()
+                        .filter(problem -> !problem.equals(Problem.MISSING))
+                        .isPresent());
+    }
+
+    public boolean isReplacedByEarlierText(HandIn unreadable) {
+        return latest(of(unreadable.learner(), unreadable.exercise())).isText();
+    }
+
+    /** What several learners' equal work has in common if they are a group: the upload. Otherwise it is the learner. */
+    public String author(AttemptResult result) {
+        return texts(result.learner(), result.exercise())
+                .filter(each -> each.submitted().equals(result.submitted()))
+                .map(each -> each.upload().upload().id())
+                .filter(id -> !id.isEmpty())
+                .reduce((older, newer) -> newer)
+                .orElse(result.learner());
+    }
+
+    /** The texts that may count, and so need a verdict. */
+    public Stream<HandIn> candidates() {
+        return versions.values().stream().flatMap(own -> candidates(own).stream());
+    }
+
+    private Collection<HandIn> candidates(List<HandIn> own) {
+        Map<Long, HandIn> lastOfDay = new TreeMap<>();
+        if (!own.isEmpty() && latest(own).isText()) {
+            own.stream()
+                    .filter(HandIn::isText)
+                    .forEach(each ->
+                            lastOfDay.put(deadlines.daysLate(each.learner(), each.exercise(), each.arrival()), each));
+        }
+        return lastOfDay.values();
+    }
+
+    /**
+     * The version that counts, with its points after the late rule.
+     *
+     * @param latest the latest result of one exercise, for each of a learner's workbooks
+     */
+    public Scored best(List<AttemptResult> latest, Rubric rubric, Verdicts verdicts) {
+        List<Scored> all = latest.stream()
+                .flatMap(each -> scored(each, rubric, verdicts).stream())
+                .toList();
+        Scored best = Collections.max(
+                all,
+                Comparator.comparing((Scored each) -> !each.result().nothingHandedIn())
+                        .thenComparing(BY_WORTH));
+        List<String> others = all.stream()
+                .filter(each -> !each.result().nothingHandedIn()
+                        && !each.result().submitted().equals(best.result().submitted()))
+                .map(each -> Score.of(each).share())
+                .toList();
+        return others.isEmpty()
+                ? best
+                : best.with(best.adjustment()
+                        .with(Sentence.of(
+                                "The best of several versions counts. After any late rule, the others are worth {0}.",
+                                others)));
+    }
+
+    private List<Scored> scored(AttemptResult latest, Rubric rubric, Verdicts verdicts) {
+        List<Scored> scored = candidates(of(latest.learner(), latest.exercise())).stream()
+                .flatMap(each ->
+                        verdicts
+                                .of(each)
+                                .map(result -> deadlines.apply(each.arrival(), rubric.scored(result)))
+                                .stream())
+                .toList();
+        return scored.isEmpty() ? List.of(rubric.scored(latest)) : scored;
+    }
+}

@@ -1,0 +1,79 @@
+package quorumbook.repl.grading.imports;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import quorumbook.labs.text.Texts;
+
+/**
+ * What one command was given.
+ *
+ * @param number by which the teacher withdraws it; never used for another one
+ * @param paths absolute, as they were when it was given
+ * @param time when this content was first given
+ * @param content the SHA-256 that names the files with its uploads and their texts
+ * @param worksheets those that were given with it, the last one first
+ * @param remarks on what was no submission
+ */
+public record Import(
+        int number,
+        Kind kind,
+        List<String> paths,
+        Instant time,
+        Scope scope,
+        String content,
+        List<WorksheetFile> worksheets,
+        List<String> remarks,
+        boolean withdrawn) {
+    public enum Kind {
+        DOWNLOAD,
+        FOLDER,
+        CLASSROOM,
+        /** Moodle's grading worksheet without a download. */
+        WORKSHEET,
+        /** Results that were stored before the folder had imports. */
+        EARLIER_RELEASE
+    }
+
+    /**
+     * @param content the SHA-256 that names its copy
+     * @param saved the file's time, which is usually that of the download
+     */
+    public record WorksheetFile(String name, String content, Instant saved) {}
+
+    public static List<String> absolute(List<Path> paths) {
+        return paths.stream()
+                .map(each -> each.toAbsolutePath().normalize().toString())
+                .sorted()
+                .toList();
+    }
+
+    /** The names of its files or folders. */
+    public String name() {
+        if (kind == Kind.EARLIER_RELEASE) {
+            return Texts.of("the results of an earlier release");
+        }
+        String first = paths.get(0).replaceFirst("(?s).*[/\\\\]", "");
+        return paths.size() == 1 ? first : Texts.of("{0} and {1} more", first, paths.size() - 1);
+    }
+
+    Import with(Scope other) {
+        return new Import(number, kind, paths, time, other, content, worksheets, remarks, withdrawn);
+    }
+
+    Import asWithdrawn() {
+        return new Import(number, kind, paths, time, scope, content, worksheets, remarks, true);
+    }
+
+    /** This one in the place of an earlier import of the same thing. */
+    Import replacing(Import earlier) {
+        Map<String, WorksheetFile> all = new LinkedHashMap<>();
+        worksheets.forEach(each -> all.put(each.content(), each));
+        earlier.worksheets.forEach(each -> all.put(each.content(), each));
+        Instant since = content.equals(earlier.content) ? earlier.time : time;
+        return new Import(
+                earlier.number, kind, paths, since, scope, content, List.copyOf(all.values()), remarks, false);
+    }
+}

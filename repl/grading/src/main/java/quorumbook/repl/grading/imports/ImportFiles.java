@@ -1,0 +1,126 @@
+package quorumbook.repl.grading.imports;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import java.util.zip.ZipOutputStream;
+import quorumbook.labs.io.AtomicFiles;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.file.Sha256;
+import quorumbook.repl.file.StoredFile;
+import quorumbook.repl.grading.roster.Roster;
+import quorumbook.repl.grading.term.StateFile;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The files in {@code imports/}, which are named after their content and never change. New ones are in memory until they are saved. */
+final class ImportFiles {
+    static final String FOLDER = "imports";
+
+    private final Path out;
+    private final Map<String, byte[]> unsaved = new HashMap<>();
+    private final Map<String, List<Submitted>> uploads = new HashMap<>();
+    private final Map<String, Roster> worksheets = new HashMap<>();
+
+    record Content(List<Submitted> uploads) {}
+
+    ImportFiles(Path out) {
+        this.out = out;
+    }
+
+    /** Returns the digest that names them. */
+    String add(List<Submitted> all, Map<String, String> texts) throws IOException {
+        byte[] json = JsonMapper.shared().writeValueAsBytes(new Content(all));
+        String content = Sha256.of(json);
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+            for (Map.Entry<String, String> each : new TreeMap<>(texts).entrySet()) {
+                zip.putNextEntry(new ZipEntry(each.getKey()));
+                zip.write(each.getValue().getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        unsaved.put(content + ".json", json);
+        unsaved.put(content + ".zip", bytes.toByteArray());
+        uploads.put(content, all);
+        return content;
+    }
+
+    Import.WorksheetFile addWorksheet(Path file) throws IOException {
+        byte[] bytes = StoredFile.bytes(file);
+        String content = Sha256.of(bytes);
+        unsaved.put(content + ".csv", bytes);
+        worksheets.put(content, Roster.read(file));
+        return new Import.WorksheetFile(
+                String.valueOf(file.getFileName()),
+                content,
+                Files.getLastModifiedTime(file).toInstant());
+    }
+
+    List<Submitted> uploads(Import source) {
+        return uploads.computeIfAbsent(
+                source.content(),
+                content -> new StateFile<>(FOLDER + "/" + content + ".json", Content.class)
+                        .read(out)
+                        .orElseThrow(() -> new IllegalArgumentException(Message.of(
+                                "The files of import {0} are missing in {1}. Restore them from a backup, or add --withdraw {0} and give its download again.",
+                                source.number(), out.resolve(FOLDER))))
+                        .uploads());
+    }
+
+    Roster worksheet(Import.WorksheetFile file) {
+        return worksheets.computeIfAbsent(file.content(), content -> Roster.read(path(content + ".csv")));
+    }
+
+    /** Of an import that is saved, by their SHA-256. */
+    Map<String, String> texts(Import source, Set<String> wanted) throws IOException {
+        Map<String, String> texts = new HashMap<>();
+        try (ZipFile zip = new ZipFile(path(source.content() + ".zip").toFile())) {
+            for (String sha256 : wanted) {
+                try (InputStream in = zip.getInputStream(zip.getEntry(sha256))) {
+                    texts.put(sha256, new String(in.readAllBytes(), StandardCharsets.UTF_8));
+                }
+            }
+        }
+        return texts;
+    }
+
+    void save() throws IOException {
+        for (Map.Entry<String, byte[]> each : unsaved.entrySet()) {
+            AtomicFiles.writeDurably(path(each.getKey()), each.getValue());
+            AtomicFiles.syncFolder(out.resolve(FOLDER));
+        }
+        unsaved.clear();
+    }
+
+    /** Deletes our files that belong to none of these imports. */
+    void keepOnly(List<Import> imports) throws IOException {
+        Set<String> used = new HashSet<>();
+        for (Import each : imports) {
+            used.add(each.content());
+            each.worksheets().forEach(file -> used.add(file.content()));
+        }
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(Files.createDirectories(out.resolve(FOLDER)))) {
+            for (Path file : files) {
+                String content = String.valueOf(file.getFileName()).replaceFirst("\\.\\w+$", "");
+                if (content.matches("\\p{XDigit}{64}") && !used.contains(content)) {
+                    Files.delete(file);
+                }
+            }
+        }
+    }
+
+    private Path path(String name) {
+        return out.resolve(FOLDER).resolve(name);
+    }
+}

@@ -1,0 +1,268 @@
+package quorumbook.repl.grading.imports;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.grading.imports.Import.Kind;
+import quorumbook.repl.grading.imports.Import.WorksheetFile;
+import quorumbook.repl.grading.intake.Intake;
+import quorumbook.repl.grading.intake.Intakes;
+import quorumbook.repl.grading.roster.Roster;
+import quorumbook.repl.grading.store.Store;
+import quorumbook.repl.grading.term.StateFile;
+import quorumbook.repl.grading.term.Term;
+
+/** The imports of a grades folder, in the order in which they were last given. Changes stay in memory until they are saved. */
+public final class Imports {
+    private static final StateFile<Content> FILE = new StateFile<>("imports.json", Content.class);
+    private static final int VERSION = 1;
+
+    private final Path out;
+    private final ImportFiles files;
+    private final List<Import> all = new ArrayList<>();
+    private Optional<Content> stored;
+
+    record Content(int version, List<Import> imports) {}
+
+    /**
+     * Submissions as a command has read them.
+     *
+     * @param texts by their SHA-256
+     */
+    public record Reading(
+            Kind kind, List<Path> paths, List<Submitted> uploads, Map<String, String> texts, List<String> remarks) {
+        /** @param whole the same submissions, read for every exercise */
+        public static Reading of(Kind kind, List<Path> paths, Intakes named, List<Intake> whole) {
+            Map<String, Intake> byKey = whole.stream().collect(Collectors.toMap(Intake::learner, each -> each));
+            Map<String, String> texts = new HashMap<>();
+            List<Submitted> uploads = named.learners().stream()
+                    .map(each -> Submitted.of(each, Optional.ofNullable(byKey.get(each.learner())), texts))
+                    .toList();
+            return new Reading(kind, paths, uploads, texts, named.remarks());
+        }
+
+        public static List<Submitted> uploads(List<Intake> whole) {
+            return whole.stream()
+                    .map(each -> Submitted.of(each, Optional.empty(), new HashMap<>()))
+                    .toList();
+        }
+    }
+
+    private Imports(Path out) {
+        this.out = out;
+        files = new ImportFiles(out);
+        stored = FILE.read(out);
+    }
+
+    /** @throws IllegalArgumentException if the list cannot be read */
+    public static Imports in(Path out) {
+        Imports imports = new Imports(out);
+        if (imports.stored.filter(each -> each.version() != VERSION).isPresent()) {
+            throw new IllegalArgumentException(
+                    Message.of("A newer release has written {0}. Update Quorumbook.", out.resolve(FILE.name())));
+        }
+        imports.stored.ifPresent(content -> imports.all.addAll(content.imports()));
+        return imports;
+    }
+
+    /** Whether the folder has results from before it had imports. */
+    public boolean needMigration() throws IOException {
+        return stored.isEmpty() && !Store.learners(out).isEmpty();
+    }
+
+    /** Whether another run has changed the list since it was read. */
+    public boolean areOutdated() {
+        return !stored.equals(FILE.read(out));
+    }
+
+    /** Those that are not withdrawn. */
+    public List<Import> counting() {
+        return all.stream().filter(each -> !each.withdrawn()).toList();
+    }
+
+    public List<Submitted> uploads(Import source) {
+        return files.uploads(source);
+    }
+
+    public Roster worksheet(WorksheetFile file) {
+        return files.worksheet(file);
+    }
+
+    public Map<String, String> texts(Import source, Set<String> sha256s) throws IOException {
+        return files.texts(source, sha256s);
+    }
+
+    /** @throws IllegalArgumentException if there is no such import */
+    public void withdraw(int number) {
+        Import found = all.stream()
+                .filter(each -> each.number() == number)
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(Message.of(
+                        "{0} has no import {1}. The end of its report lists the imports with their numbers.",
+                        out, number)));
+        all.set(all.indexOf(found), found.asWithdrawn());
+    }
+
+    /** Adds what was read in the place of any earlier import of the same thing, and returns it. */
+    public Import add(Reading reading, Scope scope, List<Path> worksheets, Term term) throws IOException {
+        List<WorksheetFile> sheets = new ArrayList<>();
+        for (Path each : worksheets) {
+            sheets.add(files.addWorksheet(each));
+        }
+        Import next = new Import(
+                1 + all.stream().mapToInt(Import::number).max().orElse(0),
+                reading.kind(),
+                Import.absolute(reading.paths()),
+                Instant.now(),
+                scope,
+                files.add(withAnonymousKeys(reading.uploads()), reading.texts()),
+                sheets,
+                reading.remarks(),
+                false);
+        if (next.kind() == Kind.DOWNLOAD) {
+            next = reassign(next, term);
+        }
+        for (Import earlier : List.copyOf(all)) {
+            if (isReplaced(earlier, next, term)) {
+                all.remove(earlier);
+                next = next.replacing(earlier);
+            }
+        }
+        all.add(next);
+        return next;
+    }
+
+    /** Verdicts and marks stay with an upload when the site reveals its author. */
+    private List<Submitted> withAnonymousKeys(List<Submitted> uploads) {
+        Map<String, String> anonymous = new HashMap<>();
+        counting().stream()
+                .flatMap(each -> uploads(each).stream())
+                .filter(each ->
+                        each.identity().hidesName() || !each.anonymousKey().isEmpty())
+                .forEach(each -> anonymous.put(each.fingerprint(), each.receiptKey()));
+        return uploads.stream()
+                .map(each -> each.identity().hidesName() || anonymous.isEmpty()
+                        ? each
+                        : each.formerly(anonymous.getOrDefault(each.fingerprint(), "")))
+                .toList();
+    }
+
+    /** What is said about a download also holds for the earlier downloads of the same assignment. */
+    private Import reassign(Import next, Term term) {
+        List<Import> earlier = ofSameAssignment(uploads(next), participants(next));
+        List<String> before = earlier.stream()
+                .flatMap(each -> everNamed(each, term))
+                .distinct()
+                .sorted()
+                .toList();
+        Scope scope = next.scope().after(before, term);
+        all.replaceAll(each -> earlier.contains(each) ? each.with(scope) : each);
+        return next.with(scope);
+    }
+
+    private Stream<String> everNamed(Import download, Term term) {
+        boolean countsForAll = download.scope().exercises().isEmpty() && term.equals(Term.NONE);
+        return countsForAll
+                ? uploads(download).stream().flatMap(each -> each.texts().keySet().stream())
+                : Stream.concat(download.scope().in(term).stream(), download.scope().earlier().stream());
+    }
+
+    /**
+     * The downloads of the same assignment of the site, which have mostly the same uploads. A single upload proves nothing, because Canvas
+     * lets a student hand in one stored file twice.
+     *
+     * @param participants those of its worksheets. A group has the same id in each assignment, but its members have other numbers.
+     */
+    public List<Import> ofSameAssignment(List<Submitted> uploads, Set<String> participants) {
+        Set<String> own = fingerprints(uploads);
+        return counting().stream()
+                .filter(each -> each.kind() == Kind.DOWNLOAD)
+                .filter(each -> {
+                    Set<String> theirs = fingerprints(uploads(each));
+                    long shared = theirs.stream().filter(own::contains).count();
+                    return own.equals(theirs)
+                            || (2 * shared > Math.min(own.size(), theirs.size())
+                                    && mayBeSame(participants, participants(each)));
+                })
+                .toList();
+    }
+
+    private static boolean mayBeSame(Set<String> participants, Set<String> others) {
+        return participants.isEmpty() || others.isEmpty() || !Collections.disjoint(participants, others);
+    }
+
+    /** Moodle's numbers in the worksheet that was last given with it. */
+    public Set<String> participants(Import source) {
+        return source.worksheets().stream()
+                .limit(1)
+                .flatMap(each -> worksheet(each).participants().stream())
+                .collect(Collectors.toSet());
+    }
+
+    private static Set<String> fingerprints(List<Submitted> uploads) {
+        return uploads.stream().map(Submitted::fingerprint).collect(Collectors.toSet());
+    }
+
+    private boolean isReplaced(Import earlier, Import next, Term term) {
+        if (earlier.kind() != next.kind() || earlier.withdrawn()) {
+            return false;
+        }
+        return switch (next.kind()) {
+            case DOWNLOAD -> fingerprints(uploads(earlier)).equals(fingerprints(uploads(next)));
+            case WORKSHEET ->
+                participants(next).containsAll(participants(earlier))
+                        || participants(earlier).containsAll(participants(next));
+            case FOLDER, CLASSROOM ->
+                isOfSameFolder(earlier, next, term)
+                        && onlyIn(earlier, next, term).isEmpty();
+            case EARLIER_RELEASE -> false;
+        };
+    }
+
+    /** Whether the later one was read from the same paths, for at least the same exercises. */
+    public boolean isOfSameFolder(Import earlier, Import later, Term term) {
+        List<String> exercises = later.scope().in(term);
+        boolean hasAllExercises = exercises.isEmpty()
+                || (!earlier.scope().exercises().isEmpty()
+                        && exercises.containsAll(earlier.scope().in(term)));
+        return earlier.paths().equals(later.paths()) && hasAllExercises;
+    }
+
+    /** The learners who are missing in the later import of a folder, or whose work is. It still counts, because a folder may be reused. */
+    public List<String> onlyIn(Import earlier, Import later, Term term) {
+        Map<String, Submitted> present =
+                uploads(later).stream().collect(Collectors.toMap(Submitted::key, each -> each));
+        List<String> named = earlier.scope().in(term);
+        Predicate<String> counts = exercise -> named.isEmpty() || named.contains(exercise);
+        return uploads(earlier).stream()
+                .filter(old -> {
+                    Submitted now = present.get(old.key());
+                    return now == null
+                            || !old.texts().keySet().stream().filter(counts).allMatch(now.texts()::containsKey);
+                })
+                .map(Submitted::key)
+                .toList();
+    }
+
+    /** The list is written last, so a crash leaves the imports as they were. */
+    public void save(Store store) throws IOException {
+        files.save();
+        Content content = new Content(VERSION, List.copyOf(all));
+        if (!stored.equals(Optional.of(content))) {
+            FILE.write(store, content);
+            stored = Optional.of(content);
+        }
+        files.keepOnly(all);
+    }
+}

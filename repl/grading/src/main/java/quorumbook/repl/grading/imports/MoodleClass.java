@@ -1,0 +1,153 @@
+package quorumbook.repl.grading.imports;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import quorumbook.repl.grading.imports.Import.WorksheetFile;
+import quorumbook.repl.grading.intake.Arrival;
+import quorumbook.repl.grading.intake.Identity;
+import quorumbook.repl.grading.roster.MoodleRow;
+import quorumbook.repl.grading.roster.Participants;
+import quorumbook.repl.grading.roster.Roster;
+import quorumbook.repl.grading.roster.Student;
+
+/** Finds the authors and the time of each upload to Moodle, whose download has only names and numbers, in the grading worksheets. */
+final class MoodleClass {
+    private final Imports imports;
+    private final Scopes scopes;
+    private final Participants participants;
+    private final Map<List<String>, MoodleWeek> weeks = new LinkedHashMap<>();
+    private final Map<WorksheetFile, Map<String, MoodleRow>> rows = new HashMap<>();
+
+    /**
+     * @param student empty unless a worksheet has them
+     * @param isDraft whether they had not submitted it when it was downloaded
+     * @param times the one in the worksheet that was last given with the download, and then those in the others
+     */
+    record Author(String key, Optional<Student> student, boolean isDraft, List<Arrival> times) {}
+
+    MoodleClass(Scopes scopes, Optional<Roster> roster) {
+        this.scopes = scopes;
+        imports = scopes.imports();
+        List<Import> newestFirst = imports.counting().stream()
+                .filter(each -> !each.worksheets().isEmpty())
+                .sorted(Comparator.comparing(
+                                (Import each) -> latestTime(each.worksheets().get(0)))
+                        .thenComparing(each -> each.worksheets().get(0).saved())
+                        .reversed())
+                .toList();
+        List<Roster> worksheets = new ArrayList<>();
+        for (Import each : newestFirst) {
+            WorksheetFile file = each.worksheets().get(0);
+            worksheets.add(imports.worksheet(file));
+            rows(file).forEach(week(each, Optional.of(imports.worksheet(file))).rows()::putIfAbsent);
+        }
+        participants = new Participants(roster, worksheets);
+    }
+
+    private MoodleWeek week(Import source, Optional<Roster> worksheet) {
+        return weeks.computeIfAbsent(
+                scopes.named(source),
+                exercises -> new MoodleWeek(exercises, worksheet, new LinkedHashMap<>(), new TreeMap<>()));
+    }
+
+    MoodleWeek week(Import source) {
+        return week(source, Optional.empty());
+    }
+
+    List<MoodleWeek> weeks() {
+        return List.copyOf(weeks.values());
+    }
+
+    Participants participants() {
+        return participants;
+    }
+
+    private Map<String, MoodleRow> rows(WorksheetFile file) {
+        return rows.computeIfAbsent(file, any -> {
+            Map<String, MoodleRow> own = new LinkedHashMap<>();
+            imports.worksheet(file)
+                    .students()
+                    .forEach(each -> own.put(each.participant(), MoodleRow.of(each, file.saved())));
+            return own;
+        });
+    }
+
+    /** A worksheet does not say when it was downloaded, but a later one has later hand-ins or grades. */
+    private String latestTime(WorksheetFile file) {
+        return rows(file).values().stream()
+                .flatMap(
+                        each -> Stream.of(each.submitted().time(), each.graded().time()))
+                .max(Comparator.naturalOrder())
+                .orElse("");
+    }
+
+    boolean isOfAGroup(Submitted upload, Import source) {
+        return source.kind() == Import.Kind.DOWNLOAD
+                && upload.identity().site() == Identity.Site.MOODLE
+                && week(source).hasGroups();
+    }
+
+    /** One for each member of a group. */
+    List<Author> authors(Submitted upload, Import source) {
+        Identity identity = upload.identity();
+        if (source.kind() == Import.Kind.EARLIER_RELEASE) {
+            Optional<Student> student = participants.student(identity.id());
+            return List.of(new Author(upload.key(), student, false, List.of()));
+        }
+        MoodleWeek week = week(source);
+        List<MoodleRow> own = week.hasGroups()
+                ? week.rows().values().stream()
+                        .filter(row -> row.cells().isInGroup(identity.name()))
+                        .toList()
+                : Stream.ofNullable(week.rows().get(identity.id())).toList();
+        if (own.isEmpty()) {
+            return List.of(new Author(key(upload), Optional.empty(), false, List.of()));
+        }
+        return own.stream()
+                .map(row -> author(week.hasGroups() ? key(row) : key(upload), row, source))
+                .toList();
+    }
+
+    private Author author(String key, MoodleRow newest, Import source) {
+        String participant = newest.cells().participant();
+        List<MoodleRow> given = source.worksheets().stream()
+                .flatMap(file -> Stream.ofNullable(rows(file).get(participant)))
+                .toList();
+        List<MoodleRow> said = given.isEmpty() ? List.of(newest) : given;
+        return new Author(
+                key,
+                participants.student(participant),
+                said.get(0).isDraft(),
+                said.stream().map(MoodleRow::submitted).distinct().toList());
+    }
+
+    /** A download tells namesakes apart only if it has both. */
+    private String key(Submitted upload) {
+        Identity identity = upload.identity();
+        boolean isAssignedByTeacher =
+                participants.student(identity.id()).isEmpty() && participants.isListed(upload.key());
+        return participants.isAmbiguous(identity.name()) && !isAssignedByTeacher
+                ? identity.numberedKey()
+                : upload.key();
+    }
+
+    private String key(MoodleRow member) {
+        Identity identity = new Identity(
+                member.cells().name().isEmpty()
+                        ? Identity.PARTICIPANT
+                        : member.cells().name(),
+                Identity.Site.MOODLE,
+                member.cells().participant(),
+                "");
+        return identity.hidesName() || participants.isAmbiguous(identity.name())
+                ? identity.numberedKey()
+                : identity.key();
+    }
+}

@@ -1,0 +1,26 @@
+package quorumbook.repl.grading.imports;
+
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.grading.intake.Handed;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.AttemptResult.Blame;
+
+/**
+ * Why an exercise has no text to judge. Only missing work is charged. What cannot be read may be a right answer, so its points stay open.
+ *
+ * @param replacesEarlierWork false if nobody knows that it was meant as an answer to this exercise
+ */
+public record Problem(String reason, Blame blame, boolean replacesEarlierWork) {
+    static final Problem MISSING = new Problem(AttemptResult.NOTHING_HANDED_IN, Blame.LEARNER, false);
+    static final Problem NOT_GRADED = new Problem(AttemptResult.NOT_GRADED_YET, Blame.NOBODY, false);
+    public static final Problem DRAFT =
+            new Problem(Texts.of("Moodle has this work as a draft, which was not submitted"), Blame.NOBODY, false);
+
+    static Problem of(Handed handed) {
+        if (handed instanceof Handed.Unopened) {
+            return new Problem(
+                    Texts.of("nothing was handed in that can be opened: {0}", handed.why()), Blame.NOBODY, false);
+        }
+        return new Problem(handed.why(), handed instanceof Handed.Unread ? Blame.INFRASTRUCTURE : Blame.NOBODY, true);
+    }
+}

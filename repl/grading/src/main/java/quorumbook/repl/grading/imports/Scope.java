@@ -1,0 +1,58 @@
+package quorumbook.repl.grading.imports;
+
+import java.util.List;
+import java.util.stream.Stream;
+import quorumbook.repl.grading.term.Assignment;
+import quorumbook.repl.grading.term.Term;
+
+/**
+ * What the teacher has said that an import counts for.
+ *
+ * @param assignments their names, if the exercises were whole assignments. The import then follows changes of the term.
+ * @param exercises empty if none was named
+ * @param earlier without a term, the exercises that only earlier commands have named for the same download
+ */
+public record Scope(List<String> assignments, List<String> exercises, List<String> earlier) {
+    public static final Scope UNNAMED = new Scope(List.of(), List.of(), List.of());
+
+    public static Scope of(List<String> exercises, Term term) {
+        List<Assignment> touched = term.with(exercises);
+        boolean areWhole = touched.stream().allMatch(each -> exercises.containsAll(each.exercises()));
+        return new Scope(
+                areWhole ? touched.stream().map(Assignment::name).toList() : List.of(),
+                exercises.stream().distinct().sorted().toList(),
+                List.of());
+    }
+
+    /** The named exercises, sorted. An assignment that was renamed keeps those that it had. */
+    public List<String> in(Term term) {
+        List<Assignment> named = term.assignments().stream()
+                .filter(each -> assignments.contains(each.name()))
+                .toList();
+        if (named.isEmpty() || named.size() < assignments.size()) {
+            return exercises;
+        }
+        return Stream.concat(
+                        named.stream().flatMap(each -> each.exercises().stream()),
+                        exercises.stream().filter(id -> term.with(id).isEmpty()))
+                .sorted()
+                .toList();
+    }
+
+    /**
+     * This scope of a download that had another one. A new assignment replaces the old, but exercises can be graded one at a time.
+     *
+     * @param before the exercises that it counted for
+     */
+    Scope after(List<String> before, Term term) {
+        List<String> others =
+                before.stream().filter(id -> !exercises.contains(id)).toList();
+        if (term.equals(Term.NONE)) {
+            return exercises.isEmpty() ? this : new Scope(assignments, exercises, others);
+        }
+        List<Assignment> named = term.with(exercises);
+        Stream<String> kept =
+                others.stream().filter(id -> named.isEmpty() || named.containsAll(term.with(List.of(id))));
+        return of(Stream.concat(exercises.stream(), kept).toList(), term);
+    }
+}

@@ -1,0 +1,82 @@
+package quorumbook.repl.grading.imports;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.repl.grading.imports.Import.Kind;
+import quorumbook.repl.grading.intake.Identity;
+import quorumbook.repl.grading.term.Term;
+
+/**
+ * The exercises that each import counts for.
+ *
+ * @param course the ids of all exercises
+ */
+public record Scopes(Imports imports, Term term, List<String> course) {
+    /** Those that the teacher has named for it. A worksheet alone belongs to the download that has its participants. */
+    public List<String> named(Import source) {
+        Import owner = source.kind() == Kind.WORKSHEET
+                ? downloadOf(imports.participants(source)).orElse(source)
+                : source;
+        return owner.scope().in(term);
+    }
+
+    public Optional<Import> downloadOf(Set<String> participants) {
+        return imports.counting().stream()
+                .filter(each -> each.kind() == Kind.DOWNLOAD)
+                .filter(each -> each.worksheets().isEmpty()
+                        ? imports.uploads(each).stream()
+                                .map(Submitted::identity)
+                                .anyMatch(author ->
+                                        author.site() == Identity.Site.MOODLE && participants.contains(author.id()))
+                        : !Collections.disjoint(imports.participants(each), participants))
+                .findFirst();
+    }
+
+    /** With a term, a download without an assignment counts for nothing, because it has copies of earlier weeks' work. */
+    public List<String> counted(Import source) {
+        List<String> named = source.scope().in(term);
+        return switch (source.kind()) {
+            case WORKSHEET -> List.of();
+            case FOLDER, CLASSROOM -> named.isEmpty() ? course : named;
+            case DOWNLOAD ->
+                named.isEmpty() && term.equals(Term.NONE)
+                        ? course
+                        : Stream.concat(
+                                        named.stream(),
+                                        source.scope().earlier().stream().filter(id -> !hasOwnDownload(id, source)))
+                                .toList();
+            case EARLIER_RELEASE ->
+                imports.uploads(source).stream()
+                        .flatMap(each ->
+                                Stream.concat(each.texts().keySet().stream(), each.problems().keySet().stream()))
+                        .distinct()
+                        .toList();
+        };
+    }
+
+    /** Whether another download was named for that exercise, and is of the same learners and not of another section. */
+    private boolean hasOwnDownload(String exercise, Import source) {
+        Set<String> keys = imports.uploads(source).stream().map(Submitted::key).collect(Collectors.toSet());
+        long shared = imports.counting().stream()
+                .filter(each ->
+                        each.kind() == Kind.DOWNLOAD && each.scope().in(term).contains(exercise))
+                .flatMap(each -> imports.uploads(each).stream().map(Submitted::key))
+                .distinct()
+                .filter(keys::contains)
+                .count();
+        return 2 * shared >= keys.size();
+    }
+
+    /** All that any import was named for. They stay on the pages even if nobody has handed them in. */
+    public List<String> everNamed() {
+        return imports.counting().stream()
+                .filter(each -> !each.scope().exercises().isEmpty())
+                .flatMap(each -> (each.kind() == Kind.EARLIER_RELEASE ? named(each) : counted(each)).stream())
+                .distinct()
+                .toList();
+    }
+}

@@ -1,0 +1,88 @@
+package quorumbook.repl.grading.imports;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import quorumbook.repl.grading.intake.Arrival;
+import quorumbook.repl.grading.intake.Handed;
+import quorumbook.repl.grading.intake.Identity;
+import quorumbook.repl.grading.intake.Intake;
+import quorumbook.repl.grading.intake.Revision;
+import quorumbook.repl.grading.intake.SiteUpload;
+
+/**
+ * One learner's or group's part of an import. It has the answers to every exercise, also to those that the import does not count for.
+ *
+ * @param anonymousKey the key that the same upload had while the site hid its author; otherwise empty
+ * @param texts by exercise, the SHA-256 of the latest text
+ * @param problems by exercise, why there is no text
+ * @param versions the history of the exercises that have one, the oldest first
+ */
+public record Submitted(
+        String key,
+        String anonymousKey,
+        Identity identity,
+        SiteUpload upload,
+        Map<String, String> texts,
+        Map<String, Problem> problems,
+        List<Version> versions,
+        List<String> remarks) {
+    public record Version(String exercise, String sha256, Arrival arrival) {}
+
+    /**
+     * @param named as it was read for the exercises that the command has named, which decides about unclear files
+     * @param whole as it was read for all exercises
+     * @param texts gets each text by its SHA-256
+     */
+    static Submitted of(Intake named, Optional<Intake> whole, Map<String, String> texts) {
+        Map<String, Handed> handed = new TreeMap<>();
+        whole.ifPresent(each -> handed.putAll(each.exercises()));
+        handed.values().removeIf(each -> !(each instanceof Handed.Text));
+        handed.putAll(named.exercises());
+        Map<String, String> latest = new TreeMap<>();
+        Map<String, Problem> problems = new TreeMap<>();
+        handed.forEach((exercise, each) -> {
+            if (each instanceof Handed.Text text) {
+                latest.put(exercise, text.sha256());
+                texts.put(text.sha256(), text.text());
+            } else {
+                problems.put(exercise, Problem.of(each));
+            }
+        });
+        List<Version> versions = new ArrayList<>();
+        for (Revision each : whole.orElse(named).revisions()) {
+            versions.add(new Version(each.exercise(), each.text().sha256(), each.arrival()));
+            texts.put(each.text().sha256(), each.text().text());
+        }
+        return new Submitted(
+                named.learner(), "", named.identity(), named.upload(), latest, problems, versions, named.remarks());
+    }
+
+    /** Its history, with the latest text at the end unless the history has it. */
+    List<Version> versionsOf(String exercise) {
+        List<Version> own = new ArrayList<>(versions);
+        own.removeIf(each -> !each.exercise().equals(exercise));
+        String latest = texts.get(exercise);
+        if (latest != null && own.stream().noneMatch(each -> each.sha256().equals(latest))) {
+            own.add(new Version(exercise, latest, upload.arrival()));
+        }
+        return own;
+    }
+
+    /** The same in each download that has this upload, whatever the site calls its author. */
+    String fingerprint() {
+        return (upload.id().isEmpty() ? key : upload.id()) + new TreeSet<>(texts.values());
+    }
+
+    /** The key under which its receipts are stored. */
+    String receiptKey() {
+        return anonymousKey.isEmpty() ? key : anonymousKey;
+    }
+
+    Submitted formerly(String anonymous) {
+        return new Submitted(key, anonymous, identity, upload, texts, problems, versions, remarks);
+    }
+}

@@ -1,0 +1,69 @@
+package quorumbook.repl.grading.imports;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BinaryOperator;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.Results;
+import quorumbook.repl.grading.store.Store;
+
+/** Gives each hand-in its result: the stored verdict on its text, or one that says why there is none. */
+public final class Verdicts {
+    private final Store store;
+    private final Results results;
+    private final long seed;
+    /** Earlier releases have stored these. They keep their ids and times. */
+    private final Map<List<String>, AttemptResult> unjudged = new HashMap<>();
+
+    private final Map<String, AttemptResult> latestOfExercise = new HashMap<>();
+
+    /** @param seed of the whole run */
+    public Verdicts(Store store, Results results, long seed) {
+        this.store = store;
+        this.results = results;
+        this.seed = seed;
+        for (AttemptResult each : store.all()) {
+            latestOfExercise.merge(
+                    each.exercise(), each, BinaryOperator.maxBy(Comparator.comparing(AttemptResult::gradedAt)));
+            if (each.submitted().isEmpty()) {
+                unjudged.put(
+                        List.of(each.learner(), each.exercise(), each.trouble().orElse("")), each);
+            }
+        }
+    }
+
+    public static Optional<AttemptResult> stored(HandIn text, Store store) {
+        return store.judged(text.receiptKey(), text.exercise(), text.submitted());
+    }
+
+    /** Under the learner's key. Empty for an exercise that has no result and is not in this course. */
+    public Optional<AttemptResult> of(HandIn handIn) {
+        Problem problem = handIn.problem().orElse(Problem.NOT_GRADED);
+        return stored(handIn, store)
+                .or(() -> Optional.ofNullable(
+                        unjudged.get(List.of(handIn.receiptKey(), handIn.exercise(), problem.reason()))))
+                .map(result -> result.of(handIn.learner()))
+                .or(() -> withoutRun(handIn, problem));
+    }
+
+    private Optional<AttemptResult> withoutRun(HandIn handIn, Problem problem) {
+        String name = String.join("\n", handIn.learner(), handIn.exercise(), problem.reason());
+        return Optional.ofNullable(latestOfExercise.get(handIn.exercise()))
+                .or(() -> results.blank(LessonId.of(handIn.exercise()))
+                        .map(blank -> blank.at(handIn.source().time())))
+                .map(like -> like.withoutRun(
+                        handIn.learner(),
+                        UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8))
+                                .toString(),
+                        Paper.seed(seed, handIn.learner(), handIn.exercise()),
+                        problem.reason(),
+                        problem.blame()));
+    }
+}

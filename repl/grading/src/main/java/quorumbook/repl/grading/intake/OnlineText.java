@@ -1,0 +1,64 @@
+package quorumbook.repl.grading.intake;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Element;
+import org.jsoup.nodes.TextNode;
+import quorumbook.repl.attempt.Submission;
+
+/** Reads the answers that a learner has pasted into the editor of Moodle or Canvas, which export them as a web page. */
+final class OnlineText {
+    private OnlineText() {}
+
+    static boolean isNameOfOne(String file) {
+        return file.equals("onlinetext.html") || file.equals("text.html");
+    }
+
+    /** By exercise. Each begins with the first line that {@code /submit} writes. A text without one may be a message to the teacher. */
+    static Map<String, String> answers(String html, Collection<String> known) {
+        List<String> exercises = List.copyOf(known);
+        Map<String, String> answers = new LinkedHashMap<>();
+        Optional<String> exercise = Optional.empty();
+        String preamble = "";
+        for (String line : text(html).lines().toList()) {
+            Optional<String> header =
+                    line.strip().startsWith("//") ? Submission.exercise(line, exercises) : Optional.empty();
+            exercise = header.isPresent() ? header : exercise;
+            if (exercise.isPresent()) {
+                answers.merge(exercise.get(), line + "\n", String::concat);
+            } else {
+                preamble += line + "\n";
+            }
+        }
+        // A program whose first lines were changed has that line at its end.
+        String program = preamble;
+        answers.keySet().stream()
+                .findFirst()
+                .filter(any -> program.contains("{"))
+                .ifPresent(first -> answers.put(first, program + answers.get(first)));
+        return answers;
+    }
+
+    private static String text(String html) {
+        Element body = Jsoup.parse(html).body();
+        // Canvas puts the assignment's title and the learner's name there.
+        body.select("h1").remove();
+        StringBuilder text = new StringBuilder();
+        body.traverse((node, depth) -> {
+            if (node instanceof TextNode words && !isBetweenBlocks(words)) {
+                text.append(words.getWholeText());
+            } else if (node instanceof Element element && (element.isBlock() || element.nameIs("br"))) {
+                text.append('\n');
+            }
+        });
+        return text.toString().replace('\u00a0', ' ').strip();
+    }
+
+    private static boolean isBetweenBlocks(TextNode words) {
+        return words.isBlank() && words.getWholeText().contains("\n");
+    }
+}

@@ -1,0 +1,57 @@
+package quorumbook.repl.grading.roster;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import quorumbook.repl.grading.intake.Arrival;
+
+/**
+ * What Moodle's English or German grading worksheet says about one student ({@code mod/assign/gradingtable.php}).
+ *
+ * @param saved the time of the worksheet's file
+ */
+public record MoodleRow(Student cells, Instant saved, Arrival submitted, Arrival graded) {
+    private static final Pattern LATE =
+            Pattern.compile(" - (?:(\\d{1,4}) (?:days?|Tage?) )?[^-]*(?:late|zu spät|später)(?: - |$)");
+    private static final Pattern DRAFT = Pattern.compile("Draft|Entwurf");
+    private static final Pattern OVERDUE = Pattern.compile("overdue|überschritten");
+
+    public static MoodleRow of(Student cells, Instant saved) {
+        return new MoodleRow(cells, saved, cells.time(Column.SUBMISSION_MODIFIED), cells.time(Column.GRADE_MODIFIED));
+    }
+
+    public boolean isDraft() {
+        return DRAFT.matcher(cells.cell(Column.STATUS)).lookingAt();
+    }
+
+    /** The days that had begun since the student's due time in Moodle. */
+    public long daysLate() {
+        Matcher late = LATE.matcher(cells.cell(Column.STATUS));
+        return late.find() ? 1 + Long.parseLong(Objects.requireNonNullElse(late.group(1), "0")) : 0;
+    }
+
+    /** Whether the worksheet was downloaded after that time, and the student had handed in nothing. */
+    public boolean isMissingAfter(Instant due) {
+        boolean isAfter = OVERDUE.matcher(cells.cell(Column.STATUS)).find() || saved.isAfter(due);
+        return isAfter && cells.cell(Column.SUBMISSION_MODIFIED).equals("-");
+    }
+
+    /** The end of an extension, which is the last part of the status, or else the due date of an override. */
+    public Arrival ownDue() {
+        String status = cells.cell(Column.STATUS);
+        Arrival extension = Student.time(status.substring(status.lastIndexOf(": ") + 1));
+        return extension.equals(Arrival.UNKNOWN) ? cells.time(Column.DUE) : extension;
+    }
+
+    public boolean isLocked() {
+        return List.of("No", "Nein").contains(cells.cell(Column.CHANGEABLE));
+    }
+
+    public Optional<BigDecimal> number(Column column) {
+        return Roster.number(cells.cell(column));
+    }
+}

@@ -1,0 +1,113 @@
+package quorumbook.repl.grading.roster;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The students of the teacher's roster and of Moodle's grading worksheets, each once. Moodle numbers them anew for each assignment, so
+ * rows are joined by an id or the email address. A name joins them only where it is unique and no id contradicts it.
+ */
+public final class Participants {
+    private static final List<Column> IDS = List.of(Column.NUMBER, Column.LOGIN, Column.EMAIL);
+
+    private final List<Student> students = new ArrayList<>();
+    // All give positions in that list.
+    private final Map<String, Integer> byParticipant = new HashMap<>();
+    private final Map<String, Integer> byId = new HashMap<>();
+    private final Map<String, Set<Integer>> byName = new HashMap<>();
+    private final Optional<Roster> roster;
+
+    /** @param worksheets the newest first */
+    public Participants(Optional<Roster> given, List<Roster> worksheets) {
+        given.ifPresent(own -> own.students().forEach(each -> index(each, add(each))));
+        // A later worksheet may reveal who an anonymous participant is.
+        worksheets.stream()
+                .sorted(Comparator.comparing(each -> each.students().get(0).isAnonymous()))
+                .forEach(this::join);
+        roster = given.or(() -> worksheets.stream().findFirst())
+                .map(first -> new Roster(
+                        students, first.headings(), first.pointsPossible(), first.grades(), first.remarks()));
+    }
+
+    private void join(Roster worksheet) {
+        Map<String, Long> names = worksheet.students().stream()
+                .collect(Collectors.groupingBy(each -> Spelling.letters(each.name()), Collectors.counting()));
+        for (Student row : worksheet.students()) {
+            int position = Optional.ofNullable(byParticipant.get(row.participant()))
+                    .or(() -> ids(row).map(byId::get).filter(Objects::nonNull).findFirst())
+                    .or(() ->
+                            onlyNamesake(row).filter(any -> names.getOrDefault(Spelling.letters(row.name()), 0L) == 1))
+                    .orElseGet(() -> add(row));
+            Student known = students.get(position);
+            if (known.participant().isEmpty()) {
+                students.set(
+                        position,
+                        new Student(known.line(), known.name(), known.canvasId(), row.participant(), known.cells()));
+            }
+            byParticipant.put(row.participant(), position);
+            index(row, position);
+        }
+    }
+
+    private Optional<Integer> onlyNamesake(Student row) {
+        Set<Integer> named = named(row.name());
+        return named.stream()
+                .findFirst()
+                .filter(position -> named.size() == 1 && !differInAnId(row, students.get(position)));
+    }
+
+    /** The caller has found no id that they share. */
+    private static boolean differInAnId(Student one, Student other) {
+        return IDS.stream()
+                .anyMatch(id -> !one.cell(id).isEmpty() && !other.cell(id).isEmpty());
+    }
+
+    private int add(Student student) {
+        students.add(student);
+        return students.size() - 1;
+    }
+
+    private void index(Student row, int position) {
+        ids(row).forEach(id -> byId.putIfAbsent(id, position));
+        Spelling.rotations(row.name())
+                .forEach(name ->
+                        byName.computeIfAbsent(name, any -> new HashSet<>()).add(position));
+    }
+
+    private static Stream<String> ids(Student student) {
+        return IDS.stream()
+                .filter(id -> !student.cell(id).isEmpty())
+                .map(id -> id + " " + Spelling.id(student.cell(id)));
+    }
+
+    private Set<Integer> named(String name) {
+        return byName.getOrDefault(Spelling.letters(name), Set.of());
+    }
+
+    /** Empty without a roster and a worksheet. */
+    public Optional<Roster> roster() {
+        return roster;
+    }
+
+    public Optional<Student> student(String participant) {
+        return Optional.ofNullable(byParticipant.get(participant)).map(students::get);
+    }
+
+    public boolean isAmbiguous(String name) {
+        return named(name).size() > 1;
+    }
+
+    /** Whether the teacher has written that key into a student's row. */
+    public boolean isListed(String key) {
+        return students.stream().anyMatch(each -> each.keys().contains(key));
+    }
+}
