@@ -49,7 +49,7 @@ final class ClassScorer {
     private Overrides applied = Overrides.none();
     private GradebookFormat.Exercises exercises;
 
-    /** @param noticesOfRun on the command's options and submissions, and on the receipts */
+    /** @param noticesOfRun on the command's options, and on the receipts */
     ClassScorer(GradeClass group, Verdicts verdicts, Store store, List<String> noticesOfRun, GradeListener.Step step)
             throws IOException {
         this.group = group;

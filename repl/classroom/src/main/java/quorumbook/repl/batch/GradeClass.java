@@ -173,6 +173,10 @@ public record GradeClass(
                 .toList();
     }
 
+    boolean isAdded(Import source) {
+        return added.stream().anyMatch(each -> each.number() == source.number());
+    }
+
     /** False for a learner who was removed from the class. */
     boolean isMember(String learner) {
         return people.owner(learner).isPresent();

@@ -42,7 +42,7 @@ public final class GradeOutputs {
     private final ReportPages pages;
     private final Map<String, Output> outputs = new ConcurrentHashMap<>();
     /** By the name of a site's format. */
-    private final Map<String, SiteAdvice> advice = new ConcurrentSkipListMap<>();
+    private final Map<String, List<SiteFiles.SiteFile>> siteFiles = new ConcurrentSkipListMap<>();
 
     private volatile List<String> feedbackWarnings = List.of();
 
@@ -109,38 +109,45 @@ public final class GradeOutputs {
                                         .toList())));
         output(Remarks.FILE).renew(present, this::writeRemarks);
         writePages(present, step.next("writing the pages"));
+        ClassScores scores = present.get();
         return new Written(
                 exported,
-                fromAdvice(SiteAdvice::steps),
-                Stream.concat(warnings(present.get()).stream(), siteWarnings().stream())
+                fromAdvice(scores, SiteAdvice::steps),
+                Stream.concat(warnings(scores).stream(), siteWarnings(scores).stream())
                         .toList(),
                 failures.messages().isEmpty());
     }
 
     private Optional<Path> writeRemarks(ClassScores scores) throws IOException {
-        String text = Stream.of(scores.allRemarks(), siteWarnings(), fromAdvice(SiteAdvice::allWarnings))
+        String text = Stream.of(scores.allRemarks(), siteWarnings(scores), fromAdvice(scores, SiteAdvice::allWarnings))
                 .flatMap(List::stream)
                 .distinct()
                 .collect(Collectors.joining("\n", "", "\n"));
         return Optional.of(AtomicFiles.write(out.resolve(Remarks.FILE), text));
     }
 
-    private List<String> fromAdvice(Function<SiteAdvice, List<String>> part) {
-        return advice.values().stream()
-                .flatMap(each -> part.apply(each).stream())
+    private <T> List<T> fromAdvice(ClassScores scores, Function<SiteAdvice, List<T>> part) {
+        return siteFiles.values().stream()
+                .filter(any -> !scores.changes().needTheTeacher())
+                .flatMap(files -> part.apply(new SiteAdvice(scores, files)).stream())
                 .distinct()
                 .toList();
     }
 
-    private List<String> siteWarnings() {
-        return Stream.concat(fromAdvice(SiteAdvice::warnings).stream(), feedbackWarnings.stream())
+    private List<String> siteWarnings(ClassScores scores) {
+        return Stream.concat(fromAdvice(scores, SiteAdvice::warnings).stream(), feedbackWarnings.stream())
                 .toList();
     }
 
+    List<String> changedWeeks(ClassScores scores) {
+        return fromAdvice(scores, each -> each.changed(scores.changes().exercises()));
+    }
+
+    /** The files of the assignments whose points have changed, each as {@code FORMAT/NAME}. */
     List<String> changedFiles(ClassScores scores) {
-        return scores.changes().needTheTeacher()
-                ? List.of()
-                : fromAdvice(each -> each.changed(scores.changes().exercises()));
+        return fromAdvice(scores, SiteAdvice::changedFiles).stream()
+                .map(file -> out.relativize(file).toString().replace('\\', '/'))
+                .toList();
     }
 
     private Output output(String name) {
@@ -149,13 +156,13 @@ public final class GradeOutputs {
 
     private Optional<Path> export(String format, Supplier<ClassScores> present) {
         return output(format).renew(present, scores -> {
-            advice.remove(format);
+            siteFiles.remove(format);
             if (!exports(scores).canWrite(format)) {
                 return Optional.empty();
             }
             Exports.Export export = exports(scores).write(format, out);
             if (!export.siteFiles().isEmpty()) {
-                advice.put(format, new SiteAdvice(scores, export.siteFiles()));
+                siteFiles.put(format, export.siteFiles());
             }
             return Optional.of(export.path());
         });
@@ -190,12 +197,18 @@ public final class GradeOutputs {
         });
     }
 
-    /** It is written apart from the grades folder, whose copy the teacher may have edited, or have open in a spreadsheet. */
-    Download download(String format, Supplier<ClassScores> present) throws IOException {
+    /**
+     * It is written apart from the grades folder, whose copy the teacher may have edited, or have open in a spreadsheet.
+     *
+     * @param name a format, or one of the {@link #changedFiles}
+     */
+    Download download(String name, Supplier<ClassScores> present) throws IOException {
+        String format = name.replaceFirst("/.*", "");
         export(format, present);
         Path folder = Files.createTempDirectory("quorumbook-download");
         try {
-            Path written = exports(present.get()).write(format, folder).path();
+            Path main = exports(present.get()).write(format, folder).path();
+            Path written = name.equals(format) ? main : folder.resolve(name);
             Path file = Files.isDirectory(written) ? written.resolve("gradebook.csv") : written;
             return new Download(format + "-" + file.getFileName(), Files.readAllBytes(file));
         } finally {
@@ -220,7 +233,8 @@ public final class GradeOutputs {
                 scores.remarks(),
                 exercises.assignments(),
                 scores.marks(),
-                Stream.concat(scores.changes().sentences().stream(), warnings(scores).stream())
+                Stream.of(scores.changes().sentences(), warnings(scores), fromAdvice(scores, SiteAdvice::otherWeeks))
+                        .flatMap(List::stream)
                         .toList(),
                 new ImportList(scores.group()).all());
     }
@@ -232,8 +246,11 @@ public final class GradeOutputs {
     }
 
     /** What to know before a file is imported. */
-    List<String> notes() {
-        return Stream.of(fromAdvice(SiteAdvice::steps), siteWarnings(), fromAdvice(SiteAdvice::allWarnings))
+    List<String> notes(ClassScores scores) {
+        return Stream.of(
+                        fromAdvice(scores, SiteAdvice::steps),
+                        siteWarnings(scores),
+                        fromAdvice(scores, SiteAdvice::allWarnings))
                 .flatMap(List::stream)
                 .distinct()
                 .toList();

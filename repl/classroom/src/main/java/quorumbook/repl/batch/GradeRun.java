@@ -177,9 +177,8 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
 
     ClassScorer scorer(Verdicts verdicts, List<String> optionRemarks, Store store, GradeListener.Step step)
             throws IOException {
-        List<String> notices = Stream.of(optionRemarks, input.doubts(), store.remarks())
-                .flatMap(List::stream)
-                .toList();
+        List<String> notices =
+                Stream.concat(optionRemarks.stream(), store.remarks().stream()).toList();
         return new ClassScorer(group, verdicts, store, notices, step);
     }
 

@@ -18,6 +18,7 @@ import quorumbook.repl.grading.imports.Imports;
 import quorumbook.repl.grading.imports.MoodleWeek;
 import quorumbook.repl.grading.intake.Arrival;
 import quorumbook.repl.grading.intake.Identity;
+import quorumbook.repl.grading.roster.Column;
 import quorumbook.repl.grading.roster.MoodleRow;
 import quorumbook.repl.grading.roster.Person;
 import quorumbook.repl.grading.term.Assignment;
@@ -88,8 +89,10 @@ record ImportNotices(GradeClass group, List<String> exercises) {
         Map<Boolean, List<HandIn>> isDraft = group.uncounted().stream()
                 .filter(each -> group.isUnmarked(each)
                         && each.upload().identity().site().isCourseSite())
-                .collect(Collectors.partitioningBy(
-                        each -> group.work().scopes().counted(each.source()).contains(each.exercise())));
+                .filter(each -> group.work().isDraft(each)
+                        || exercises.contains(each.exercise())
+                        || group.isAdded(each.source()))
+                .collect(Collectors.partitioningBy(group.work()::isDraft));
         return Stream.of(
                         naming(isDraft.getOrDefault(true, List.of()).stream())
                                 .map(names -> Message.of(
@@ -162,7 +165,9 @@ record ImportNotices(GradeClass group, List<String> exercises) {
         for (MoodleRow row : week.rows().values()) {
             Optional<ZonedDateTime> time = row.submitted().in(assignment.due().getZone());
             Optional<Person> person = group.person(row).filter(each -> !deadlines.isExtendedByTerm(each, assignment));
-            if (time.isPresent() && person.isPresent()) {
+            if (time.isPresent()
+                    && person.isPresent()
+                    && !row.cells().cell(Column.STATUS).isEmpty()) {
                 String key = person.get().key();
                 long ours = deadlines.daysLate(key, assignment.exercises().get(0), row.submitted());
                 if (ours != row.daysLate() && !time.get().isEqual(deadlines.due(key, assignment))) {

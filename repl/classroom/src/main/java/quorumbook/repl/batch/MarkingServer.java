@@ -122,7 +122,7 @@ public final class MarkingServer implements AutoCloseable {
                                                 String.valueOf(request.queryParam("exercise"))))
                                 .orElseThrow(NotFoundResponse::new)));
         config.routes.get(guard.path(ReportPages.LEARNERS + "/<file>"), this::feedback);
-        config.routes.get(guard.path("download/{format}"), this::download);
+        config.routes.get(guard.path("download/<format>"), this::download);
         config.routes.post(guard.path("marks"), request -> confirm(request, marking.save(form(request))));
         config.routes.post(guard.path("remove"), request -> confirm(request, marking.remove(form(request))));
         config.routes.post(guard.path("rescale"), request -> confirm(request, marking.rescale(request.body())));
@@ -167,13 +167,14 @@ public final class MarkingServer implements AutoCloseable {
                         .filter(id -> !Marking.rescaling(id, scores).isEmpty())
                         .toList(),
                 downloads(scores),
-                outputs.notes());
+                outputs.notes(scores));
     }
 
-    /** The gradebooks that can be written for this class. */
+    /** The gradebooks that can be written for this class, and the files of the assignments whose points have changed. */
     private List<String> downloads(ClassScores scores) {
-        return Stream.of("canvas", "moodle", "xlsx", "csv")
-                .filter(outputs.exports(scores)::canWrite)
+        return Stream.concat(
+                        Stream.of("canvas", "moodle", "xlsx", "csv").filter(outputs.exports(scores)::canWrite),
+                        outputs.changedFiles(scores).stream())
                 .toList();
     }
 
@@ -257,8 +258,8 @@ public final class MarkingServer implements AutoCloseable {
     }
 
     /** Names the files for course sites that have other points than when the command began. */
-    public List<String> changedFiles() {
-        return outputs.changedFiles(scores());
+    public List<String> changedWeeks() {
+        return outputs.changedWeeks(scores());
     }
 
     /** Names the files that lack the present marks. */

@@ -23,7 +23,7 @@ record SiteAdvice(ClassScores scores, List<SiteFile> files) {
     List<String> steps() {
         List<SiteFile> current = SiteFiles.covering(scores.focus(), files);
         Stream<String> steps = current.size() <= MOST_FILES
-                ? current.stream().map(this::step)
+                ? current.stream().map(this::step).sorted()
                 : Stream.of(Message.of(
                         "{0} has a file for each assignment. Upload a worksheet before its zip of feedback in {1}.",
                         String.valueOf(current.get(0).path().getParent()),
@@ -56,10 +56,22 @@ record SiteAdvice(ClassScores scores, List<SiteFile> files) {
             warnings.add(
                     Message.of("There is no file for {0}. Give its grading worksheet to grade.", names(uncovered)));
         }
-        warnings.addAll(changed(scores.changes().exercises().stream()
-                .filter(id -> !scores.focus().contains(id))
-                .toList()));
+        warnings.addAll(otherWeeks());
         return warnings;
+    }
+
+    List<String> otherWeeks() {
+        return changed(scores.changes().exercises().stream()
+                .filter(id -> !scores.focus().contains(id))
+                .toList());
+    }
+
+    /** The files of the assignments whose points have changed. */
+    List<Path> changedFiles() {
+        return SiteFiles.covering(scores.changes().exercises(), files).stream()
+                .filter(each -> each.kind() != SiteFile.Kind.WHOLE_RUN)
+                .map(SiteFile::path)
+                .toList();
     }
 
     /** Names the files that have these exercises' new points. */

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,27 +29,30 @@ import quorumbook.repl.grading.term.Term;
  * @param worksheets those of the command that are of the same assignment in Moodle
  */
 record SiteDownload(Path path, List<Intake> uploads, Map<Path, Roster> worksheets) {
-    static SiteDownload of(Path path, List<Intake> uploads, Map<Path, Roster> worksheets, Term term) {
+    /** Such as {@code DS101-Week 1-77 (1).zip}, where 77 is Moodle's id of the assignment, and the browser has added the 1. */
+    private static final Pattern MOODLE_NAME =
+            Pattern.compile("(?s)(?<course>[^-]+)-(?<title>.+)-(?<id>\\d+)(?: ?\\(\\d+\\))?(?:\\.\\w+)?");
+
+    static SiteDownload of(Path path, List<Intake> uploads, Map<Path, Roster> worksheets) {
         Map<Path, Roster> own = new LinkedHashMap<>(worksheets);
-        // Groups are the same in each assignment, so only the files' names can tell that a worksheet is of another one.
         own.entrySet()
-                .removeIf(each -> uploads.stream()
-                                .allMatch(
-                                        upload -> rows(upload, each.getValue()).isEmpty())
-                        || (each.getValue().hasGroups() && areOfTwoAssignments(path, each.getKey(), term)));
+                .removeIf(each -> areOfTwoAssignments(path, each.getKey())
+                        || uploads.stream()
+                                .map(Intake::identity)
+                                .map(each.getValue().authors())
+                                .allMatch(List::isEmpty));
         return new SiteDownload(path, uploads, own);
     }
 
-    private static boolean areOfTwoAssignments(Path one, Path other, Term term) {
-        return Stream.of(one, other)
-                        .flatMap(each -> mentionedIn(each, term).stream())
-                        .distinct()
-                        .count()
-                > 1;
-    }
-
-    private static List<Student> rows(Intake upload, Roster worksheet) {
-        return upload.identity().site() == Identity.Site.MOODLE ? worksheet.authorsOf(upload.identity()) : List.of();
+    /** Only the files' names can tell this for groups, which are the same in each assignment, and whose ids look like participants' numbers. */
+    private static boolean areOfTwoAssignments(Path download, Path worksheet) {
+        Matcher zip = MOODLE_NAME.matcher(String.valueOf(download.getFileName()));
+        Matcher csv =
+                MOODLE_NAME.matcher(String.valueOf(worksheet.getFileName()).replaceFirst("^\\p{L}+-", ""));
+        return zip.matches()
+                && csv.matches()
+                && zip.group("course").equals(csv.group("course"))
+                && !zip.group("id").equals(csv.group("id"));
     }
 
     boolean isFromMoodle() {
@@ -68,18 +72,25 @@ record SiteDownload(Path path, List<Intake> uploads, Map<Path, Roster> worksheet
                         .findFirst());
     }
 
-    /** Such as {@code week-1} for Moodle's {@code DS101-Week 1-77 (1).zip}, where the last numbers are Moodle's and the browser's. */
+    /** The assignment in the name that Moodle has given a download or a worksheet. */
     static Optional<Assignment> mentionedIn(Path file, Term term) {
-        Matcher name = Pattern.compile("(?s)(.+-.+)-\\d+(?: ?\\(\\d+\\))?(?:\\.\\w+)?")
-                .matcher(String.valueOf(file.getFileName()));
-        List<String> parts = Spelling.parts(name.matches() ? name.group(1) : "");
-        return only(term.assignments(), each -> Collections.indexOfSubList(parts, Spelling.parts(each.name())) > 0);
+        Matcher name = MOODLE_NAME.matcher(String.valueOf(file.getFileName()));
+        List<String> parts = Spelling.parts(name.matches() ? name.group("title") : "");
+        return only(term.assignments(), each -> Collections.indexOfSubList(parts, Spelling.parts(each.name())) >= 0);
     }
 
     /** The only one of these that it has work for, or else the one that most uploads have work for and were made in the period of. */
     Optional<Assignment> byContent(List<Assignment> candidates, Term term) {
+        List<Function<Identity, List<Student>>> authors =
+                worksheets.values().stream().map(Roster::authors).toList();
+        Function<Intake, Arrival> arrival = upload -> authors.stream()
+                .flatMap(each -> each.apply(upload.identity()).stream())
+                .map(row -> row.time(Column.SUBMISSION_MODIFIED))
+                .findFirst()
+                .orElse(upload.upload().arrival());
         return only(candidates, this::hasWorkFor)
-                .or(() -> only(candidates, each -> mostHave(each, upload -> wasNextDue(each, upload, term))));
+                .or(() -> only(
+                        candidates, each -> mostHave(each, upload -> wasNextDue(each, arrival.apply(upload), term))));
     }
 
     boolean hasWorkFor(Assignment assignment) {
@@ -93,12 +104,7 @@ record SiteDownload(Path path, List<Intake> uploads, Map<Path, Roster> worksheet
                 .reduce((earlier, later) -> later);
     }
 
-    private boolean wasNextDue(Assignment assignment, Intake upload, Term term) {
-        Arrival arrival = worksheets.values().stream()
-                .flatMap(worksheet -> rows(upload, worksheet).stream())
-                .map(row -> row.time(Column.SUBMISSION_MODIFIED))
-                .findFirst()
-                .orElse(upload.upload().arrival());
+    private static boolean wasNextDue(Assignment assignment, Arrival arrival, Term term) {
         return arrival.in(assignment.due().getZone())
                 .filter(time -> !time.isAfter(assignment.due()))
                 .flatMap(time -> term.current(time.toInstant()))

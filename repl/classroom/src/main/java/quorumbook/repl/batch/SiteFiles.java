@@ -77,15 +77,11 @@ record SiteFiles(ClassScores scores) {
         return files;
     }
 
-    /** Those that are graded, in the order of the term. */
+    /** Those that are graded. The one whose worksheet was downloaded last comes last. */
     List<MoodleWeek> moodleWeeks() {
-        Term term = scores.request().term();
         return scores.group().work().moodleWeeks().stream()
                 .filter(week -> !exercises(week).isEmpty())
-                .sorted(Comparator.comparing((MoodleWeek week) -> term.with(week.exercises()).stream()
-                                .mapToInt(term.assignments()::indexOf)
-                                .max()
-                                .orElse(0))
+                .sorted(Comparator.comparing(MoodleWeek::saved)
                         .thenComparing(week -> week.exercises().toString()))
                 .toList();
     }

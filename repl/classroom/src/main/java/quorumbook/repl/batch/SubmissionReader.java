@@ -125,7 +125,7 @@ final class SubmissionReader {
         for (Path path : paths) {
             Earlier earlier = new Earlier(keys, learners);
             List<Intake> whole = open(List.of(path), List.of(), earlier).learners();
-            downloads.put(SiteDownload.of(path, whole, worksheets, term), earlier);
+            downloads.put(SiteDownload.of(path, whole, worksheets), earlier);
             remember(whole);
         }
         AssignmentChoice choice = new AssignmentChoice(request, List.copyOf(downloads.keySet()), scopes);

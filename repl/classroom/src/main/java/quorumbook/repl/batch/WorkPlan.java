@@ -30,13 +30,11 @@ record WorkPlan(GradeClass group, Store store) {
      */
     List<Paper> papers(long seed, boolean rejudges) throws IOException {
         GradeRequest request = group.request();
-        Set<Integer> added = group.added().stream().map(Import::number).collect(Collectors.toSet());
+
         Set<String> wanted = new HashSet<>(request.wanted());
         wanted.addAll(group.downloaded());
         Predicate<HandIn> isAskedFor = each -> wanted.contains(each.exercise())
-                && (request.submissions().isEmpty()
-                        ? rejudges
-                        : added.contains(each.source().number()));
+                && (request.submissions().isEmpty() ? rejudges : group.isAdded(each.source()));
         Map<Import, List<HandIn>> byImport = group.toJudge().stream()
                 .filter(each -> isAskedFor.test(each) || lacksVerdict(each))
                 .collect(Collectors.groupingBy(HandIn::source, LinkedHashMap::new, Collectors.toList()));

@@ -110,6 +110,10 @@ final class ServedClass implements GradeOptions, AutoCloseable {
         return run.grade(new TermGradingTest.FakeJudge(ledger), List.of()).orElseThrow();
     }
 
+    List<String> doubts() {
+        return run.input().doubts();
+    }
+
     URI address(String path) {
         return server.address().resolve(path);
     }

@@ -102,6 +102,19 @@ class TermGradingTest {
     }
 
     @Test
+    void aLearnerWhoseExtensionStillRunsGetsNoZeroOnTheSite() throws Exception {
+        handIn("Ana Ruiz", 5);
+        classroom.join("Ben Okafor").handIn("zookeeper/acl", "// 5");
+
+        grade();
+
+        assertThat(out.resolve("moodle/gradebook.csv"))
+                .content()
+                .contains("Ana Ruiz,10.00")
+                .doesNotContain("Ben");
+    }
+
+    @Test
     void aLateVersionCanOnlyRaiseTheGradeAndSendingAgainIsNotLate() throws Exception {
         ClassroomClient ana = handIn("Ana Ruiz", 4);
         ClassroomClient ben = handIn("Ben Okafor", 5);

@@ -313,7 +313,7 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
 
     private int finish(GradeRun run, GradeRun.Finished finished, StoredAttempts attempts, ProgressScreen screen)
             throws IOException {
-        screen.show(GradeSummary.page(finished, out, web));
+        screen.show(GradeSummary.page(finished, run.input().doubts(), web));
         Optional<String> standstill = finished.judged().standstill();
         if (standstill.isPresent()) {
             throw new ClusterException(

@@ -40,7 +40,9 @@ final class GradeSummary {
 
     private GradeSummary() {}
 
-    static Page page(GradeRun.Finished run, Path out, boolean isServed) {
+    /** @param doubts whether the command is what the teacher has meant */
+    static Page page(GradeRun.Finished run, List<String> doubts, boolean isServed) {
+        Path out = run.scores().request().out();
         ClassScores scores = run.scores();
         GradeOutputs.Written written = run.written();
         Page.Writing page = Page.writing().gap();
@@ -64,12 +66,13 @@ final class GradeSummary {
                     Span.code(out.resolve(ReportPages.INDEX).toString()),
                     Span.plain(", or add --web to mark the class."));
         }
-        return page.page(notices(run, out)).done();
+        return page.page(notices(run, doubts, out)).done();
     }
 
-    private static Page notices(GradeRun.Finished run, Path out) {
+    private static Page notices(GradeRun.Finished run, List<String> doubts, Path out) {
         ClassScores scores = run.scores();
         List<String> notices = Stream.of(
+                        doubts,
                         scores.changes().sentences(),
                         run.written().warnings(),
                         scores.notices(),

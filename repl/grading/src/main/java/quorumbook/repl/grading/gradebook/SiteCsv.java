@@ -76,7 +76,7 @@ final class SiteCsv {
     /** A 0 on the site is usually ours, for work that was missing. */
     static Optional<String> replacement(String name, Optional<BigDecimal> theirs, BigDecimal ours) {
         return theirs.filter(each -> each.signum() > 0 && each.compareTo(ours) != 0)
-                .map(each -> Message.of("{0} ({1} by {2})", name, Score.plain(each), Score.plain(ours)));
+                .map(each -> Message.of("{0} ({1} there, {2} here)", name, Score.plain(each), Score.plain(ours)));
     }
 
     static Optional<String> replacements(List<String> replaced) {

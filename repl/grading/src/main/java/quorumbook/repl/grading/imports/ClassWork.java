@@ -30,7 +30,10 @@ public final class ClassWork {
     private final Map<String, String> mainKeys = new HashMap<>();
 
     private final List<HandIn> handIns = new ArrayList<>();
-    private final Map<List<String>, List<HandIn>> uncounted = new LinkedHashMap<>();
+    // Both by learner and exercise.
+    private final Map<List<String>, List<HandIn>> drafts = new LinkedHashMap<>();
+    private final Map<List<String>, List<HandIn>> elsewhere = new LinkedHashMap<>();
+
     private final List<HandIn> doubtfulTimes = new ArrayList<>();
 
     /** One author's part in an upload. */
@@ -138,7 +141,7 @@ public final class ClassWork {
             List<HandIn> texts = texts(part, exercise, arrival);
             Optional<Problem> problem = Optional.ofNullable(upload.problems().get(exercise));
             if (part.author().isDraft() && !texts.isEmpty()) {
-                texts.forEach(this::addUncounted);
+                addTo(drafts, texts);
                 problem = Optional.of(Problem.DRAFT);
             } else if (texts.isEmpty() && part.source().kind() != Kind.EARLIER_RELEASE) {
                 problem = problem.or(() -> Optional.of(Problem.MISSING));
@@ -148,9 +151,15 @@ public final class ClassWork {
             problem.ifPresent(
                     each -> handIns.add(handIn(part, exercise, "", arrival).with(each)));
         }
+        // An anonymous learner is another row in each assignment, so nobody can tell whether their other work is
+        // missing.
+        boolean isAnonymous = part.author()
+                .student()
+                .map(Student::isAnonymous)
+                .orElse(upload.identity().hidesName());
         upload.texts().keySet().stream()
-                .filter(exercise -> graded.contains(exercise) && !counted.contains(exercise))
-                .forEach(exercise -> texts(part, exercise, arrival).forEach(this::addUncounted));
+                .filter(exercise -> !isAnonymous && graded.contains(exercise) && !counted.contains(exercise))
+                .forEach(exercise -> addTo(elsewhere, texts(part, exercise, arrival)));
         if (part.source().kind() == Kind.DOWNLOAD && upload.identity().site() == Identity.Site.MOODLE) {
             moodle.week(part.source())
                     .recipients()
@@ -170,8 +179,9 @@ public final class ClassWork {
         return new HandIn(learner(part), exercise, sha256, Optional.empty(), arrival, part.upload(), part.source());
     }
 
-    private void addUncounted(HandIn text) {
-        uncounted.computeIfAbsent(text.answer(), any -> new ArrayList<>()).add(text);
+    private static void addTo(Map<List<String>, List<HandIn>> byAnswer, List<HandIn> texts) {
+        texts.forEach(each -> byAnswer.computeIfAbsent(each.answer(), any -> new ArrayList<>())
+                .add(each));
     }
 
     /** An earlier release's result without a time, or under a group's name, gives way to the download that has this upload. */
@@ -192,7 +202,8 @@ public final class ClassWork {
     private void addUngradedWork() {
         Set<List<String>> withText =
                 handIns.stream().filter(HandIn::isText).map(HandIn::answer).collect(Collectors.toSet());
-        uncounted.keySet().removeAll(withText);
+        drafts.keySet().removeAll(withText);
+        elsewhere.keySet().removeAll(withText);
         for (HandIn each : uncounted()) {
             if (!each.upload().identity().site().isCourseSite()) {
                 handIns.add(each.with(Problem.NOT_GRADED));
@@ -213,11 +224,17 @@ public final class ClassWork {
         return Collections.unmodifiableList(handIns);
     }
 
-    /** The latest text of each answer that is only in a draft, or in an import that does not count for its exercise. */
+    /** For each answer without a text that counts: its latest draft, or else its latest text in an import for other exercises. */
     public List<HandIn> uncounted() {
-        return uncounted.values().stream()
+        Map<List<String>, List<HandIn>> all = new LinkedHashMap<>(elsewhere);
+        all.putAll(drafts);
+        return all.values().stream()
                 .map(own -> HandIns.inOrder(own).get(own.size() - 1))
                 .toList();
+    }
+
+    public boolean isDraft(HandIn uncounted) {
+        return drafts.containsKey(uncounted.answer());
     }
 
     /** The uploads that have the time of another upload. */

@@ -1,6 +1,7 @@
 package quorumbook.repl.grading.imports;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.repl.grading.imports.Import.WorksheetFile;
 import quorumbook.repl.grading.intake.Arrival;
@@ -15,6 +17,7 @@ import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.roster.MoodleRow;
 import quorumbook.repl.grading.roster.Participants;
 import quorumbook.repl.grading.roster.Roster;
+import quorumbook.repl.grading.roster.Spelling;
 import quorumbook.repl.grading.roster.Student;
 
 /** Finds the authors and the time of each upload to Moodle, whose download has only names and numbers, in the grading worksheets. */
@@ -23,6 +26,7 @@ final class MoodleClass {
     private final Scopes scopes;
     private final Participants participants;
     private final Map<List<String>, MoodleWeek> weeks = new LinkedHashMap<>();
+    private final Map<List<String>, Map<String, List<MoodleRow>>> groups = new HashMap<>();
     private final Map<WorksheetFile, Map<String, MoodleRow>> rows = new HashMap<>();
 
     /**
@@ -98,14 +102,16 @@ final class MoodleClass {
     List<Author> authors(Submitted upload, Import source) {
         Identity identity = upload.identity();
         if (source.kind() == Import.Kind.EARLIER_RELEASE) {
-            Optional<Student> student = participants.student(identity.id());
+            // The number may be a group's id, and the student may have a new family name.
+            Optional<Student> student = participants
+                    .student(identity.id())
+                    .filter(each -> identity.hidesName()
+                            || !Collections.disjoint(Spelling.parts(each.name()), Spelling.parts(identity.name())));
             return List.of(new Author(upload.key(), student, false, List.of()));
         }
         MoodleWeek week = week(source);
         List<MoodleRow> own = week.hasGroups()
-                ? week.rows().values().stream()
-                        .filter(row -> row.cells().isInGroup(identity.name()))
-                        .toList()
+                ? members(week).getOrDefault(Student.groupOf(identity.name()), List.of())
                 : Stream.ofNullable(week.rows().get(identity.id())).toList();
         if (own.isEmpty()) {
             return List.of(new Author(key(upload), Optional.empty(), false, List.of()));
@@ -113,6 +119,13 @@ final class MoodleClass {
         return own.stream()
                 .map(row -> author(week.hasGroups() ? key(row) : key(upload), row, source))
                 .toList();
+    }
+
+    private Map<String, List<MoodleRow>> members(MoodleWeek week) {
+        return groups.computeIfAbsent(
+                week.exercises(),
+                any -> week.rows().values().stream()
+                        .collect(Collectors.groupingBy(row -> row.cells().group())));
     }
 
     private Author author(String key, MoodleRow newest, Import source) {

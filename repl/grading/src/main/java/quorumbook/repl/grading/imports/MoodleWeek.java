@@ -1,5 +1,6 @@
 package quorumbook.repl.grading.imports;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,11 @@ public record MoodleWeek(
         Optional<Roster> worksheet,
         Map<String, MoodleRow> rows,
         Map<String, Set<String>> recipients) {
+    /** The time of its newest worksheet's file. */
+    public Instant saved() {
+        return rows.values().stream().map(MoodleRow::saved).findFirst().orElse(Instant.MIN);
+    }
+
     public boolean hasGroups() {
         return worksheet.filter(Roster::hasGroups).isPresent();
     }

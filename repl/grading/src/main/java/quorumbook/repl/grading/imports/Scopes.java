@@ -1,6 +1,7 @@
 package quorumbook.repl.grading.imports;
 
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,6 +28,8 @@ public record Scopes(Imports imports, Term term, List<String> course) {
     public Optional<Import> downloadOf(Set<String> participants) {
         return imports.counting().stream()
                 .filter(each -> each.kind() == Kind.DOWNLOAD)
+                // The numbers in a download may be ids of groups.
+                .sorted(Comparator.comparing(each -> each.worksheets().isEmpty()))
                 .filter(each -> each.worksheets().isEmpty()
                         ? imports.uploads(each).stream()
                                 .map(Submitted::identity)

@@ -77,7 +77,7 @@ public final class People {
                     .orElseGet(() -> freeKey(student, taken));
             add(new Person(
                     key,
-                    own.isEmpty() ? Identity.named(key) : learners.identity(key),
+                    own.isEmpty() ? Identity.named(student.label()) : learners.identity(key),
                     Optional.of(student),
                     own.stream()
                             .map(each -> sources.getOrDefault(each, List.of()))

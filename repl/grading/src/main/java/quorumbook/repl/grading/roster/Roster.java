@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import quorumbook.repl.grading.intake.Identity;
 
@@ -57,13 +58,14 @@ public record Roster(
         return isMoodleWorksheet() && headings.containsKey(Column.GROUP);
     }
 
-    /** The rows of a worksheet that an upload to Moodle belongs to. */
-    public List<Student> authorsOf(Identity upload) {
-        return students.stream()
-                .filter(each -> hasGroups()
-                        ? each.isInGroup(upload.name())
-                        : each.participant().equals(upload.id()))
-                .toList();
+    /** Gives the rows of this worksheet that an upload belongs to. */
+    public Function<Identity, List<Student>> authors() {
+        boolean byGroup = hasGroups();
+        Map<String, List<Student>> rows =
+                students.stream().collect(Collectors.groupingBy(byGroup ? Student::group : Student::participant));
+        return upload -> upload.site() == Identity.Site.MOODLE
+                ? rows.getOrDefault(byGroup ? Student.groupOf(upload.name()) : upload.id(), List.of())
+                : List.of();
     }
 
     /** A grade or maximum, with a decimal point or comma. */

@@ -17,7 +17,7 @@ import quorumbook.repl.grading.intake.Arrival;
  * @param participant Moodle's number for this student in one assignment
  */
 public record Student(long line, String name, String canvasId, String participant, Map<Column, String> cells) {
-    private static final Pattern SIGNS = Pattern.compile("[&<>\"`|':\\\\/_\\s]");
+    private static final Pattern SIGNS = Pattern.compile("amp;|[&<>\"`|':\\\\/_\\s]");
     private static final List<DateTimeFormatter> TIMES = List.of(
             DateTimeFormatter.ofPattern("EEEE, [d MMMM][MMMM d,] uuuu, h:mm a", Locale.US),
             DateTimeFormatter.ofPattern("EEEE, [d MMMM][MMMM d,] uuuu, H:mm", Locale.US),
@@ -59,13 +59,14 @@ public record Student(long line, String name, String canvasId, String participan
                 .orElse(Arrival.UNKNOWN);
     }
 
-    /** @param folder the group's name in Moodle's download, which leaves out some signs, and turns {@code &} into {@code amp;} */
-    public boolean isInGroup(String folder) {
-        return withoutSigns(cell(Column.GROUP)).equals(withoutSigns(folder.replace("amp;", "")));
+    /** The group as Moodle's download calls it, which leaves out some signs. */
+    public String group() {
+        return groupOf(cell(Column.GROUP));
     }
 
-    private static String withoutSigns(String group) {
-        return SIGNS.matcher(Normalizer.normalize(group, Normalizer.Form.NFC)).replaceAll("");
+    /** @param folder its name in the download, where {@code &} has become {@code amp;} */
+    public static String groupOf(String folder) {
+        return SIGNS.matcher(Normalizer.normalize(folder, Normalizer.Form.NFC)).replaceAll("");
     }
 
     /** Whether it is a row of a worksheet for anonymous marking. */

@@ -84,7 +84,8 @@ class GradebookFormatsTest {
         assertThat(grades().entries()).hasSize(2);
         assertThat(Files.readAllLines(written.file()))
                 .endsWith("Ana,1,,ana,A,EX,10.00,20.00", "Ben,2,,ben,A,3.00,0.00,");
-        assertThat(written.warnings().toString()).contains("Ana (4 by 10); Ben (5 by 0)", "Ana (EX); Ben (3.00)");
+        assertThat(written.warnings().toString())
+                .contains("Ana (4 there, 10 here); Ben (5 there, 0 here)", "Ana (EX); Ben (3.00)");
     }
 
     @Test
