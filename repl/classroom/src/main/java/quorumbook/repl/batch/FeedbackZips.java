@@ -13,11 +13,11 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
-import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.gradebook.Entry;
 import quorumbook.repl.grading.gradebook.MoodleFeedback;
 import quorumbook.repl.grading.imports.MoodleWeek;
 import quorumbook.repl.grading.report.ClassInfo;
+import quorumbook.repl.grading.report.PageVersion;
 import quorumbook.repl.grading.report.ReportPages;
 import quorumbook.repl.grading.rubric.Scored;
 
@@ -41,7 +41,7 @@ record FeedbackZips(ClassScores scores, ClassInfo info, StoredAttempts attempts)
             if (pages.isEmpty()) {
                 continue;
             }
-            Path zip = MoodleFeedback.write(path(out, files.fileName(exercises)), pages);
+            Path zip = MoodleFeedback.write(path(out, files.fileName(week)), pages);
             written.add(zip);
             if (!Collections.disjoint(exercises, scores.focus())) {
                 current = Optional.of(zip);
@@ -109,16 +109,16 @@ record FeedbackZips(ClassScores scores, ClassInfo info, StoredAttempts attempts)
                 .map(each -> differ ? scores.request().rubric().scored(each.result()) : each)
                 .toList();
         String name = graded.stream().map(Entry::name).collect(Collectors.joining(", "));
-        String version = Sha256.of(String.join(
-                "\n",
-                name,
-                attempts.book().translator().language(),
-                summary(results.stream()),
-                results.stream().map(each -> each.result().attempt()).toList().toString()));
+
         return Optional.of(new MoodleFeedback.Page(
                 first.name(),
                 number,
-                version,
+                PageVersion.of(
+                        name
+                                + info.assignments().stream()
+                                        .filter(each -> !Collections.disjoint(each.exercises(), exercises))
+                                        .toList(),
+                        results),
                 () -> ReportPages.handOut(results, info.naming(first.key(), name), attempts::stored)));
     }
 

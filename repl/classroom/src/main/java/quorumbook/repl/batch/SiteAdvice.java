@@ -35,10 +35,12 @@ record SiteAdvice(ClassScores scores, List<SiteFile> files) {
 
     /** The zip marks each student as changed, and Moodle would then skip their grades. */
     private String step(SiteFile file) {
-        Path zip = FeedbackZips.path(scores.request().out(), new SiteFiles(scores).fileName(file.exercises()));
+
         if (file.kind() != SiteFile.Kind.WORKSHEET) {
             return Message.of("Import {0} in the site's gradebook.", file.path());
         }
+        String name = String.valueOf(file.path().getFileName()).replace(SiteFiles.WORKSHEET_ENDING, "");
+        Path zip = FeedbackZips.path(scores.request().out(), name);
         return Files.exists(zip)
                 ? Message.of("Upload {0} first, and then {1}.", file.path(), zip)
                 : Message.of("Upload {0}.", file.path());
@@ -80,6 +82,11 @@ record SiteAdvice(ClassScores scores, List<SiteFile> files) {
         List<String> lines = new ArrayList<>();
         own.forEach(
                 each -> lines.add(Message.of("Points of {0} have changed. {1}", names(each.exercises()), step(each))));
+        if (own.stream().anyMatch(each -> each.kind() == SiteFile.Kind.WORKSHEET)) {
+            lines.add(
+                    Message.of(
+                            "If Moodle has that week's grades already, let the upload update records that were modified more recently."));
+        }
         lines.addAll(warningsOf(own));
         List<String> others = exercises.stream()
                 .filter(id -> own.stream().noneMatch(each -> each.exercises().contains(id)))

@@ -3,6 +3,7 @@ package quorumbook.repl.batch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +27,8 @@ import quorumbook.repl.grading.term.Term;
  * All are renewed in each run, so none depends on which command came last.
  */
 record SiteFiles(ClassScores scores) {
+    static final String WORKSHEET_ENDING = "-worksheet.csv";
+
     /** @param exercises those whose points it has */
     record SiteFile(Kind kind, List<String> exercises, GradebookFormat.Written written) {
         /** From the one that is best to import. */
@@ -72,7 +75,7 @@ record SiteFiles(ClassScores scores) {
             files.add(new SiteFile(
                     SiteFile.Kind.WORKSHEET,
                     exercises,
-                    worksheet.write(folder.resolve(fileName(exercises) + "-worksheet.csv"))));
+                    worksheet.write(folder.resolve(fileName(week) + WORKSHEET_ENDING))));
         }
         return files;
     }
@@ -102,22 +105,34 @@ record SiteFiles(ClassScores scores) {
                 .toList();
     }
 
+    /** Some students may hand in the same exercises in groups, and others alone. */
+    String fileName(MoodleWeek week) {
+        boolean isOneOfTwo = moodleWeeks().stream()
+                        .filter(each -> each.exercises().equals(week.exercises()))
+                        .count()
+                > 1;
+        return fileName(exercises(week)) + (isOneOfTwo && week.hasGroups() ? "-groups" : "");
+    }
+
     /** Of an assignment's files, without their ending. */
-    String fileName(List<String> exercises) {
+    private String fileName(List<String> exercises) {
         String name =
                 String.join("-", ImportList.names(exercises, scores.request().term()));
         return Objects.requireNonNull(
                 FileName.readable(List.of(name), each -> each).get(name));
     }
 
-    /** The files to import for these exercises, so that each exercise is in one of them. */
+    /** The files to import for these exercises, so that no student's points are in two of them. */
     static List<SiteFile> covering(List<String> exercises, List<SiteFile> files) {
         Set<String> left = new HashSet<>(exercises);
         List<SiteFile> chosen = new ArrayList<>();
         for (SiteFile each :
                 files.stream().sorted(Comparator.comparing(SiteFile::kind)).toList()) {
             boolean hasOtherWeeks = each.kind() == SiteFile.Kind.WHOLE_RUN && !left.containsAll(each.exercises());
-            if (!hasOtherWeeks && left.removeAll(each.exercises())) {
+            boolean isNeeded =
+                    !Collections.disjoint(each.exercises(), each.kind() == SiteFile.Kind.WORKSHEET ? exercises : left);
+            if (isNeeded && !hasOtherWeeks) {
+                left.removeAll(each.exercises());
                 chosen.add(each);
             }
         }

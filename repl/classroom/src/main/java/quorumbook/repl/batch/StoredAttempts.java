@@ -92,7 +92,7 @@ public record StoredAttempts(Store store, Book book, Map<String, String> refusal
                 .toList();
         Map<AttemptResult, String> texts = new LinkedHashMap<>();
         for (AttemptResult result : judged) {
-            store.receipt(result.attempt()).flatMap(Receipt::submission).ifPresent(text -> texts.put(result, text));
+            store.submission(result).ifPresent(text -> texts.put(result, text));
         }
         return texts;
     }

@@ -222,6 +222,19 @@ class MoodleSaysTest extends WeeklyClass {
     }
 
     @Test
+    void oneWeekCanBeHandedInAloneAndInGroups() throws Exception {
+        worksheet("", row(1, "Ana", SUBMITTED, PUNCTUAL));
+        grade(download("a", file("Ana_1", 5)), "tree");
+        worksheet("Group,", row(7, "Ben", SUBMITTED + ",Team A", PUNCTUAL));
+
+        grade(download("b", file("Team A_1", 3)), "tree");
+
+        assertThat(points("tree")).containsExactlyInAnyOrder("Ana 10", "Ben 6");
+        assertThat(last.written().steps().toString()).contains("week-1-worksheet.csv", "week-1-groups.zip");
+        assertThat(feedback()).contains("Ben_1_assignsubmission_file").doesNotContain("Ana");
+    }
+
+    @Test
     void onlineTextIsReadIfItHasAnAnswersFirstLine() throws Exception {
         worksheet("", row(1, "Ana", SUBMITTED, PUNCTUAL), row(2, "Ben", SUBMITTED, PUNCTUAL));
         AtomicFiles.write(

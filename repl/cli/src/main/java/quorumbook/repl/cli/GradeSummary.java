@@ -72,7 +72,6 @@ final class GradeSummary {
     private static Page notices(GradeRun.Finished run, List<String> doubts, Path out) {
         ClassScores scores = run.scores();
         List<String> notices = Stream.of(
-                        doubts,
                         scores.changes().sentences(),
                         run.written().warnings(),
                         scores.notices(),
@@ -81,7 +80,7 @@ final class GradeSummary {
                 .flatMap(List::stream)
                 .distinct()
                 .toList();
-        if (notices.isEmpty()) {
+        if (notices.isEmpty() && doubts.isEmpty()) {
             return Page.empty();
         }
         Page.Writing page = Page.writing().gap().line(Span.strong("This needs you:"));
@@ -91,6 +90,8 @@ final class GradeSummary {
                     "There are {0} more. The report and {1} have them all.",
                     notices.size() - MOST_NOTICES, out.resolve(Remarks.FILE))));
         }
+        // A wrong command causes many other notices, which would push this one off the screen.
+        doubts.forEach(each -> page.indented(2, Span.warning("- " + each)));
         return page.done();
     }
 

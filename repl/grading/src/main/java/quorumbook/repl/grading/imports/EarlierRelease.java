@@ -18,7 +18,6 @@ import quorumbook.repl.grading.intake.Arrival;
 import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.intake.SiteUpload;
 import quorumbook.repl.grading.result.AttemptResult;
-import quorumbook.repl.grading.store.Receipt;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.StateFile;
@@ -121,11 +120,7 @@ public final class EarlierRelease {
     private boolean addText(AttemptResult answer, String sha256, Map<String, String> texts) throws IOException {
         Optional<AttemptResult> judged = store.judged(answer.learner(), answer.exercise(), sha256);
         if (judged.isPresent()) {
-            texts.put(
-                    sha256,
-                    store.receipt(judged.get().attempt())
-                            .flatMap(Receipt::submission)
-                            .orElse(""));
+            texts.put(sha256, store.submission(judged.get()).orElse(""));
         }
         return judged.isPresent();
     }

@@ -25,9 +25,12 @@ final class MoodleClass {
     private final Imports imports;
     private final Scopes scopes;
     private final Participants participants;
-    private final Map<List<String>, MoodleWeek> weeks = new LinkedHashMap<>();
+    private final Map<WeekKey, MoodleWeek> weeks = new LinkedHashMap<>();
     private final Map<List<String>, Map<String, List<MoodleRow>>> groups = new HashMap<>();
     private final Map<WorksheetFile, Map<String, MoodleRow>> rows = new HashMap<>();
+
+    /** A number in a download is a participant's or a group's, so the two kinds of assignment are kept apart. */
+    private record WeekKey(List<String> exercises, boolean hasGroups) {}
 
     /**
      * @param student empty unless a worksheet has them
@@ -50,19 +53,20 @@ final class MoodleClass {
         for (Import each : newestFirst) {
             WorksheetFile file = each.worksheets().get(0);
             worksheets.add(imports.worksheet(file));
-            rows(file).forEach(week(each, Optional.of(imports.worksheet(file))).rows()::putIfAbsent);
+            rows(file).forEach(week(each).rows()::putIfAbsent);
         }
         participants = new Participants(roster, worksheets);
     }
 
-    private MoodleWeek week(Import source, Optional<Roster> worksheet) {
-        return weeks.computeIfAbsent(
-                scopes.named(source),
-                exercises -> new MoodleWeek(exercises, worksheet, new LinkedHashMap<>(), new TreeMap<>()));
-    }
-
+    /** The first import that asks for a week gives it its worksheet. */
     MoodleWeek week(Import source) {
-        return week(source, Optional.empty());
+        List<String> exercises = scopes.named(source);
+        Optional<Roster> worksheet = source.worksheets().stream().findFirst().map(imports::worksheet);
+        boolean hasGroups =
+                worksheet.map(Roster::hasGroups).orElseGet(() -> weeks.containsKey(new WeekKey(exercises, true)));
+        return weeks.computeIfAbsent(
+                new WeekKey(exercises, hasGroups),
+                any -> new MoodleWeek(exercises, worksheet, new LinkedHashMap<>(), new TreeMap<>()));
     }
 
     List<MoodleWeek> weeks() {

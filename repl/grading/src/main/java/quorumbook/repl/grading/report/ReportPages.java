@@ -1,5 +1,6 @@
 package quorumbook.repl.grading.report;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -8,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.store.Progress;
 import quorumbook.repl.grading.store.WriteFailures;
@@ -30,6 +31,10 @@ public final class ReportPages {
     /** For each page on the disk, everything that it shows. */
     private final Map<Path, List<?>> written = new HashMap<>();
 
+    private interface PageWriter {
+        void write(Path file) throws IOException;
+    }
+
     /** @param known gives wrong answers their names, on the page of the class only */
     public ReportPages(
             Path out, Function<AttemptResult, Stored> stored, Optional<KnownMistakes> known, WriteFailures failures) {
@@ -45,26 +50,41 @@ public final class ReportPages {
         List<Path> files = new ArrayList<>();
         for (String learner : learners) {
             progress.reached(files.size(), learners.size());
-            List<Optional<Scored>> own = book.exercises().stream()
-                    .map(each -> book.scored(learner, each))
-                    .toList();
-            files.add(renew(
-                    out.resolve(LEARNERS).resolve(book.file(learner)),
-                    List.of(book.name(learner), book.assignments(), own),
-                    () -> LearnerPage.render(book, learner, texts::read)));
+            files.add(renewLearner(book, learner));
         }
         files.add(
                 0,
                 renew(
                         out.resolve(INDEX),
                         List.of(results, info),
-                        () -> Document.render("report/index.jte", new ClassPage(book, texts, Optional.empty()))));
+                        file -> AtomicFiles.write(
+                                file,
+                                Document.render("report/index.jte", new ClassPage(book, texts, Optional.empty())))));
         return files;
     }
 
-    private Path renew(Path file, List<?> content, Supplier<String> page) {
+    private Path renewLearner(Gradebook book, String learner) {
+        List<Scored> own = book.exercises().stream()
+                .flatMap(each -> book.scored(learner, each).stream())
+                .toList();
+        String heading = book.name(learner) + book.assignments();
+        return renew(out.resolve(LEARNERS).resolve(book.file(learner)), List.of(heading, own), file -> {
+            String version = PageVersion.of(heading, own);
+            if (PageVersion.isOf(file, version)) {
+                // The class's page quotes these.
+                own.stream()
+                        .map(Scored::result)
+                        .filter(each -> each.verdict() != Outcome.PASS)
+                        .forEach(texts::read);
+            } else {
+                AtomicFiles.write(file, LearnerPage.render(book, learner, texts::read) + PageVersion.line(version));
+            }
+        });
+    }
+
+    private Path renew(Path file, List<?> content, PageWriter writer) {
         boolean isCurrent = content.equals(written.remove(file)) && Files.exists(file);
-        if (isCurrent || failures.attempt(file, () -> AtomicFiles.write(file, page.get()))) {
+        if (isCurrent || failures.attempt(file, () -> writer.write(file))) {
             written.put(file, content);
         }
         return file;

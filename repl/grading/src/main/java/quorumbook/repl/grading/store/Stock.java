@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -56,9 +57,19 @@ final class Stock {
         remarks.addAll(index.remarks());
         forgetWhatWasTakenOut();
         List<Index.Line> lines = index.lines();
-        for (int done = 0; done < lines.size(); done++) {
-            progress.reached(done, lines.size());
-            recheck(lines.get(done));
+        AtomicInteger done = new AtomicInteger();
+        // The checksums of a term's receipts take seconds, so all processors compute them.
+        List<Checked> checked = lines.parallelStream()
+                .map(line -> {
+                    progress.reached(done.getAndIncrement(), lines.size());
+                    return recheck(line);
+                })
+                .toList();
+        for (Checked each : checked) {
+            each.kept().ifPresentOrElse(kept::add, () -> {
+                remarks.add(each.problem());
+                inDoubt.add(each.line());
+            });
         }
         for (String learner : new TreeSet<>(Store.learners(out))) {
             unjudged.read(learner, remarks::add);
@@ -93,17 +104,18 @@ final class Stock {
         }
     }
 
-    private void recheck(Index.Line line) {
+    private record Checked(Index.Line line, Optional<Kept> kept, String problem) {}
+
+    private Checked recheck(Index.Line line) {
         try {
             Receipt receipt = Receipt.read(out.resolve(line.receipt()));
             if (!Index.Line.of(receipt).equals(line)) {
                 throw new StoreException("The receipt in " + receipt.folder()
                         + " is not the one that the index speaks of; it does not count.");
             }
-            kept.add(new Kept(line, receipt));
+            return new Checked(line, Optional.of(new Kept(line, receipt)), "");
         } catch (IOException e) {
-            remarks.add(e.getMessage());
-            inDoubt.add(line);
+            return new Checked(line, Optional.empty(), String.valueOf(e.getMessage()));
         }
     }
 

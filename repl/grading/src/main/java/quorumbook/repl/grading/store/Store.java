@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.io.LockFile;
+import quorumbook.repl.file.Sha256;
 import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.ResultJson;
@@ -223,6 +224,21 @@ public final class Store implements AutoCloseable {
         return found == null
                 ? Optional.empty()
                 : Optional.of(Receipt.read(out.resolve(found.line().receipt())));
+    }
+
+    /** The text of a result that has a receipt here. This reads one file, where {@link #receipt} reads and verifies all. */
+    public Optional<String> submission(AttemptResult result) throws IOException {
+        Kept found;
+        synchronized (this) {
+            found = byAttempt.get(result.attempt());
+        }
+        Optional<Path> file = Optional.ofNullable(found)
+                .map(each -> out.resolve(each.line().receipt()).resolve(Manifest.SUBMISSION))
+                .filter(Files::exists);
+        return file.isEmpty()
+                ? Optional.empty()
+                : Optional.of(StoredFile.text(file.get()))
+                        .filter(text -> Sha256.of(text).equals(result.submitted()));
     }
 
     /** Whether any receipt, whole or not, is of the same learner and exercise. */

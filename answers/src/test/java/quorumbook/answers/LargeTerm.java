@@ -1,0 +1,194 @@
+package quorumbook.answers;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import quorumbook.labs.Report;
+import quorumbook.labs.io.AtomicFiles;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.batch.GradeListener;
+import quorumbook.repl.batch.GradeRequest;
+import quorumbook.repl.batch.GradeRun;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.Engine;
+import quorumbook.repl.grading.rubric.CourseChecks;
+import quorumbook.repl.grading.rubric.Rubric;
+import quorumbook.repl.grading.run.Examined;
+import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.Results;
+import quorumbook.repl.grading.run.Spent;
+import quorumbook.repl.grading.run.StoreLedger;
+import quorumbook.repl.grading.store.RunRecord;
+import quorumbook.repl.grading.store.Store;
+import quorumbook.repl.grading.term.Term;
+import quorumbook.repl.proof.Answer;
+
+/**
+ * Writes a grades folder for the measurement of an export: 12 weeks in Moodle with one exercise each. A third of the submissions are
+ * wrong answers, each upload has the earlier weeks too, and the receipts have our recorded histories.
+ *
+ * <p>The arguments are a new folder and the number of students.
+ */
+public final class LargeTerm implements GradeRun.Judge, GradeListener {
+    private static final int WEEKS = 12;
+    private static final String MARKER = "// student ";
+
+    private final StoreLedger ledger;
+    private final Map<String, Examined> examined = new HashMap<>();
+
+    private LargeTerm(StoreLedger ledger) {
+        this.ledger = ledger;
+    }
+
+    public static void main(String[] arguments) throws Exception {
+        Path folder = Files.createDirectories(Path.of(arguments[0]));
+        int students = Integer.parseInt(arguments[1]);
+        List<String> exercises = Answers.BOOK.exerciseIds().subList(0, WEEKS);
+        StringBuilder term = new StringBuilder("assignments:\n");
+        List<Path> downloads = new ArrayList<>();
+        List<Path> worksheets = new ArrayList<>();
+        for (int week = 1; week <= WEEKS; week++) {
+            term.append("- {name: week-%d, exercises: [%s], due: 2026-%02d-09 23:59 UTC, late: 10%% per day}\n"
+                    .formatted(week, exercises.get(week - 1), week));
+            downloads.add(writeDownload(folder.resolve("week-" + week), exercises.subList(0, week), students));
+            worksheets.add(writeWorksheet(folder.resolve("week-" + week + ".csv"), week, students));
+        }
+        Path out = folder.resolve("grades");
+        GradeRequest request = new GradeRequest(
+                Answers.BOOK,
+                downloads,
+                worksheets,
+                List.of(),
+                false,
+                out,
+                exercises,
+                Term.read(Files.writeString(folder.resolve("term.yaml"), term), Answers.BOOK.exerciseIds()),
+                Optional.empty(),
+                Rubric.plain(CourseChecks.of(Answers.BOOK).exercises()),
+                new GradeRequest.Formats(List.of(), List.of(), false),
+                Optional.of(1L),
+                Optional.of(Instant.now()),
+                false);
+        try (Store store = Store.open(out)) {
+            LargeTerm judge = new LargeTerm(new StoreLedger(store, Answers.BOOK, "none", Duration.ofMinutes(5)));
+            GradeRun.read(request, judge).grade(judge, List.of());
+        }
+    }
+
+    private static Path writeDownload(Path download, List<String> exercises, int students) throws IOException {
+        for (String exercise : exercises) {
+            List<Answer> answers = answers(exercise);
+            for (int student = 0; student < students; student++) {
+                String upload = "Student %d_%d_assignsubmission_file"
+                        .formatted(student, participant(exercises.size(), student));
+                AtomicFiles.write(
+                        download.resolve(upload).resolve(exercise + ".jsh"),
+                        asSubmitted(answerOf(student, answers), student));
+            }
+        }
+        return download;
+    }
+
+    /** With the first lines that {@code /submit} writes. */
+    private static String asSubmitted(Answer answer, int student) {
+        String draw = answer.lab().isForOneDraw() ? ", answered for draw " + student : "";
+        return "// %s%s\n// /answer opened: no\n%s\n%s%d\n"
+                .formatted(
+                        answer.exercise(),
+                        draw,
+                        Submission.withoutHeader(answer.exercise().toString(), answer.text()),
+                        MARKER,
+                        student);
+    }
+
+    private static Path writeWorksheet(Path file, int week, int students) throws IOException {
+        String time = LocalDateTime.of(2026, week, 9, 12, 0)
+                .format(DateTimeFormatter.ofPattern("EEEE, d MMMM uuuu, h:mm a", Locale.US));
+        StringBuilder text = new StringBuilder(
+                "Identifier,Full name,Email address,Status,Grade,Maximum Grade,Last modified (submission),Last modified (grade)\n");
+        for (int student = 0; student < students; student++) {
+            text.append("Participant %d,Student %d,s%<d@example.org,Submitted for grading,,10.00,\"%s\",-\n"
+                    .formatted(participant(week, student), student, time));
+        }
+        return Files.writeString(file, text);
+    }
+
+    private static int participant(int week, int student) {
+        return week * 100_000 + student;
+    }
+
+    private static List<Answer> answers(String exercise) {
+        return Answers.of(Answers.BOOK.lab(LessonId.of(exercise)).orElseThrow());
+    }
+
+    private static Answer answerOf(int student, List<Answer> answers) {
+        List<Answer> fitting = answers.stream()
+                .filter(each -> each.isRight() == (student % 3 != 0))
+                .toList();
+        return fitting.get(student / 3 % fitting.size());
+    }
+
+    @Override
+    public StoreLedger ledger() {
+        return ledger;
+    }
+
+    @Override
+    public Results prepare() {
+        return new Results(Answers.BOOK, new Engine("0", "3", "4", "3", "processes", "none", "17"), Clock.systemUTC());
+    }
+
+    @Override
+    public Optional<GradeRun.Judged> judge(List<Paper> papers, Results results) throws IOException {
+        Map<String, List<Answer>> answers = new HashMap<>();
+        List<AttemptResult> all = new ArrayList<>();
+        for (Paper paper : papers) {
+            int student = Integer.parseInt(paper.text()
+                    .substring(paper.text().lastIndexOf(MARKER) + MARKER.length())
+                    .strip());
+            Answer answer =
+                    answerOf(student, answers.computeIfAbsent(paper.exercise().toString(), LargeTerm::answers));
+            if (!examined.containsKey(answer.id())) {
+                Report report =
+                        Report.of(answer.lab(), Answers.recording(answer).run().history());
+                examined.put(
+                        answer.id(),
+                        new Examined(
+                                report,
+                                "",
+                                new TreeMap<>(),
+                                List.of(),
+                                List.of(),
+                                Duration.ZERO,
+                                Spent.nothing(),
+                                Map.of()));
+            }
+            Examined seen = examined.get(answer.id());
+            AttemptResult result = results.judged(paper, seen, false);
+            ledger.keep(paper, new RunRecord(result, Optional.of(seen.report().history()), Map.of(), Optional.empty()));
+            all.add(result);
+        }
+        return Optional.of(new GradeRun.Judged(all, Spent.nothing(), Optional.empty()));
+    }
+
+    @Override
+    public <T> T during(String step, Work<T> work) throws IOException {
+        return work.run((done, all) -> {});
+    }
+
+    @Override
+    public void imported(List<String> sentences) {}
+}
