@@ -47,7 +47,7 @@ public final class GradeOutputs {
     private volatile List<String> feedbackWarnings = List.of();
 
     /**
-     * @param files those of the formats
+     * @param files those of the formats that are not for a course site
      * @param steps which files to import into a course site
      * @param warnings what the teacher has to do about the files
      * @param isComplete false if a file could not be written
@@ -95,7 +95,9 @@ public final class GradeOutputs {
         // These come first, so that the class report can warn of one that failed.
         for (String format : exports(present.get()).wanted()) {
             step.next(Message.of("writing the format {0}", format));
-            export(format, present).ifPresent(exported::add);
+            export(format, present)
+                    .filter(any -> !siteFiles.containsKey(format))
+                    .ifPresent(exported::add);
         }
         step.next("writing the tables");
         output(MoodleFeedback.FILE).renew(present, this::writeMoodleFeedback);

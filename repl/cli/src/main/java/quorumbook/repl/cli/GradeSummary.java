@@ -56,10 +56,9 @@ final class GradeSummary {
         }
         page.gap();
         written.steps().forEach(step -> page.line(Span.plain(step)));
-        written.files().stream()
-                .filter(file -> file.toString().endsWith(".xlsx"))
-                .forEach(file ->
-                        page.line(Span.plain("Open the points in a spreadsheet: "), Span.code(file.toString())));
+        if (!written.files().isEmpty()) {
+            page.line(Span.plain(Message.of("The points are in {0}.", written.files())));
+        }
         if (!isServed) {
             page.line(
                     Span.plain("Open the report "),

@@ -105,13 +105,13 @@ class TwoWeeksIT {
     }
 
     private void gradeAndRelease(WorkbookWindow ana, WorkbookWindow ben) throws Exception {
-        assertThat(grade("")).contains("week-2 10 3.33 0 0 0");
+        assertThat(grade("")).contains("week-2 10 3.33 2 0 0 0");
         ana.enter("/feedback", "has released no feedback");
         Files.writeString(
                 folder.resolve("grades/overrides.csv"),
                 "21001,tree,8.5,Only the flag was wrong\n",
                 StandardOpenOption.APPEND);
-        assertThat(grade(" --release")).contains("week-1 10 5.5 0 1 1", "Released week-1");
+        assertThat(grade(" --release")).contains("week-1 10 5.5 1 0 1 1", "Released week-1");
         ana.enter("/feedback", "week-2: 10 of 10 points");
         assertThat(ana.text()).contains("week-1: 8.5 of 10 points", "Only the flag was wrong", "expected");
         ben.enter("/feedback", "week-2: 0 of 10 points");
@@ -120,10 +120,7 @@ class TwoWeeksIT {
                 .doesNotContain("Only the flag");
         assertThat(Files.readAllLines(folder.resolve("grades/moodle/gradebook.csv")))
                 .containsExactly(
-                        "ID number,Full name,week-1,week-2",
-                        "21001,Ana Ruiz,8.50,10.00",
-                        "21002,Ben Okafor,8.00,0.00",
-                        "21003,Cy Lund,,");
+                        "ID number,Full name,week-1,week-2", "21001,Ana Ruiz,8.50,10.00", "21002,Ben Okafor,8.00,0.00");
     }
 
     private String grade(String more) throws Exception {

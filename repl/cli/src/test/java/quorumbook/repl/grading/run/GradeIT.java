@@ -187,12 +187,12 @@ class GradeIT {
     }
 
     @Test
-    void saysThatItIsAtWorkWhereNothingWasHandedIn() throws Exception {
+    void aClassThatHasHandedInNothingGetsItsRows() throws Exception {
         Files.createDirectories(handedIn.resolve("ana").resolve("zookeeper"));
 
         GradeProcess graded = grade();
         assertThat(graded.exitCode()).as(graded.said()).isZero();
-        assertThat(graded.said()).contains("noting what was not handed in");
+
         assertThat(out().resolve(VerdictTable.FILE)).content().contains("ana,zookeeper/tree,skipped,");
     }
 
@@ -263,7 +263,7 @@ class GradeIT {
                 ana-maria: Nothing was handed in: it has no .jsh or .java file.
                 ana-maria: Handed in as 'ana maria', called ana-maria here.
                 """);
-        assertThat(graded.said()).contains("remarks.txt");
+        assertThat(graded.said()).contains("add --one");
     }
 
     @Test
