@@ -169,7 +169,7 @@ final class ClassScorer {
         unreadable.stream()
                 .filter(each -> group.handIns().isReplacedByEarlierText(each))
                 .forEach(each -> all.add(Message.of(
-                        "An earlier version of {0} counts for {1}, because of the last upload: {2} Confirm it with --web.",
+                        "The last upload of {1} cannot be graded, so an earlier version of {0} counts. To confirm that, mark it with --web. The reason: {2}",
                         each.exercise(),
                         each.learner(),
                         each.problem().orElseThrow().reason())));

@@ -47,7 +47,7 @@ record FeedbackZips(ClassScores scores, ClassInfo info, StoredAttempts attempts)
                 current = Optional.of(zip);
                 if (!unreached.isEmpty()) {
                     warnings.accept(Message.of(
-                            "{0} lacks the own pages of {1}, because Moodle takes one file for a whole group, and none for the default group. Attach them from {2}.",
+                            "{0} has no individual page for {1}, because Moodle takes one file for a whole group, and none for the default group. Attach them from {2}.",
                             zip, Remarks.some(unreached), out.resolve(ReportPages.LEARNERS)));
                 }
             }

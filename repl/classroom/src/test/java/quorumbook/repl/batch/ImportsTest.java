@@ -181,7 +181,7 @@ class ImportsTest extends WeeklyClass {
         grade(later, "tree");
 
         assertThat(points("tree")).containsExactly("ana 10", "ben open");
-        assertThat(notices()).contains("An earlier version of zookeeper/tree counts for ana_101");
+        assertThat(notices()).contains("The last upload of ana_101 cannot be graded, so an earlier version");
         assertThat(last.scores().wantsAPerson()).isTrue();
     }
 

@@ -201,7 +201,7 @@ class MoodleSaysTest extends WeeklyClass {
         assertThat(points("tree")).containsExactly("Ana 10", "Ben 10", "Cy 6");
         assertThat(last.scores().allRemarks().toString()).doesNotContain("copied");
         assertThat(feedback()).contains("_1_assignsubmission_file", "Ana, Ben", "10.00 of 10.00");
-        assertThat(notices()).contains("lacks the own pages of Cy,");
+        assertThat(notices()).contains("has no individual page for Cy,");
 
         Files.writeString(
                 served.out.resolve("overrides.csv"), "student,exercise,points,comment\nAna,tree,4,Did not take part\n");
