@@ -71,7 +71,7 @@ public record Roster(
     /** A grade or maximum, with a decimal point or comma. */
     public static Optional<BigDecimal> number(String cell) {
         return Optional.of(cell.replace(',', '.'))
-                .filter(text -> text.matches("\\d+(\\.\\d+)?"))
+                .filter(text -> text.matches("\\d+(\\.\\d+)?([Ee][+-]?\\d\\d?)?"))
                 .map(BigDecimal::new);
     }
 }
