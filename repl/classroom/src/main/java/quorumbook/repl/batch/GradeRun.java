@@ -1,10 +1,10 @@
 package quorumbook.repl.batch;
 
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import quorumbook.repl.grading.imports.ClassWork;
 import quorumbook.repl.grading.imports.EarlierRelease;
@@ -83,6 +83,11 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
         return group.request();
     }
 
+    /** What this command changes in the imports. */
+    public List<String> describeImports() {
+        return new ImportList(group).ofThisCommand();
+    }
+
     /** On the roster, the term's file and the overrides. */
     public List<String> fileRemarks() {
         return Stream.concat(group.fileRemarks().stream(), group.overrides().remarks().stream())
@@ -99,7 +104,7 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
             current.save(store);
             return current;
         });
-        listener.imported(new ImportList(run.group).ofThisCommand());
+        listener.imported(run.describeImports());
         Results results = judge.prepare();
         long seed = RunSeed.in(request().out(), store, request().seed());
         boolean rejudges = judge.ledger().rejudgingVersion().isPresent();
@@ -133,27 +138,21 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
         Map<String, List<String>> students =
                 group.matching().map(new RosterHistory(before)::after).orElse(before);
         store.keep(Learners.FILE, learners.withStudents(students).json());
-        Map<Boolean, HandIns> once = new HashMap<>();
-        group.overrides()
-                .record(
-                        (person, exercise) ->
-                                seen(once.computeIfAbsent(true, any -> storedHandIns()), person, exercise),
-                        request().out(),
-                        store);
+        group.overrides().record(this::seen, request().out(), store);
         group.work().imports().save(store);
     }
 
-    private HandIns storedHandIns() {
-        Scopes stored = new Scopes(
+    /** A new line of the overrides is about the texts on the pages that the teacher has read, or the present ones if there were no pages. */
+    private BiFunction<Person, String, List<String>> seen() {
+        Scopes scopes = new Scopes(
                 Imports.in(request().out()), request().term(), request().book().exerciseIds());
-        return new HandIns(
-                new ClassWork(stored, request().roster()).handIns(),
+        HandIns stored = new HandIns(
+                new ClassWork(scopes, request().roster()).handIns(),
                 group.handIns().deadlines());
+        return (person, exercise) -> lastTexts(stored.has(exercise) ? stored : group.handIns(), person, exercise);
     }
 
-    /** A new line of the overrides is about the texts on the pages that the teacher has read, or the present ones if there were no pages. */
-    private List<String> seen(HandIns stored, Person person, String exercise) {
-        HandIns shown = stored.has(exercise) ? stored : group.handIns();
+    private static List<String> lastTexts(HandIns shown, Person person, String exercise) {
         return person.keys().stream()
                 .flatMap(key -> shown.texts(key, exercise).reduce((older, newer) -> newer).stream())
                 .map(HandIn::submitted)

@@ -112,14 +112,14 @@ record ImportNotices(GradeClass group, List<String> exercises) {
                 .filter(each -> each.isUndated() && each.upload().identity().site() == Identity.Site.MOODLE)
                 .filter(each -> exercises.contains(each.exercise())
                         && group.request().term().with(each.exercise()).isPresent());
-        return learners(undated)
+        return some(undated.map(each -> name(each.learner())))
                 .map(names -> Message.of(
                         "No grading worksheet has the time of the uploads of {0}, so they count as punctual. Give the download again with a new worksheet.",
                         names));
     }
 
     private Optional<String> doubtfulTimes() {
-        return learners(group.work().doubtfulTimes().stream())
+        return some(group.work().withDoubtfulTimes().stream().map(this::name))
                 .map(names -> Message.of(
                         "Two different uploads of {0} have the same time, so a worksheet is older or newer than its download. Give each download again with its own worksheet.",
                         names));
@@ -184,15 +184,11 @@ record ImportNotices(GradeClass group, List<String> exercises) {
     }
 
     private Optional<String> naming(Stream<HandIn> handIns) {
-        return some(handIns.map(each -> Texts.of("{0} ({1})", name(each), each.exercise())));
+        return some(handIns.map(each -> Texts.of("{0} ({1})", name(each.learner()), each.exercise())));
     }
 
-    private Optional<String> learners(Stream<HandIn> handIns) {
-        return some(handIns.map(this::name));
-    }
-
-    private String name(HandIn handIn) {
-        return group.people().owner(handIn.learner()).map(Person::name).orElse(handIn.learner());
+    private String name(String learner) {
+        return group.people().owner(learner).map(Person::name).orElse(learner);
     }
 
     private static Optional<String> some(Stream<String> names) {

@@ -21,16 +21,12 @@ import quorumbook.repl.grading.imports.Imports;
 import quorumbook.repl.grading.imports.Imports.Reading;
 import quorumbook.repl.grading.imports.Scope;
 import quorumbook.repl.grading.imports.Scopes;
-import quorumbook.repl.grading.intake.Arrival;
 import quorumbook.repl.grading.intake.Earlier;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.intake.Intakes;
 import quorumbook.repl.grading.intake.Learners;
-import quorumbook.repl.grading.roster.Column;
 import quorumbook.repl.grading.roster.Roster;
-import quorumbook.repl.grading.roster.Student;
 import quorumbook.repl.grading.store.Store;
-import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Term;
 
 /** Reads the downloads, worksheets and folders of one command, and adds them to the imports in memory. */
@@ -38,7 +34,7 @@ final class SubmissionReader {
     private final GradeRequest request;
     private final Scopes scopes;
     private final Term term;
-    private final Map<Path, Roster> worksheets = new LinkedHashMap<>();
+
     private final Set<String> keys;
     private final List<Addition> additions = new ArrayList<>();
     private final List<Import> added = new ArrayList<>();
@@ -76,11 +72,11 @@ final class SubmissionReader {
         scopes.imports()
                 .counting()
                 .forEach(each -> scopes.imports().uploads(each).forEach(upload -> keys.add(upload.key())));
-        request.worksheets().forEach(file -> worksheets.put(file, worksheet(file)));
+        GivenWorksheets worksheets = GivenWorksheets.read(request);
         Map<Boolean, List<Path>> isDownload = request.submissions().stream()
                 .distinct()
                 .collect(Collectors.partitioningBy(each -> !request.oneEach() && Intakes.isDownload(each)));
-        List<SiteDownload> downloads = readDownloads(isDownload.getOrDefault(true, List.of()));
+        List<SiteDownload> downloads = readDownloads(isDownload.getOrDefault(true, List.of()), worksheets.byPath());
         List<Path> folders = isDownload.getOrDefault(false, List.of());
         if (!folders.isEmpty()) {
             readFolders(folders, request.named());
@@ -88,7 +84,11 @@ final class SubmissionReader {
         if (request.submissions().isEmpty()) {
             readClassroomsAgain();
         }
-        addOtherWorksheets(downloads);
+        for (Map.Entry<Path, List<String>> each :
+                worksheets.without(downloads, scopes).entrySet()) {
+            Reading reading = new Reading(Kind.WORKSHEET, List.of(each.getKey()), List.of(), Map.of(), List.of());
+            add(reading, List.of(), each.getValue(), Set.of(each.getKey()));
+        }
         return new GradeInput(additions, new Intakes(intakes, remarks, Map.of()), learners, classes, doubts);
     }
 
@@ -96,23 +96,7 @@ final class SubmissionReader {
         return added;
     }
 
-    /** Without a term, no time decides any point. */
-    private Roster worksheet(Path file) {
-        Roster worksheet = Roster.read(file);
-        for (Student row : worksheet.students()) {
-            String time = row.cell(Column.SUBMISSION_MODIFIED);
-            boolean isUnreadable =
-                    !time.matches("-?") && row.time(Column.SUBMISSION_MODIFIED).equals(Arrival.UNKNOWN);
-            if (row.participant().isEmpty() || (isUnreadable && !term.equals(Term.NONE))) {
-                throw new IllegalArgumentException(Message.of(
-                        "{0}:{1}: '{2}' is not understood. Download the grading worksheet again while Moodle is in English or German, and do not save it with a spreadsheet.",
-                        file, row.line(), row.participant().isEmpty() ? row.cell(Column.ID) : time));
-            }
-        }
-        return worksheet;
-    }
-
-    private List<SiteDownload> readDownloads(List<Path> paths) throws IOException {
+    private List<SiteDownload> readDownloads(List<Path> paths, Map<Path, Roster> worksheets) throws IOException {
         // Without the term, copies of earlier weeks would count as hand-ins.
         if (!paths.isEmpty()
                 && term.equals(Term.NONE)
@@ -140,7 +124,7 @@ final class SubmissionReader {
             Intakes named = open(List.of(download.path()), exercises, each.getValue());
             add(
                     Reading.of(Kind.DOWNLOAD, List.of(download.path()), named, download.uploads()),
-                    named,
+                    named.learners(),
                     exercises,
                     download.worksheets().keySet());
         }
@@ -200,12 +184,8 @@ final class SubmissionReader {
                             said.add(Message.of("{0} is removed from the class, and is not graded.", row.name())));
         }
         doubts.addAll(found.remarks());
-        Intakes complete = new Intakes(own, said, found.keys());
-        add(
-                Reading.of(roots.isEmpty() ? Kind.FOLDER : Kind.CLASSROOM, paths, complete, whole),
-                complete,
-                exercises,
-                Set.of());
+        Kind kind = roots.isEmpty() ? Kind.FOLDER : Kind.CLASSROOM;
+        add(Reading.of(kind, paths, new Intakes(own, said, found.keys()), whole), own, exercises, Set.of());
     }
 
     /** A classroom's hand-ins have their own times, and belong to no week. So they count for all that was ever named for it. */
@@ -228,52 +208,6 @@ final class SubmissionReader {
                                 && Files.isDirectory(folder)));
     }
 
-    /** Adds the worksheets that belong to no download of this command. */
-    private void addOtherWorksheets(List<SiteDownload> downloads) throws IOException {
-        downloads.forEach(
-                each -> worksheets.keySet().removeAll(each.worksheets().keySet()));
-        boolean isForExport = Exports.isWanted(Exports.MOODLE, request);
-        boolean lacksItsOwn = downloads.stream()
-                .anyMatch(each -> each.isFromMoodle() && each.worksheets().isEmpty());
-        for (Map.Entry<Path, Roster> each : worksheets.entrySet()) {
-            if (lacksItsOwn && isForExport) {
-                throw new IllegalArgumentException(Message.of(
-                        "{0} and the download are of different assignments, because their participants' numbers or their names differ. Give the grading worksheet of the download's assignment.",
-                        each.getKey()));
-            }
-            Optional<List<String>> exercises = scopes.downloadOf(each.getValue().participants())
-                    .map(scopes::named)
-                    .or(() -> lacksItsOwn ? Optional.empty() : exercisesOf(each.getKey()));
-            if (exercises.isEmpty() && isForExport) {
-                throw new GradeRequest.UnclearException(
-                        "A grading worksheet takes the grade of one assignment, and it is not clear which.",
-                        Map.of(
-                                Stream.concat(request.submissions().stream(), Stream.of(each.getKey()))
-                                        .toList(),
-                                request.assignments().get(request.assignments().size() - 1)));
-            }
-            Intakes none = new Intakes(List.of(), List.of(), Map.of());
-            add(
-                    Reading.of(Kind.WORKSHEET, List.of(each.getKey()), none, List.of()),
-                    none,
-                    exercises.orElse(List.of()),
-                    Set.of(each.getKey()));
-        }
-    }
-
-    /** Those of the only assignment that is named or due, or else of the one in the file's name. */
-    private Optional<List<String>> exercisesOf(Path worksheet) {
-        List<Assignment> due = request.assignments().stream()
-                .filter(each -> request.isDue(each, each.due()))
-                .toList();
-        if (request.assignments().size() <= 1) {
-            return Optional.of(request.named());
-        }
-        return SiteDownload.mentionedIn(worksheet, term)
-                .or(() -> due.stream().findFirst().filter(any -> due.size() == 1))
-                .map(Assignment::exercises);
-    }
-
     /** @param exercises empty for all */
     private Intakes open(List<Path> paths, List<String> exercises, Earlier earlier) {
         List<String> wanted = request.book().exerciseIds().stream()
@@ -290,11 +224,11 @@ final class SubmissionReader {
         learners = learners.with(found);
     }
 
-    private void add(Reading reading, Intakes found, List<String> exercises, Set<Path> sheets) throws IOException {
+    private void add(Reading reading, List<Intake> found, List<String> exercises, Set<Path> sheets) throws IOException {
         Addition addition = new Addition(reading, Scope.of(exercises, term), List.copyOf(sheets));
         additions.add(addition);
         added.add(addition.addTo(scopes.imports(), term));
-        intakes.addAll(found.learners());
-        remarks.addAll(found.remarks());
+        intakes.addAll(found);
+        remarks.addAll(reading.remarks());
     }
 }

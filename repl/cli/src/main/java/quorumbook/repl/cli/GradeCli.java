@@ -177,6 +177,7 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
             if (!dryRun) {
                 return grade(run, optionRemarks, target, screen);
             }
+            progress.imported(run.describeImports());
             screen.show(TermOption.dueTimes(run.request().term(), run.request().named()));
             Stream.concat(optionRemarks.stream(), run.fileRemarks().stream())
                     .forEach(each -> screen.show(Page.of(Span.warning(each))));
@@ -228,8 +229,10 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
         Optional<Roster> roster = file("--roster", formats.rosterFile().filter(each -> !worksheets.contains(each)))
                 .map(Roster::read);
         // A rubric that the term names replaces one that an earlier command was given.
-        boolean isOfTerm = rubric.file().isEmpty() && term.rubric().isPresent();
-        Rubric points = RubricOption.read(isOfTerm ? term.rubric() : file("--rubric", rubric.file()), book);
+        Optional<Path> rubricFile =
+                term.rubric().filter(any -> rubric.file().isEmpty()).or(() -> file("--rubric", rubric.file()));
+        rubricFile.ifPresent(each -> usedFiles.put("--rubric", each));
+        Rubric points = RubricOption.read(rubricFile, book);
         return new GradeRequest(
                 book,
                 submissions.stream().filter(each -> !worksheets.contains(each)).toList(),

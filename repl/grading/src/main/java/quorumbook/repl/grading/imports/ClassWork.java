@@ -2,145 +2,68 @@ package quorumbook.repl.grading.imports;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import quorumbook.repl.grading.imports.Import.Kind;
-import quorumbook.repl.grading.imports.MoodleClass.Author;
 import quorumbook.repl.grading.intake.Arrival;
 import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.roster.Participants;
 import quorumbook.repl.grading.roster.Roster;
-import quorumbook.repl.grading.roster.Student;
 
 /** Who has handed in what, and when. It follows from the imports, the term and the roster, and from nothing that an earlier run computed. */
 public final class ClassWork {
     private final Scopes scopes;
     private final MoodleClass moodle;
-    private final Map<String, Identity> identities = new HashMap<>();
-    /** For each further key of a person, the one under which their work counts. */
-    private final Map<String, String> mainKeys = new HashMap<>();
+    private final AuthorKeys keys;
 
     private final List<HandIn> handIns = new ArrayList<>();
     // Both by learner and exercise.
     private final Map<List<String>, List<HandIn>> drafts = new LinkedHashMap<>();
     private final Map<List<String>, List<HandIn>> elsewhere = new LinkedHashMap<>();
 
-    private final List<HandIn> doubtfulTimes = new ArrayList<>();
-
-    /** One author's part in an upload. */
-    private record Part(Import source, Submitted upload, Author author) {
-        Arrival time() {
-            return author.times().stream().findFirst().orElse(upload.upload().arrival());
-        }
-
-        List<Arrival> otherTimes() {
-            return author.times().stream()
-                    .skip(1)
-                    .filter(each -> !each.equals(Arrival.UNKNOWN))
-                    .toList();
-        }
-    }
+    private final Set<String> withDoubtfulTimes = new TreeSet<>();
 
     /** @param roster the teacher's own, which is no worksheet */
     public ClassWork(Scopes scopes, Optional<Roster> roster) {
         this.scopes = scopes;
         moodle = new MoodleClass(scopes, roster);
-        List<Part> parts = new ArrayList<>();
-        Map<Import, List<String>> counted = new IdentityHashMap<>();
-        for (Import source : imports().counting()) {
-            counted.put(source, scopes.counted(source));
-            imports().uploads(source).forEach(upload -> addParts(source, upload, parts));
-        }
-        joinKeys(parts);
+        List<Authorship> parts = imports().counting().stream()
+                .flatMap(source ->
+                        imports().uploads(source).stream().flatMap(upload -> moodle.authors(upload, source).stream()))
+                .toList();
+        keys = new AuthorKeys(parts, moodle);
+        Map<Integer, List<String>> counted =
+                imports().counting().stream().collect(Collectors.toMap(Import::number, scopes::counted));
         Set<String> graded = counted.values().stream().flatMap(List::stream).collect(Collectors.toSet());
-        Map<String, List<Part>> byLearner = parts.stream().collect(Collectors.groupingBy(this::learner));
-        for (Part part : parts) {
-            List<Part> own = byLearner.getOrDefault(learner(part), List.of());
-            add(part, arrival(part, own), counted.getOrDefault(part.source(), List.of()), graded);
+        for (List<Authorship> own : parts.stream()
+                .collect(Collectors.groupingBy(keys::learner, TreeMap::new, Collectors.toList()))
+                .values()) {
+            for (Authorship part : own) {
+                add(part, part.arrival(own), counted.getOrDefault(part.source().number(), List.of()), graded);
+                if (part.hasDoubtfulTime(own)) {
+                    withDoubtfulTimes.add(keys.learner(part));
+                }
+            }
         }
         dropReplacedResults();
         addUngradedWork();
     }
 
-    private void addParts(Import source, Submitted upload, List<Part> parts) {
-        List<Author> authors = upload.identity().site() == Identity.Site.MOODLE
-                ? moodle.authors(upload, source)
-                : List.of(new Author(upload.key(), Optional.empty(), false, List.of()));
-        authors.forEach(each -> parts.add(new Part(source, upload, each)));
-    }
-
-    /** Moodle's numbers grow with each assignment, so a student keeps the key of their first upload. */
-    private void joinKeys(List<Part> parts) {
-        Map<Student, String> first = new HashMap<>();
-        List<Part> ofStudents = parts.stream()
-                .filter(each -> each.author().student().isPresent())
-                .sorted(Comparator.comparing(
-                                (Part each) -> each.upload().identity().hidesName())
-                        .thenComparing(each -> moodle.isOfAGroup(each.upload(), each.source()))
-                        .thenComparing(each -> each.upload().identity().id().length())
-                        .thenComparing(each -> each.upload().identity().id())
-                        .thenComparing(each -> each.author().key()))
-                .toList();
-        parts.forEach(each -> identities.put(each.author().key(), each.upload().identity()));
-        for (Part each : ofStudents) {
-            Student student = each.author().student().orElseThrow();
-            String main = first.computeIfAbsent(student, any -> each.author().key());
-            mainKeys.put(each.author().key(), main);
-            identities.put(main, new Identity(student.label(), Identity.Site.MOODLE, student.participant(), ""));
-        }
-        for (Part each : parts) {
-            if (!each.upload().anonymousKey().isEmpty()) {
-                mainKeys.put(each.upload().anonymousKey(), learner(each));
-            }
-        }
-    }
-
-    private String learner(Part part) {
-        return mainKeys.getOrDefault(part.author().key(), part.author().key());
-    }
-
-    /**
-     * If two different uploads of one student get the same time, one of them was given with another download's worksheet. It then takes its
-     * time from another worksheet that it was given with. If both have one, the earlier import does.
-     */
-    private Arrival arrival(Part part, List<Part> ofSameLearner) {
-        if (part.author().times().isEmpty() || part.time().equals(Arrival.UNKNOWN)) {
-            return part.time();
-        }
-        List<Part> rivals = ofSameLearner.stream()
-                .filter(other -> other.upload().upload().equals(part.upload().upload())
-                        && other.time().equals(part.time()))
-                .filter(other -> scopes.named(other.source()).equals(scopes.named(part.source())))
-                .filter(other ->
-                        !other.upload().fingerprint().equals(part.upload().fingerprint()))
-                .toList();
-        if (part.otherTimes().isEmpty()) {
-            if (rivals.stream().anyMatch(other -> other.otherTimes().isEmpty())) {
-                doubtfulTimes.add(handIn(part, "", "", part.time()));
-            }
-            return part.time();
-        }
-        boolean givesWay = rivals.stream()
-                .anyMatch(other -> other.otherTimes().isEmpty()
-                        || other.source().number() > part.source().number());
-        return givesWay ? part.otherTimes().get(0) : part.time();
-    }
-
-    private void add(Part part, Arrival arrival, List<String> counted, Set<String> graded) {
+    /** @param graded the exercises that any import counts for */
+    private void add(Authorship part, Arrival arrival, List<String> counted, Set<String> graded) {
         Submitted upload = part.upload();
         for (String exercise : counted) {
             List<HandIn> texts = texts(part, exercise, arrival);
             Optional<Problem> problem = Optional.ofNullable(upload.problems().get(exercise));
-            if (part.author().isDraft() && !texts.isEmpty()) {
+            if (part.isDraft() && !texts.isEmpty()) {
                 addTo(drafts, texts);
                 problem = Optional.of(Problem.DRAFT);
             } else if (texts.isEmpty() && part.source().kind() != Kind.EARLIER_RELEASE) {
@@ -153,30 +76,27 @@ public final class ClassWork {
         }
         // An anonymous learner is another row in each assignment, so nobody can tell whether their other work is
         // missing.
-        boolean isAnonymous = part.author()
-                .student()
-                .map(Student::isAnonymous)
-                .orElse(upload.identity().hidesName());
+
         upload.texts().keySet().stream()
-                .filter(exercise -> !isAnonymous && graded.contains(exercise) && !counted.contains(exercise))
+                .filter(exercise -> !part.isAnonymous() && graded.contains(exercise) && !counted.contains(exercise))
                 .forEach(exercise -> addTo(elsewhere, texts(part, exercise, arrival)));
         if (part.source().kind() == Kind.DOWNLOAD && upload.identity().site() == Identity.Site.MOODLE) {
             moodle.week(part.source())
                     .recipients()
                     .computeIfAbsent(upload.identity().id(), any -> new TreeSet<>())
-                    .add(learner(part));
+                    .add(keys.learner(part));
         }
     }
 
-    private List<HandIn> texts(Part part, String exercise, Arrival ofUpload) {
+    private List<HandIn> texts(Authorship part, String exercise, Arrival ofUpload) {
         return part.upload().versionsOf(exercise).stream()
-                .map(each -> handIn(
-                        part, exercise, each.sha256(), part.author().times().isEmpty() ? each.arrival() : ofUpload))
+                .map(each -> handIn(part, exercise, each.sha256(), part.times().isEmpty() ? each.arrival() : ofUpload))
                 .toList();
     }
 
-    private HandIn handIn(Part part, String exercise, String sha256, Arrival arrival) {
-        return new HandIn(learner(part), exercise, sha256, Optional.empty(), arrival, part.upload(), part.source());
+    private HandIn handIn(Authorship part, String exercise, String sha256, Arrival arrival) {
+        return new HandIn(
+                keys.learner(part), exercise, sha256, Optional.empty(), arrival, part.upload(), part.source());
     }
 
     private static void addTo(Map<List<String>, List<HandIn>> byAnswer, List<HandIn> texts) {
@@ -219,7 +139,7 @@ public final class ClassWork {
         return scopes;
     }
 
-    /** In the order of their imports. */
+    /** Each learner's are in the order of their imports. */
     public List<HandIn> handIns() {
         return Collections.unmodifiableList(handIns);
     }
@@ -237,9 +157,9 @@ public final class ClassWork {
         return drafts.containsKey(uncounted.answer());
     }
 
-    /** The uploads that have the time of another upload. */
-    public List<HandIn> doubtfulTimes() {
-        return Collections.unmodifiableList(doubtfulTimes);
+    /** The learners who have two different uploads with one time. */
+    public Set<String> withDoubtfulTimes() {
+        return Collections.unmodifiableSet(withDoubtfulTimes);
     }
 
     public List<MoodleWeek> moodleWeeks() {
@@ -252,23 +172,12 @@ public final class ClassWork {
 
     /** Those that have any hand-in, with the further keys of the same people. */
     public Set<String> keys() {
-        Set<String> keys = handIns.stream().map(HandIn::learner).collect(Collectors.toCollection(TreeSet::new));
-        mainKeys.forEach((key, main) -> {
-            if (keys.contains(main)) {
-                keys.add(key);
-            }
-        });
-        return keys;
+        Set<String> all = handIns.stream().map(HandIn::learner).collect(Collectors.toCollection(TreeSet::new));
+        all.addAll(keys.furtherKeys(all));
+        return all;
     }
 
-    /** A classroom's present names stay, because the teacher can correct them there. */
     public Learners learners(Learners stored) {
-        Map<String, Identity> own = new HashMap<>(identities);
-        own.keySet()
-                .removeIf(key -> stored.identity(key).site() == Identity.Site.CLASSROOM
-                        && own.get(key).site() != Identity.Site.MOODLE);
-        Map<String, String> further = new HashMap<>(mainKeys);
-        further.entrySet().removeIf(each -> each.getKey().equals(each.getValue()));
-        return stored.and(new Learners(own, further));
+        return keys.addTo(stored);
     }
 }

@@ -220,14 +220,18 @@ public final class Imports {
         }
         return switch (next.kind()) {
             case DOWNLOAD -> fingerprints(uploads(earlier)).equals(fingerprints(uploads(next)));
-            case WORKSHEET ->
-                participants(next).containsAll(participants(earlier))
-                        || participants(earlier).containsAll(participants(next));
+            case WORKSHEET -> areMostlySame(participants(earlier), participants(next));
             case FOLDER, CLASSROOM ->
                 isOfSameFolder(earlier, next, term)
                         && onlyIn(earlier, next, term).isEmpty();
             case EARLIER_RELEASE -> false;
         };
+    }
+
+    /** A student may have joined or left, but a worksheet that is filtered by a section replaces no other. */
+    private static boolean areMostlySame(Set<String> participants, Set<String> others) {
+        return 2 * participants.stream().filter(others::contains).count()
+                > Math.max(participants.size(), others.size());
     }
 
     /** Whether the later one was read from the same paths, for at least the same exercises. */

@@ -12,7 +12,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.repl.grading.imports.Import.WorksheetFile;
-import quorumbook.repl.grading.intake.Arrival;
 import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.roster.MoodleRow;
 import quorumbook.repl.grading.roster.Participants;
@@ -31,13 +30,6 @@ final class MoodleClass {
 
     /** A number in a download is a participant's or a group's, so the two kinds of assignment are kept apart. */
     private record WeekKey(List<String> exercises, boolean hasGroups) {}
-
-    /**
-     * @param student empty unless a worksheet has them
-     * @param isDraft whether they had not submitted it when it was downloaded
-     * @param times the one in the worksheet that was last given with the download, and then those in the others
-     */
-    record Author(String key, Optional<Student> student, boolean isDraft, List<Arrival> times) {}
 
     MoodleClass(Scopes scopes, Optional<Roster> roster) {
         this.scopes = scopes;
@@ -103,25 +95,28 @@ final class MoodleClass {
     }
 
     /** One for each member of a group. */
-    List<Author> authors(Submitted upload, Import source) {
+    List<Authorship> authors(Submitted upload, Import source) {
         Identity identity = upload.identity();
+        if (identity.site() != Identity.Site.MOODLE) {
+            return List.of(Authorship.of(source, upload, upload.key(), Optional.empty()));
+        }
         if (source.kind() == Import.Kind.EARLIER_RELEASE) {
             // The number may be a group's id, and the student may have a new family name.
             Optional<Student> student = participants
                     .student(identity.id())
                     .filter(each -> identity.hidesName()
                             || !Collections.disjoint(Spelling.parts(each.name()), Spelling.parts(identity.name())));
-            return List.of(new Author(upload.key(), student, false, List.of()));
+            return List.of(Authorship.of(source, upload, upload.key(), student));
         }
         MoodleWeek week = week(source);
         List<MoodleRow> own = week.hasGroups()
                 ? members(week).getOrDefault(Student.groupOf(identity.name()), List.of())
                 : Stream.ofNullable(week.rows().get(identity.id())).toList();
         if (own.isEmpty()) {
-            return List.of(new Author(key(upload), Optional.empty(), false, List.of()));
+            return List.of(Authorship.of(source, upload, key(upload), Optional.empty()));
         }
         return own.stream()
-                .map(row -> author(week.hasGroups() ? key(row) : key(upload), row, source))
+                .map(row -> author(week.hasGroups() ? key(row) : key(upload), row, upload, source))
                 .toList();
     }
 
@@ -132,13 +127,15 @@ final class MoodleClass {
                         .collect(Collectors.groupingBy(row -> row.cells().group())));
     }
 
-    private Author author(String key, MoodleRow newest, Import source) {
+    private Authorship author(String key, MoodleRow newest, Submitted upload, Import source) {
         String participant = newest.cells().participant();
         List<MoodleRow> given = source.worksheets().stream()
                 .flatMap(file -> Stream.ofNullable(rows(file).get(participant)))
                 .toList();
         List<MoodleRow> said = given.isEmpty() ? List.of(newest) : given;
-        return new Author(
+        return new Authorship(
+                source,
+                upload,
                 key,
                 participants.student(participant),
                 said.get(0).isDraft(),

@@ -57,6 +57,10 @@ final class MarkMemory {
         return Optional.ofNullable(learners.get(digest));
     }
 
+    boolean hasSubmissions(Line line) {
+        return submissions.containsKey(line.digest());
+    }
+
     /** Keeps submissions that are already remembered. */
     void addSubmissions(Line line, Supplier<List<String>> seen) {
         submissions.computeIfAbsent(line.digest(), any -> seen.get());

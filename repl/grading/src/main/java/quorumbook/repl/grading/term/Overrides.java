@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.repl.grading.result.AttemptResult;
@@ -56,14 +57,17 @@ public final class Overrides {
     /**
      * Stores which submissions each new line is about. Also creates the teacher's file if it is missing.
      *
-     * @param seen gives the SHA-256 of the texts that the teacher has seen of a person and an exercise
+     * @param seen gives the SHA-256 of the texts that the teacher has seen of a person and an exercise; asked only if a line is new
      */
-    public void record(BiFunction<Person, String, List<String>> seen, Path out, Store store) throws IOException {
+    public void record(Supplier<BiFunction<Person, String, List<String>>> seen, Path out, Store store)
+            throws IOException {
         if (Files.notExists(out.resolve(FILE))) {
             // With the byte order mark, Excel reads and saves the file as UTF-8.
             store.keep(FILE, "\uFEFF" + String.join(",", OverridesFile.HEADER) + "\n");
         }
-        lines.values().forEach(line -> memory.addSubmissions(line, () -> seen.apply(line.person(), line.exercise())));
+        BiFunction<Person, String, List<String>> texts =
+                lines.values().stream().allMatch(memory::hasSubmissions) ? (person, exercise) -> List.of() : seen.get();
+        lines.values().forEach(line -> memory.addSubmissions(line, () -> texts.apply(line.person(), line.exercise())));
         memory.save(store);
     }
 

@@ -1,0 +1,82 @@
+package quorumbook.repl.batch;
+
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.grading.imports.Scopes;
+import quorumbook.repl.grading.intake.Arrival;
+import quorumbook.repl.grading.roster.Column;
+import quorumbook.repl.grading.roster.Roster;
+import quorumbook.repl.grading.roster.Student;
+import quorumbook.repl.grading.term.Assignment;
+import quorumbook.repl.grading.term.Term;
+
+/** The grading worksheets of one command. */
+record GivenWorksheets(GradeRequest request, Map<Path, Roster> byPath) {
+    /** @throws IllegalArgumentException for a row that is not understood. Without a term, no time decides any point. */
+    static GivenWorksheets read(GradeRequest request) {
+        Map<Path, Roster> byPath = new LinkedHashMap<>();
+        request.worksheets().forEach(file -> byPath.put(file, Roster.read(file)));
+        byPath.forEach((file, worksheet) -> {
+            for (Student row : worksheet.students()) {
+                String time = row.cell(Column.SUBMISSION_MODIFIED);
+                boolean isUnreadable = !time.matches("-?")
+                        && row.time(Column.SUBMISSION_MODIFIED).equals(Arrival.UNKNOWN);
+                if (row.participant().isEmpty()
+                        || (isUnreadable && !request.term().equals(Term.NONE))) {
+                    throw new IllegalArgumentException(Message.of(
+                            "{0}:{1}: '{2}' is not understood. Download the grading worksheet again while Moodle is in English or German, and do not save it with a spreadsheet.",
+                            file, row.line(), row.participant().isEmpty() ? row.cell(Column.ID) : time));
+                }
+            }
+        });
+        return new GivenWorksheets(request, byPath);
+    }
+
+    /** The exercises of each one that belongs to none of these downloads. One that only serves as a roster may have none. */
+    Map<Path, List<String>> without(List<SiteDownload> downloads, Scopes scopes) {
+        Map<Path, Roster> others = new LinkedHashMap<>(byPath);
+        downloads.forEach(each -> others.keySet().removeAll(each.worksheets().keySet()));
+        boolean isForExport = Exports.isWanted(Exports.MOODLE, request);
+        boolean lacksItsOwn = downloads.stream()
+                .anyMatch(each -> each.isFromMoodle() && each.worksheets().isEmpty());
+        Map<Path, List<String>> found = new LinkedHashMap<>();
+        others.forEach((file, worksheet) -> {
+            if (lacksItsOwn && isForExport) {
+                throw new IllegalArgumentException(Message.of(
+                        "{0} and the download are of different assignments, because their participants' numbers or their names differ. Give the grading worksheet of the download's assignment.",
+                        file));
+            }
+            Optional<List<String>> exercises = scopes.downloadOf(worksheet.participants())
+                    .map(scopes::named)
+                    .or(() -> lacksItsOwn ? Optional.empty() : exercisesOf(file));
+            if (exercises.isEmpty() && isForExport) {
+                throw new GradeRequest.UnclearException(
+                        "A grading worksheet takes the grade of one assignment, and it is not clear which.",
+                        Map.of(
+                                Stream.concat(request.submissions().stream(), Stream.of(file))
+                                        .toList(),
+                                request.assignments().get(request.assignments().size() - 1)));
+            }
+            found.put(file, exercises.orElse(List.of()));
+        });
+        return found;
+    }
+
+    /** Those of the only assignment that is named, or of the one in the file's name, or of the only one that is due. */
+    private Optional<List<String>> exercisesOf(Path worksheet) {
+        if (request.assignments().size() <= 1) {
+            return Optional.of(request.named());
+        }
+        List<Assignment> due = request.assignments().stream()
+                .filter(each -> request.isDue(each, each.due()))
+                .toList();
+        return SiteDownload.mentionedIn(worksheet, request.term())
+                .or(() -> due.stream().findFirst().filter(any -> due.size() == 1))
+                .map(Assignment::exercises);
+    }
+}

@@ -1,0 +1,62 @@
+package quorumbook.repl.grading.imports;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import quorumbook.repl.grading.intake.Identity;
+import quorumbook.repl.grading.intake.Learners;
+import quorumbook.repl.grading.roster.Student;
+
+/** Gives each author one key for all their uploads, although a new name, a namesake or anonymous marking has given them several. */
+final class AuthorKeys {
+    private final Map<String, Identity> identities = new HashMap<>();
+    /** For each further key of a person, the one under which their work counts. */
+    private final Map<String, String> mainKeys = new HashMap<>();
+
+    AuthorKeys(List<Authorship> all, MoodleClass moodle) {
+        all.forEach(each -> identities.put(each.key(), each.upload().identity()));
+        // Moodle's numbers grow with each assignment, so a student keeps the key of their first upload.
+        Comparator<Authorship> order = Comparator.comparing(
+                        (Authorship each) -> each.upload().identity().hidesName())
+                .thenComparing(each -> moodle.isOfAGroup(each.upload(), each.source()))
+                .thenComparing(each -> each.upload().identity().id().length())
+                .thenComparing(each -> each.upload().identity().id())
+                .thenComparing(Authorship::key);
+        Map<Student, String> first = new HashMap<>();
+        for (Authorship each : all.stream()
+                .filter(any -> any.student().isPresent())
+                .sorted(order)
+                .toList()) {
+            Student student = each.student().orElseThrow();
+            String main = first.computeIfAbsent(student, any -> each.key());
+            mainKeys.put(each.key(), main);
+            identities.put(main, new Identity(student.label(), Identity.Site.MOODLE, student.participant(), ""));
+        }
+        all.stream()
+                .filter(each -> !each.upload().anonymousKey().isEmpty())
+                .forEach(each -> mainKeys.put(each.upload().anonymousKey(), learner(each)));
+        mainKeys.entrySet().removeIf(each -> each.getKey().equals(each.getValue()));
+    }
+
+    String learner(Authorship part) {
+        return mainKeys.getOrDefault(part.key(), part.key());
+    }
+
+    /** The teacher may have written one of them into the overrides or the term's file. */
+    List<String> furtherKeys(Set<String> learners) {
+        return mainKeys.keySet().stream()
+                .filter(key -> learners.contains(mainKeys.get(key)))
+                .toList();
+    }
+
+    /** The stored name of a classroom's learner is newer than that in an old import, because the teacher can correct it in the class. */
+    Learners addTo(Learners stored) {
+        Map<String, Identity> own = new HashMap<>(identities);
+        own.entrySet()
+                .removeIf(each -> !each.getValue().site().isCourseSite()
+                        && stored.identity(each.getKey()).site() == Identity.Site.CLASSROOM);
+        return stored.and(new Learners(own, mainKeys));
+    }
+}
