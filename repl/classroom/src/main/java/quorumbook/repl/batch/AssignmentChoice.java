@@ -120,7 +120,7 @@ record AssignmentChoice(GradeRequest request, List<SiteDownload> downloads, Scop
         for (Assignment former : earlierAssignments(download)) {
             if (!chosen.contains(former) && !hasOtherDownload(former, download)) {
                 doubts.add(Message.of(
-                        "{0} no longer counts for {1}, which now has no download. If it is meant for both, give it with --assignment \"{1}\" --assignment \"{2}\".",
+                        "The uploads in {0} no longer count for {1}, which now has no download. If they are meant for both, give --assignment \"{1}\" --assignment \"{2}\".",
                         download.path(), former.name(), last.name()));
             }
         }

@@ -159,8 +159,8 @@ final class ClassScorer {
     /** @param unreadable what is left to the teacher even where an earlier text still counts, until they have written a line on it */
     private List<String> notices(GradeClass present, List<String> focus, List<HandIn> unreadable) {
         List<String> all = new ArrayList<>(present.overrides().remarks());
-        all.addAll(notices);
         all.addAll(new ImportNotices(present, focus).all());
+        all.addAll(notices);
         for (String id : present.overrides().exercises()) {
             if (!exercises.assigned().contains(id)) {
                 all.add(Message.of("The overrides of {0} count once that exercise is graded.", id));

@@ -1,6 +1,7 @@
 package quorumbook.repl.batch;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.run.Spent;
 import quorumbook.repl.grading.run.StoreLedger;
 import quorumbook.repl.grading.store.Store;
+import quorumbook.repl.grading.store.WriteFailures;
 
 /** One run of {@code grade}: it imports the submissions, judges what has no verdict, computes all points and writes the outputs. */
 public record GradeRun(GradeInput input, GradeClass group, GradeListener listener) {
@@ -140,6 +142,11 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
         store.keep(Learners.FILE, learners.withStudents(students).json());
         group.overrides().record(this::seen, request().out(), store);
         group.work().imports().save(store);
+        for (String format : request().formats().names()) {
+            // The export itself reports a folder that cannot be written.
+            Path folder = request().out().resolve(format);
+            new WriteFailures().attempt(folder, () -> Leftovers.begin(folder));
+        }
     }
 
     /** A new line of the overrides is about the texts on the pages that the teacher has read, or the present ones if there were no pages. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
@@ -16,6 +17,7 @@ import quorumbook.repl.grading.imports.Import;
 import quorumbook.repl.grading.imports.Import.Kind;
 import quorumbook.repl.grading.imports.Imports;
 import quorumbook.repl.grading.imports.MoodleWeek;
+import quorumbook.repl.grading.imports.Scopes;
 import quorumbook.repl.grading.intake.Arrival;
 import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.roster.Column;
@@ -40,11 +42,12 @@ record ImportNotices(GradeClass group, List<String> exercises) {
                         "Import {0}, {1}, counts for no assignment. Give it again with --assignment, or add --withdraw {0}.",
                         each.number(), each.name()));
             }
-            goneFrom(each).ifPresent(notices::add);
-            unconfirmed(each).ifPresent(notices::add);
+            Stream.of(goneFrom(each), namedTwice(each), unconfirmed(each), withoutDownload(each))
+                    .flatMap(Optional::stream)
+                    .forEach(notices::add);
         }
         notices.addAll(uncounted());
-        Stream.of(undated(), doubtfulTimes(), anonymous())
+        Stream.of(unmatchedInMoodle(), perhapsSplit(), undated(), doubtfulTimes(), anonymous())
                 .flatMap(Optional::stream)
                 .forEach(notices::add);
         for (MoodleWeek week : group.work().moodleWeeks()) {
@@ -67,6 +70,58 @@ record ImportNotices(GradeClass group, List<String> exercises) {
                 .map(later -> Message.of(
                         "{0} no longer has all work of {1}, which still counts from import {2}. To remove it, add --withdraw {2}.",
                         later.name(), Remarks.some(imports.onlyIn(earlier, later, term)), earlier.number()));
+    }
+
+    /** One folder may hold the whole term, so naming another assignment for it replaces nothing. */
+    private Optional<String> namedTwice(Import earlier) {
+        Scopes scopes = group.work().scopes();
+        List<Import> folders = scopes.imports().counting().stream()
+                .filter(each -> each.kind() == Kind.FOLDER)
+                .toList();
+        Predicate<Import> sharesExercises = other -> !Collections.disjoint(scopes.named(other), scopes.named(earlier));
+        boolean isGivenAgain = folders.contains(earlier)
+                && group.added().stream()
+                        .anyMatch(later -> later.content().equals(earlier.content()) && !sharesExercises.test(later));
+        boolean hasOwnFolder = folders.stream()
+                .anyMatch(other -> !other.paths().equals(earlier.paths()) && sharesExercises.test(other));
+        return isGivenAgain && hasOwnFolder
+                ? Optional.of(Message.of(
+                        "{0} also counts for {1}, which has another folder too. If that was a mistake, add --withdraw {2}.",
+                        earlier.name(), new ImportList(group).subject(earlier), earlier.number()))
+                : Optional.empty();
+    }
+
+    private Optional<String> withoutDownload(Import worksheet) {
+        boolean isAlone = worksheet.kind() == Kind.WORKSHEET
+                && group.isAdded(worksheet)
+                && !group.work().scopes().named(worksheet).stream().allMatch(group.handIns()::has);
+        return isAlone
+                ? Optional.of(
+                        Message.of("{0} has no submissions yet. Give its download together with it.", worksheet.name()))
+                : Optional.empty();
+    }
+
+    private Optional<String> unmatchedInMoodle() {
+        Set<String> unmatched =
+                group.matching().map(each -> each.unmatched().keySet()).orElse(Set.of());
+        List<String> graded = group.work().handIns().stream()
+                .filter(each -> unmatched.contains(each.learner())
+                        && each.upload().identity().site() == Identity.Site.MOODLE)
+                .map(HandIn::exercise)
+                .toList();
+        return some(ImportList.names(
+                        graded.stream().distinct().toList(), group.request().term())
+                        .stream())
+                .map(weeks -> Message.of(
+                        "Some uploads for {0} fit no student, or several. Give that download again with its grading worksheet, which says whose they are.",
+                        weeks));
+    }
+
+    private Optional<String> perhapsSplit() {
+        return some(group.work().participants().perhapsSplit().stream())
+                .map(names -> Message.of(
+                        "These names have two rows with different addresses or ids: {0}. If that is one student, give grade a new worksheet of an earlier week, or a new roster.",
+                        names));
     }
 
     /** Releases up to 1.11.0 may have stored another week's upload, or a wrong time. */

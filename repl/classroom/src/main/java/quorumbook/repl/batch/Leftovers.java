@@ -23,6 +23,13 @@ final class Leftovers {
         return Files.exists(folder.resolve(LIST));
     }
 
+    /** Makes it a folder that later runs renew, even if this one is interrupted. */
+    static void begin(Path folder) throws IOException {
+        if (!wasWritten(folder)) {
+            remove(folder, List.of());
+        }
+    }
+
     /** Takes them away, and lists what was written now for the next run. */
     static void remove(Path folder, List<Path> written) throws IOException {
         TreeSet<String> now = written.stream()

@@ -57,8 +57,9 @@ final class RunComparison {
                         old,
                         Objects.requireNonNull(rows.get(person.get().key())),
                         person.get().name());
-            } else if (hasNewRow) {
-                // The student may not have left, but be the new row under a corrected name.
+            } else if (hasNewRow || (before.roster() && old.ids().equals(List.of(old.key())))) {
+                // The student may not have left, but be the new row under a corrected name. An unmatched row may have
+                // been a group's.
                 old.exercises().forEach((exercise, cell) -> addLostMark(old.key(), exercise, cell));
                 addLostExtensions(old.key(), old.extensions());
             }
@@ -78,11 +79,13 @@ final class RunComparison {
     /** These count even if no points differ, because they also decide the points of new work. */
     private void compareOptions() {
         if (before.roster() && !now.roster()) {
-            losses.add(Message.of("An earlier run had --roster, and this one does not."));
+            losses.add(Message.of(
+                    "An earlier run had --roster, and this one does not. Give it once, and the folder remembers it."));
         }
         if (before.term() && !now.term()) {
-            losses.add(Message.of(
-                    "An earlier run had --term and this one does not, so no due time or late rule applies now."));
+            losses.add(
+                    Message.of(
+                            "An earlier run had --term and this one does not, so no due time or late rule applies now. Give it once, and the folder remembers it."));
         }
         if (before.rubric().isPresent() && now.rubric().isEmpty()) {
             losses.add(Message.of(

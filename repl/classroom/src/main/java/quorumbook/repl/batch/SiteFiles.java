@@ -18,6 +18,7 @@ import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.gradebook.MoodleWorksheet;
 import quorumbook.repl.grading.imports.MoodleWeek;
 import quorumbook.repl.grading.report.FileName;
+import quorumbook.repl.grading.roster.Person;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Total;
 import quorumbook.repl.grading.term.Term;
@@ -70,14 +71,25 @@ record SiteFiles(ClassScores scores) {
                             .map(entry ->
                                     new MoodleWorksheet.Line(row, entry, selection.isOverdue(row, entry, exercises))))
                     .toList();
-            MoodleWorksheet worksheet =
-                    new MoodleWorksheet(week.worksheet().orElseThrow(), lines, exercises, grades.max(exercises));
+            MoodleWorksheet worksheet = new MoodleWorksheet(
+                    week.worksheet().orElseThrow(), lines, unlisted(week, grades), exercises, grades.max(exercises));
             files.add(new SiteFile(
                     SiteFile.Kind.WORKSHEET,
                     exercises,
                     worksheet.write(folder.resolve(fileName(week) + WORKSHEET_ENDING))));
         }
         return files;
+    }
+
+    private List<Entry> unlisted(MoodleWeek week, ClassGrades grades) {
+        Set<String> listed = scores.group().work().moodleWeeks().stream()
+                .filter(each -> each.exercises().equals(week.exercises()))
+                .flatMap(each -> each.rows().values().stream())
+                .flatMap(row -> scores.group().person(row).map(Person::key).stream())
+                .collect(Collectors.toSet());
+        return grades.entries().stream()
+                .filter(each -> each.person().student().isPresent() && !listed.contains(each.key()))
+                .toList();
     }
 
     /** Those that are graded. The one whose worksheet was downloaded last comes last. */

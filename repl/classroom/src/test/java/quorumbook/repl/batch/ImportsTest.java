@@ -84,8 +84,7 @@ class ImportsTest extends WeeklyClass {
         grade(second, "tree");
         grade(second, "acl");
         assertThat(points("tree")).isEmpty();
-        assertThat(notices())
-                .contains("no longer counts for week-1", "--assignment \"week-1\" --assignment \"week-2\"");
+        assertThat(notices()).contains("no longer count for week-1", "--assignment \"week-1\" --assignment \"week-2\"");
 
         grade(second, "tree", "acl");
         grade(second);
@@ -170,6 +169,18 @@ class ImportsTest extends WeeklyClass {
         served.withdrawn = List.of(1);
         gradeWithoutDownload();
         assertThat(points("tree")).containsExactly("ana 10", "ben 8");
+    }
+
+    @Test
+    void aFolderThatWasAlsoNamedForAWeekWithAnotherFolderIsNamed() throws Exception {
+        served.formats = List.of();
+        grade(download("one", "ana/tree.jsh=2", "ben/tree.jsh=2"), "tree");
+        Path two = download("two", "ana/tree.jsh=5", "ana/acl.jsh=5", "ben/acl.jsh=5");
+        grade(two, "tree");
+
+        grade(two, "acl");
+
+        assertThat(notices()).contains("two also counts for week-1", "--withdraw 2");
     }
 
     @Test

@@ -175,6 +175,56 @@ class MoodleSaysTest extends WeeklyClass {
     }
 
     @Test
+    void aNewAddressIsNamedUntilOneParticipantHasHadBoth() throws Exception {
+        Path first = download("a", file("Anna Schmidt_1", 5));
+        worksheet("", anna(1, "old", PUNCTUAL));
+        grade(first, "tree");
+        worksheet("", anna(11, "new", PUNCTUAL));
+        Path newWorksheet = served.roster;
+        Path second = download("b", "Anna Schmidt_11_assignsubmission_file/acl.jsh=4");
+        grade(second, "acl");
+        assertThat(notices()).contains("two rows with different addresses or ids: Anna Schmidt.");
+
+        worksheet("", anna(11, "old", PUNCTUAL));
+        grade(second, "acl");
+        served.roster = newWorksheet;
+        grade(second, "acl");
+
+        assertThat(points("tree")).containsExactly("Anna Schmidt 10");
+        assertThat(notices()).doesNotContain("two rows");
+    }
+
+    @Test
+    void aMarkStaysWithItsStudentWhenANamesakeJoinsWhoseOwnMarkNeedsANewWorksheet() throws Exception {
+        worksheet("", anna(1, "anna1", PUNCTUAL));
+        grade(download("a", file("Anna Schmidt_1", 5)), "tree");
+        served.post("marks", served.form("zookeeper/tree", "7", "", "Anna-Schmidt"));
+        worksheet("", anna(11, "anna1", "-"), anna(12, "anna2", PUNCTUAL));
+        grade(download("b", "Anna Schmidt_12_assignsubmission_file/acl.jsh=4"), "acl");
+        served.post("marks", served.form("zookeeper/tree", "3", "", "Anna-Schmidt_12"));
+
+        gradeWithoutDownload();
+
+        assertThat(points("tree")).containsExactly("Anna Schmidt 7", "Anna Schmidt 3");
+        assertThat(last.scores().changes().needTheTeacher()).isFalse();
+        assertThat(exported("remarks.txt")).contains("week-1-worksheet.csv: It has no row for Anna Schmidt");
+    }
+
+    @Test
+    void aMarkOnAGroupsRowHoldsBackTheExportOnceTheMembersAreKnown() throws Exception {
+        Files.writeString(served.roster, "Name,Email\nAna,Ana@example.org\n");
+        Path download = download("a", file("Team A_1", 5));
+        grade(download, "tree");
+        assertThat(notices()).contains("Some uploads for week-1 fit no student");
+        served.post("marks", served.form("zookeeper/tree", "4", "", "Team-A"));
+        worksheet("Group,", row(7, "Ana", SUBMITTED + ",Team A", PUNCTUAL));
+
+        grade(download, "tree");
+
+        assertThat(last.scores().changes().losses()).singleElement().asString().contains("mark of Team-A");
+    }
+
+    @Test
     void anonymousWeeksLeaveNothingOpen() throws Exception {
         String header = "Identifier,Status,Grade,Maximum Grade,Last modified (submission),Last modified (grade)\n";
         served.roster =

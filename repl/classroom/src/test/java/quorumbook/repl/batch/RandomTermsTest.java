@@ -44,9 +44,9 @@ class RandomTermsTest {
     private static final List<String> COMMENTS =
             List.of("", "Well done", "Good, but\nlate", "=1+1; really", "2 checks fail", "很好\n\n- 继续");
 
-    /** The others need work to act on, and the last two are seldom possible. */
+    /** The others need work to act on, and the last one is seldom possible. */
     private static final List<Action> FAVOURED =
-            List.of(Action.HAND_IN, Action.HAND_IN_OTHER_WEEK, Action.REWEIGHT, Action.RESCALE, Action.UNDO);
+            List.of(Action.HAND_IN, Action.HAND_IN_OTHER_WEEK, Action.REWEIGHT, Action.UNDO);
 
     private static final Set<Action> TAKEN = EnumSet.noneOf(Action.class);
 
@@ -114,7 +114,9 @@ class RandomTermsTest {
                 // Faults show when several things happen to one submission.
                 boolean staysWithCell = random.nextInt(4) > 0 && ledger.cells().contains(cell);
                 cell = staysWithCell ? cell : anyOf(ledger.cells());
-                Action action = anyOf(random.nextInt(3) == 0 ? FAVOURED : List.of(Action.values()));
+                boolean rescales = isPossible(Action.RESCALE, cell) && random.nextInt(3) == 0;
+                Action action =
+                        rescales ? Action.RESCALE : anyOf(random.nextInt(3) == 0 ? FAVOURED : List.of(Action.values()));
                 if (isPossible(action, cell)) {
                     perform(action, cell);
                 }

@@ -211,7 +211,12 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
     /** The given file, or else the one that the grades folder remembers. */
     private Optional<Path> file(String option, Optional<Path> given) {
         if (remembered.isEmpty()) {
-            remembered = Optional.of(new RememberedFiles(out, acceptsChanges, !submissions.isEmpty()));
+            remembered = Optional.of(new RememberedFiles(
+                    out,
+                    acceptsChanges,
+                    submissions,
+                    Stream.concat(termOption.assignments().stream(), exercises.stream())
+                            .toList()));
         }
         Optional<Path> file = remembered.get().file(option, given);
         file.ifPresent(each -> usedFiles.put(option, each));

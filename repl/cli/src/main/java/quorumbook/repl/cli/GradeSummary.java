@@ -128,12 +128,14 @@ final class GradeSummary {
 
     /** Those of this run, or one sum in place of many. */
     private static List<Total> totals(ClassScores scores) {
-        List<Total> current = scores.exercises().totals().stream()
+        List<Total> current = scores.exercises().assignments().stream()
                 .filter(each -> !Collections.disjoint(each.exercises(), scores.focus()))
                 .toList();
-        return current.isEmpty() || current.size() > MOST_TOTALS
-                ? List.of(new Total("assigned", scores.exercises().assigned()))
-                : current;
+        if (!current.isEmpty() && current.size() <= MOST_TOTALS) {
+            return current;
+        }
+        boolean isAll = scores.focus().equals(scores.exercises().assigned());
+        return List.of(new Total(isAll ? "assigned" : "this run", scores.focus()));
     }
 
     private static Page points(ClassGrades grades, GradebookFormat.Exercises exercises) {

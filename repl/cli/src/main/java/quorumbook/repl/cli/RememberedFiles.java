@@ -3,12 +3,14 @@ package quorumbook.repl.cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
+import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.StateFile;
 
@@ -19,11 +21,15 @@ final class RememberedFiles {
     private final Path out;
     private final Map<String, StoredPath> before;
     private final boolean acceptsChanges;
-    private final boolean hasSubmissions;
+    private final String command;
+    private final boolean repeatsLastCommand;
     private final Map<String, StoredPath> used = new TreeMap<>();
 
-    /** @param files by option */
-    record Content(Map<String, StoredPath> files) {}
+    /**
+     * @param files by option
+     * @param command identifies the submissions and exercises of the last command
+     */
+    record Content(Map<String, StoredPath> files, String command) {}
 
     /**
      * @param relative to the grades folder, which finds the file after both were moved
@@ -31,11 +37,23 @@ final class RememberedFiles {
      */
     record StoredPath(String relative, String absolute, boolean given) {}
 
-    RememberedFiles(Path out, boolean acceptsChanges, boolean hasSubmissions) {
+    /** @param named the assignments and exercises that the command names */
+    RememberedFiles(Path out, boolean acceptsChanges, List<Path> submissions, List<String> named) {
         this.out = out.toAbsolutePath().normalize();
         this.acceptsChanges = acceptsChanges;
-        this.hasSubmissions = hasSubmissions;
-        before = FILE.read(out).map(Content::files).orElse(Map.of());
+        // Canvas gives each download the same name.
+        command = Sha256.of(named
+                + submissions.stream()
+                        .map(each -> each.toAbsolutePath().normalize()
+                                + (Files.isRegularFile(each)
+                                        ? " " + each.toFile().length()
+                                        : ""))
+                        .toList()
+                        .toString());
+        Optional<Content> stored = FILE.read(out);
+        before = stored.map(Content::files).orElse(Map.of());
+        repeatsLastCommand =
+                !submissions.isEmpty() && stored.map(Content::command).equals(Optional.of(command));
     }
 
     /**
@@ -54,9 +72,8 @@ final class RememberedFiles {
 
     private Optional<Path> remembered(String option) {
         StoredPath stored = before.get(option);
-        // Commands that were written for 1.11.0 repeat all options, and drop one by leaving it out and accepting the
-        // change.
-        if (stored == null || (acceptsChanges && hasSubmissions && stored.given())) {
+        // Up to 1.11.0, an option was dropped by repeating the command without it, and accepting that change.
+        if (stored == null || (acceptsChanges && repeatsLastCommand && stored.given())) {
             return Optional.empty();
         }
         Optional<Path> found = Stream.of(out.resolve(stored.relative()).normalize(), Path.of(stored.absolute()))
@@ -78,6 +95,6 @@ final class RememberedFiles {
     }
 
     void save(Store store) throws IOException {
-        FILE.write(store, new Content(used));
+        FILE.write(store, new Content(used, command));
     }
 }

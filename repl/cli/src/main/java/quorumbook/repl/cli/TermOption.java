@@ -48,6 +48,10 @@ final class TermOption {
 
     private Optional<Path> used = Optional.empty();
 
+    List<String> assignments() {
+        return names;
+    }
+
     Optional<Path> file() {
         return file;
     }

@@ -48,6 +48,15 @@ class TermRubricTest extends ReleasedTerm {
     }
 
     @Test
+    void acceptingChangesWithAnotherCommandDropsNoOption() throws IOException {
+        grade("--rubric=" + Files.writeString(folder.resolve("points.yaml"), "points: 20\n"));
+
+        gradeWithoutTerm("--assignment=week-1", "--accept-changes");
+
+        assertThat(said()).contains("points.yaml", "term.yaml").doesNotContain("Accepted");
+    }
+
+    @Test
     void theRubricOfReleasedGradesIsMissedInAFolderThatDoesNotKnowIt() throws IOException {
         grade(
                 "--rubric=" + Files.writeString(folder.resolve("points.yaml"), "points: 20\n"),

@@ -126,6 +126,7 @@ final class CanvasCsv implements GradebookFormat {
         }
         List<String> notes = new ArrayList<>(maximums(columns));
         SiteCsv.latePenalties(written, exercises.current()).ifPresent(notes::add);
+        SiteCsv.withoutUpload(grades.entries(), exercises.current()).ifPresent(notes::add);
         return new Written(
                 SiteCsv.write(folder.resolve(file + ".csv"), rows), notes, warnings(written, leftOut, columns, grades));
     }

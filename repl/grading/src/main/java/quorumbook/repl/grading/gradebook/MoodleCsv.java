@@ -84,6 +84,7 @@ final class MoodleCsv implements GradebookFormat {
         }
         List<String> notes = new ArrayList<>(List.of(maximums(grades, columns)));
         SiteCsv.latePenalties(grades.entries(), exercises.current()).ifPresent(notes::add);
+        SiteCsv.withoutUpload(grades.entries(), exercises.current()).ifPresent(notes::add);
         return new Written(
                 SiteCsv.write(folder.resolve(name + ".csv"), rows), notes, SiteCsv.warnings(leftOut, erased));
     }

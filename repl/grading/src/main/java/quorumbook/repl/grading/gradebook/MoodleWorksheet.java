@@ -23,9 +23,11 @@ import quorumbook.repl.grading.rubric.Score;
  * comments. A grade above the maximum is skipped without an error, so points are scaled to it.
  *
  * @param original the worksheet that Moodle wrote
+ * @param unlisted the students who are in no worksheet for these exercises
  * @param ours what the exercises are worth together
  */
-public record MoodleWorksheet(Roster original, List<Line> lines, List<String> exercises, BigDecimal ours) {
+public record MoodleWorksheet(
+        Roster original, List<Line> lines, List<Entry> unlisted, List<String> exercises, BigDecimal ours) {
     /** @param isOverdue whether Moodle has nothing of this student, and their time is over */
     public record Line(MoodleRow row, Entry entry, boolean isOverdue) {}
 
@@ -118,6 +120,13 @@ public record MoodleWorksheet(Roster original, List<Line> lines, List<String> ex
                                 "Moodle will skip these grades, because they are locked or overridden in its gradebook: {0}. Unlock them or enter them there.",
                                 locked),
                         SiteCsv.replacements(replaced),
+                        SiteCsv.naming(
+                                "It has no row for {0}, whose points therefore do not reach Moodle. Give grade a new worksheet of that assignment.",
+                                unlisted.stream()
+                                        .filter(each ->
+                                                each.pointsForASite(exercises).isPresent())
+                                        .map(Entry::name)
+                                        .toList()),
                         SiteCsv.naming(
                                 "The time of the last grade is not understood, so Moodle may skip {0}. Let the upload update records that were modified more recently.",
                                 undated))

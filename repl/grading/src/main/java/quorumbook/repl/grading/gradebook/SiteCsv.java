@@ -54,13 +54,26 @@ final class SiteCsv {
     static List<String> warnings(List<String> leftOut, List<String> erased) {
         return Stream.of(
                         naming(
-                                "These learners are not in the file, because no id for the site is known: {0}.",
+                                "These learners are not in the file, because they are not on the roster or have no id for the site: {0}.",
                                 leftOut),
                         naming(
                                 "An empty cell erases a grade or an \"excused\" on the site, and these students have one: {0}. To avoid that, import one assignment at a time.",
                                 erased))
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    /** The download may be partial, and an import cannot be undone. */
+    static Optional<String> withoutUpload(List<Entry> entries, List<String> exercises) {
+        return naming(
+                "Without an upload there is no row, so give any 0 on the site: {0}.",
+                entries.stream()
+                        .filter(entry -> entry.absent().containsAll(exercises)
+                                && entry.points(exercises).isPresent())
+                        .filter(entry -> entry.of(exercises)
+                                .allMatch(each -> each.result().nothingHandedIn()))
+                        .map(Entry::name)
+                        .toList());
     }
 
     static Optional<String> latePenalties(List<Entry> entries, List<String> exercises) {

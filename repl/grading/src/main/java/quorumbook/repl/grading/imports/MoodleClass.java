@@ -47,7 +47,13 @@ final class MoodleClass {
             worksheets.add(imports.worksheet(file));
             rows(file).forEach(week(each).rows()::putIfAbsent);
         }
-        participants = new Participants(roster, worksheets);
+        participants = new Participants(
+                roster,
+                worksheets,
+                newestFirst.stream()
+                        .flatMap(each -> each.worksheets().stream().skip(1))
+                        .map(imports::worksheet)
+                        .toList());
     }
 
     /** The first import that asks for a week gives it its worksheet. */

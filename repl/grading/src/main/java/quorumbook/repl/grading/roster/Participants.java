@@ -1,14 +1,17 @@
 package quorumbook.repl.grading.roster;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,10 +27,21 @@ public final class Participants {
     private final Map<String, Integer> byParticipant = new HashMap<>();
     private final Map<String, Integer> byId = new HashMap<>();
     private final Map<String, Set<Integer>> byName = new HashMap<>();
+    /** Also the ids that older worksheets have for each participant, because an address may have changed. */
+    private final Map<String, Set<String>> idsOfParticipant = new HashMap<>();
+
+    private final Set<String> perhapsSplit = new TreeSet<>();
     private final Optional<Roster> roster;
 
-    /** @param worksheets the newest first */
-    public Participants(Optional<Roster> given, List<Roster> worksheets) {
+    /**
+     * @param worksheets the newest first
+     * @param replaced those that a newer one has replaced
+     */
+    public Participants(Optional<Roster> given, List<Roster> worksheets, List<Roster> replaced) {
+        Stream.concat(worksheets.stream(), replaced.stream())
+                .flatMap(each -> each.students().stream())
+                .forEach(row -> ids(row).forEach(idsOfParticipant.computeIfAbsent(
+                        row.participant(), any -> new LinkedHashSet<>())::add));
         given.ifPresent(own -> own.students().forEach(each -> index(each, add(each))));
         // A later worksheet may reveal who an anonymous participant is.
         worksheets.stream()
@@ -43,9 +57,11 @@ public final class Participants {
                 .collect(Collectors.groupingBy(each -> Spelling.letters(each.name()), Collectors.counting()));
         for (Student row : worksheet.students()) {
             int position = Optional.ofNullable(byParticipant.get(row.participant()))
-                    .or(() -> ids(row).map(byId::get).filter(Objects::nonNull).findFirst())
                     .or(() ->
-                            onlyNamesake(row).filter(any -> names.getOrDefault(Spelling.letters(row.name()), 0L) == 1))
+                            allIds(row).map(byId::get).filter(Objects::nonNull).findFirst())
+                    .or(() -> names.getOrDefault(Spelling.letters(row.name()), 0L) == 1
+                            ? onlyNamesake(row)
+                            : Optional.empty())
                     .orElseGet(() -> add(row));
             Student known = students.get(position);
             if (known.participant().isEmpty()) {
@@ -60,9 +76,12 @@ public final class Participants {
 
     private Optional<Integer> onlyNamesake(Student row) {
         Set<Integer> named = named(row.name());
-        return named.stream()
-                .findFirst()
-                .filter(position -> named.size() == 1 && !differInAnId(row, students.get(position)));
+        Optional<Integer> only = named.stream().findFirst().filter(any -> named.size() == 1);
+        if (only.isPresent() && differInAnId(row, students.get(only.get()))) {
+            perhapsSplit.add(row.name());
+            return Optional.empty();
+        }
+        return only;
     }
 
     /** The caller has found no id that they share. */
@@ -77,10 +96,14 @@ public final class Participants {
     }
 
     private void index(Student row, int position) {
-        ids(row).forEach(id -> byId.putIfAbsent(id, position));
+        allIds(row).forEach(id -> byId.putIfAbsent(id, position));
         Spelling.rotations(row.name())
                 .forEach(name ->
                         byName.computeIfAbsent(name, any -> new HashSet<>()).add(position));
+    }
+
+    private Stream<String> allIds(Student row) {
+        return Stream.concat(ids(row), idsOfParticipant.getOrDefault(row.participant(), Set.of()).stream());
     }
 
     private static Stream<String> ids(Student student) {
@@ -100,6 +123,11 @@ public final class Participants {
 
     public Optional<Student> student(String participant) {
         return Optional.ofNullable(byParticipant.get(participant)).map(students::get);
+    }
+
+    /** The names that have two rows with different ids, although no list has both. */
+    public Set<String> perhapsSplit() {
+        return Collections.unmodifiableSet(perhapsSplit);
     }
 
     public boolean isAmbiguous(String name) {

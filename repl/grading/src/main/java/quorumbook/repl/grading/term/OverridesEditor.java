@@ -17,6 +17,7 @@ import quorumbook.labs.kit.Message;
 import quorumbook.lessons.text.DecodedText;
 import quorumbook.repl.grading.roster.People;
 import quorumbook.repl.grading.roster.Person;
+import quorumbook.repl.grading.roster.Student;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.table.Table;
 import quorumbook.repl.grading.table.TableEditor;
@@ -110,11 +111,15 @@ public record OverridesEditor(Path out, Store store, People people, Collection<S
         }
     }
 
-    /** A key also works without the roster, but that of a student without a submission lasts only for this run. */
+    /**
+     * An email address stays unique when a namesake joins. A key also works without the roster, but that of a student without a submission
+     * lasts only for this run.
+     */
     private String uniqueName(Person person) {
-        List<String> names = new ArrayList<>(person.keys());
-        person.student()
-                .ifPresent(each -> names.addAll(List.of(each.login(), each.email(), each.number(), person.name())));
+        List<String> names =
+                new ArrayList<>(person.student().map(Student::email).stream().toList());
+        names.addAll(person.keys());
+        person.student().ifPresent(each -> names.addAll(List.of(each.login(), each.number(), person.name())));
         names.add(person.key());
         return names.stream()
                 .filter(name -> !name.isEmpty() && fitsOnly(name, person))

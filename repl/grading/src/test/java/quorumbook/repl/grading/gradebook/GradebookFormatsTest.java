@@ -64,7 +64,8 @@ class GradebookFormatsTest {
         assertThat(written.warnings()).singleElement().asString().contains("An empty cell erases", "张伟");
         assertThat(written.notes())
                 .containsExactly(
-                        "An assignment that exists in Canvas must have our maximum: zookeeper/tree 10, zookeeper/lock 10, Quorumbook total 20.");
+                        "An assignment that exists in Canvas must have our maximum: zookeeper/tree 10, zookeeper/lock 10, Quorumbook total 20.",
+                        "Without an upload there is no row, so give any 0 on the site: Late, Lee.");
     }
 
     @Test
@@ -96,7 +97,7 @@ class GradebookFormatsTest {
         GradebookFormat.Written written = write(new CanvasCsv(), TREE);
 
         assertThat(Files.readAllLines(written.file())).hasSize(3).endsWith("'=points possible,1,,,,10.00");
-        assertThat(written.warnings()).singleElement().asString().endsWith("is known: ben.");
+        assertThat(written.warnings()).singleElement().asString().endsWith("no id for the site: ben.");
     }
 
     @Test
@@ -292,7 +293,7 @@ class GradebookFormatsTest {
                 .map(each -> new MoodleWorksheet.Line(
                         MoodleRow.of(each.student().orElseThrow(), Instant.EPOCH), each, false))
                 .toList();
-        return new MoodleWorksheet(roster.orElseThrow(), lines, List.of(TREE), BigDecimal.TEN)
+        return new MoodleWorksheet(roster.orElseThrow(), lines, List.of(), List.of(TREE), BigDecimal.TEN)
                 .write(folder.resolve("worksheet.csv"));
     }
 
