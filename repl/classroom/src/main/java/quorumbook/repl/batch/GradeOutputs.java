@@ -158,12 +158,14 @@ public final class GradeOutputs {
 
     private Optional<Path> export(String format, Supplier<ClassScores> present) {
         return output(format).renew(present, scores -> {
-            siteFiles.remove(format);
             if (!exports(scores).canWrite(format)) {
+                siteFiles.remove(format);
                 return Optional.empty();
             }
             Exports.Export export = exports(scores).write(format, out);
-            if (!export.siteFiles().isEmpty()) {
+            if (export.siteFiles().isEmpty()) {
+                siteFiles.remove(format);
+            } else {
                 siteFiles.put(format, export.siteFiles());
             }
             return Optional.of(export.path());

@@ -58,8 +58,8 @@ final class RunComparison {
                         Objects.requireNonNull(rows.get(person.get().key())),
                         person.get().name());
             } else if (hasNewRow || (before.roster() && old.ids().equals(List.of(old.key())))) {
-                // The student may not have left, but be the new row under a corrected name. An unmatched row may have
-                // been a group's.
+                // The student may not have left, but be the new row under a corrected name.
+                // An unmatched row may have been a group's.
                 old.exercises().forEach((exercise, cell) -> addLostMark(old.key(), exercise, cell));
                 addLostExtensions(old.key(), old.extensions());
             }

@@ -25,6 +25,7 @@ import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.rubric.Total;
+import quorumbook.repl.grading.run.Spent;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
@@ -34,6 +35,7 @@ final class GradeSummary {
     private static final int MOST_OPEN = 3;
     private static final int MOST_LEARNERS = 4;
     private static final int MOST_TOTALS = 3;
+    private static final int SMALL_CLASS = 30;
 
     /** The points of more exercises would not fit in 80 columns. */
     private static final int MOST_COLUMNS = 3;
@@ -55,6 +57,11 @@ final class GradeSummary {
             page.gap().page(points(scores.grades(), scores.exercises()));
         }
         page.gap();
+        Spent spent = run.judged().spent();
+        boolean isLargeClass = scores.grades().entries().size() > SMALL_CLASS;
+        if (isLargeClass && written.steps().isEmpty() && !spent.times().isEmpty()) {
+            page.line(Span.faint(Message.of("Time used, summed over all jobs: {0}.", spent)));
+        }
         written.steps().forEach(step -> page.line(Span.plain(step)));
         if (!written.files().isEmpty()) {
             page.line(Span.plain(Message.of("The points are in {0}.", written.files())));

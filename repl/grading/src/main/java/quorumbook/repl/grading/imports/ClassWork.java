@@ -74,9 +74,7 @@ public final class ClassWork {
             problem.ifPresent(
                     each -> handIns.add(handIn(part, exercise, "", arrival).with(each)));
         }
-        // An anonymous learner is another row in each assignment, so nobody can tell whether their other work is
-        // missing.
-
+        // An anonymous learner is another row in each assignment, so their other work cannot be called missing.
         upload.texts().keySet().stream()
                 .filter(exercise -> !part.isAnonymous() && graded.contains(exercise) && !counted.contains(exercise))
                 .forEach(exercise -> addTo(elsewhere, texts(part, exercise, arrival)));

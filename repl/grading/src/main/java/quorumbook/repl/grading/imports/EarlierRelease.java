@@ -24,8 +24,8 @@ import quorumbook.repl.grading.term.StateFile;
 import quorumbook.repl.grading.term.Term;
 
 /**
- * Turns what releases up to 1.11.0 have stored into imports that give the same points. Each assignment gets its own, so that the teacher
- * can withdraw one week whose points were wrong. The old files are left as they are.
+ * Turns what releases up to 1.11.0 have stored into imports that give the same points. Each assignment gets its own, and so does each
+ * named exercise without one, so that the teacher can withdraw one week whose points were wrong. The old files are left as they are.
  */
 public final class EarlierRelease {
     private static final StateFile<HandInsFile> HAND_INS = new StateFile<>("hand-ins.json", HandInsFile.class);
@@ -58,15 +58,6 @@ public final class EarlierRelease {
                 .collect(Collectors.groupingBy(each -> List.of(each.learner(), each.exercise())));
         Function<AttemptResult, List<StoredHandIn>> history =
                 result -> handIns.getOrDefault(List.of(result.learner(), result.exercise()), List.of());
-        Map<String, List<AttemptResult>> byAssignment = store.latest().stream()
-                .filter(result -> history.apply(result).stream()
-                        .noneMatch(each -> each.isCopy() && each.submitted().equals(result.submitted())))
-                .collect(Collectors.groupingBy(
-                        result -> term.with(result.exercise())
-                                .map(Assignment::name)
-                                .orElse(""),
-                        TreeMap::new,
-                        Collectors.toList()));
         Path assigned = out.resolve("assigned.txt");
         List<String> named = Files.exists(assigned)
                 ? new String(StoredFile.bytes(assigned), StandardCharsets.UTF_8)
@@ -74,6 +65,15 @@ public final class EarlierRelease {
                         .map(String::strip)
                         .toList()
                 : List.of();
+        Map<String, List<AttemptResult>> byAssignment = store.latest().stream()
+                .filter(result -> history.apply(result).stream()
+                        .noneMatch(each -> each.isCopy() && each.submitted().equals(result.submitted())))
+                .collect(Collectors.groupingBy(
+                        result -> term.with(result.exercise())
+                                .map(Assignment::name)
+                                .orElse(named.contains(result.exercise()) ? result.exercise() : ""),
+                        TreeMap::new,
+                        Collectors.toList()));
         for (List<AttemptResult> results : byAssignment.values()) {
             List<String> exercises = results.stream()
                     .map(AttemptResult::exercise)

@@ -54,10 +54,6 @@ public record Intake(
         return new Intake(key, identity, choice.handed(), choice.remarks());
     }
 
-    public boolean isFromCourseSite() {
-        return identity.site().isCourseSite();
-    }
-
     /** Whether something was handed in that cannot be graded. */
     public boolean needsAPerson() {
         return !exercises.values().stream().allMatch(Handed.Text.class::isInstance);

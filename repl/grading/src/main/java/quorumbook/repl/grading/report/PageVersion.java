@@ -7,7 +7,6 @@ import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import quorumbook.repl.file.Sha256;
@@ -18,6 +17,8 @@ import quorumbook.repl.i18n.Translator;
 public final class PageVersion {
     /** Another build may write the same results in another way. */
     private static final String BUILD = build();
+
+    private static final int HEAD_BYTES = 1024;
 
     private PageVersion() {}
 
@@ -49,18 +50,20 @@ public final class PageVersion {
         return Sha256.of(content.toString());
     }
 
-    /** The last line of a page's file. */
-    static String line(String version) {
-        return "<!-- " + version + " -->\n";
+    /** The page with its version in its head. */
+    static String stamp(String page, String version) {
+        return page.replaceFirst("<title>", element(version) + "\n<title>");
     }
 
     static boolean isOf(Path page, String version) {
-        byte[] end = line(version).getBytes(StandardCharsets.US_ASCII);
         try (InputStream in = Files.newInputStream(page)) {
-            in.skipNBytes(Math.max(0, Files.size(page) - end.length));
-            return Arrays.equals(in.readAllBytes(), end);
+            return new String(in.readNBytes(HEAD_BYTES), StandardCharsets.UTF_8).contains(element(version));
         } catch (IOException missing) {
             return false;
         }
+    }
+
+    private static String element(String version) {
+        return "<meta name=\"version\" content=\"" + version + "\"/>";
     }
 }

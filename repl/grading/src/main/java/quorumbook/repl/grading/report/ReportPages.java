@@ -77,7 +77,7 @@ public final class ReportPages {
                         .filter(each -> each.verdict() != Outcome.PASS)
                         .forEach(texts::read);
             } else {
-                AtomicFiles.write(file, LearnerPage.render(book, learner, texts::read) + PageVersion.line(version));
+                AtomicFiles.write(file, PageVersion.stamp(LearnerPage.render(book, learner, texts::read), version));
             }
         });
     }
