@@ -57,7 +57,11 @@ enum MadeUpSite {
 
     /** What the pages call a learner who first uploads under that name. */
     String key(String learner, String name) {
-        return this == CANVAS ? inCanvas(name) + "_" + userId(learner) : learner;
+        return switch (this) {
+            case CANVAS -> inCanvas(name) + "_" + userId(learner);
+            case MOODLE -> name.replace(' ', '-');
+            case BLACKBOARD, GRADESCOPE -> learner;
+        };
     }
 
     static int userId(String learner) {
