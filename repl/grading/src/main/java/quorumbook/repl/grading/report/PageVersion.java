@@ -29,7 +29,9 @@ public final class PageVersion {
                     .getCodeSource()
                     .getLocation()
                     .toURI();
-            return Files.getLastModifiedTime(Path.of(jar)).toString();
+            Path file = Path.of(jar);
+            // The package's files have a fixed time, so only the jar's name and size tell two releases apart.
+            return file.getFileName() + " " + Files.size(file) + " " + Files.getLastModifiedTime(file);
         } catch (IOException | URISyntaxException e) {
             return UUID.randomUUID().toString();
         }
