@@ -178,7 +178,7 @@ final class ClassScorer {
 
     private static String describeChange(Scored marked) {
         return Message.of(
-                marked.points().earned().compareTo(marked.points().max()) > 0
+                marked.points().exceedMaximum()
                         ? "The mark of {0} for {1} is above the maximum, so the files for course sites leave it out. {2} Rescale it with --web, or edit {3}."
                         : "Check the mark of {0} for {1}, which still counts. {2} Confirm it with --web, or edit or delete {3}.",
                 marked.result().learner(),

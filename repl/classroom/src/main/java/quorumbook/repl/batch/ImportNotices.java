@@ -120,7 +120,7 @@ record ImportNotices(GradeClass group, List<String> exercises) {
     private Optional<String> perhapsSplit() {
         return some(group.work().participants().perhapsSplit().stream())
                 .map(names -> Message.of(
-                        "These names have two rows with different addresses or ids: {0}. If that is one student, give grade a new worksheet of an earlier week, or a new roster.",
+                        "These names have two rows with different addresses or ids: {0}. If that is one student, run grade with a new worksheet of an earlier week, or a new roster.",
                         names));
     }
 

@@ -56,7 +56,7 @@ record SiteAdvice(ClassScores scores, List<SiteFile> files) {
                 scores.focus().stream().filter(id -> !covered.contains(id)).toList();
         if (!uncovered.isEmpty()) {
             warnings.add(
-                    Message.of("There is no file for {0}. Give its grading worksheet to grade.", names(uncovered)));
+                    Message.of("There is no file for {0}. Run grade with its grading worksheet.", names(uncovered)));
         }
         warnings.addAll(otherWeeks());
         return warnings;

@@ -98,7 +98,7 @@ class MoodleSaysTest extends WeeklyClass {
         assertThat(points("tree")).containsExactly("Ana 8", "Ben 10", "Cy 10");
         assertThat(notices())
                 .contains(
-                        "Ana (9.5 there, 8 here)",
+                        "Ana (9.5 on the site, 8 in this file)",
                         "overridden in its gradebook: Ben (10)",
                         "an upload of Cy that no download has");
     }

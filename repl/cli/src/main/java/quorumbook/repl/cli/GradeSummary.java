@@ -42,7 +42,7 @@ final class GradeSummary {
 
     private GradeSummary() {}
 
-    /** @param doubts whether the command is what the teacher has meant */
+    /** @param doubts warnings that the command may not be what the teacher has meant */
     static Page page(GradeRun.Finished run, List<String> doubts, boolean isServed) {
         Path out = run.scores().request().out();
         ClassScores scores = run.scores();

@@ -72,8 +72,7 @@ public record Entry(Person person, Map<String, Scored> results, Map<String, Mark
     }
 
     boolean exceedsMaximum(List<String> exercises) {
-        return of(exercises)
-                .anyMatch(each -> each.points().earned().compareTo(each.points().max()) > 0);
+        return of(exercises).anyMatch(each -> each.points().exceedMaximum());
     }
 
     public Stream<Scored> of(List<String> exercises) {

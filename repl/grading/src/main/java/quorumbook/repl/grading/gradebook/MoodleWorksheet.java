@@ -121,7 +121,7 @@ public record MoodleWorksheet(
                                 locked),
                         SiteCsv.replacements(replaced),
                         SiteCsv.naming(
-                                "It has no row for {0}, whose points therefore do not reach Moodle. Give grade a new worksheet of that assignment.",
+                                "It has no row for {0}, whose points therefore do not reach Moodle. Run grade with a new worksheet of that assignment.",
                                 unlisted.stream()
                                         .filter(each ->
                                                 each.pointsForASite(exercises).isPresent())

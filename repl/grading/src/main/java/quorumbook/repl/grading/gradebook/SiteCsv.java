@@ -66,7 +66,7 @@ final class SiteCsv {
     /** The download may be partial, and an import cannot be undone. */
     static Optional<String> withoutUpload(List<Entry> entries, List<String> exercises) {
         return naming(
-                "Without an upload there is no row, so give any 0 on the site: {0}.",
+                "Students without an upload have no row. Enter their 0 on the site: {0}.",
                 entries.stream()
                         .filter(entry -> entry.absent().containsAll(exercises)
                                 && entry.points(exercises).isPresent())
@@ -89,7 +89,8 @@ final class SiteCsv {
     /** A 0 on the site is usually ours, for work that was missing. */
     static Optional<String> replacement(String name, Optional<BigDecimal> theirs, BigDecimal ours) {
         return theirs.filter(each -> each.signum() > 0 && each.compareTo(ours) != 0)
-                .map(each -> Message.of("{0} ({1} there, {2} here)", name, Score.plain(each), Score.plain(ours)));
+                .map(each -> Message.of(
+                        "{0} ({1} on the site, {2} in this file)", name, Score.plain(each), Score.plain(ours)));
     }
 
     static Optional<String> replacements(List<String> replaced) {

@@ -42,7 +42,7 @@ public final class HandIns {
         versions.replaceAll((answer, own) -> own.size() == 1 ? own : inOrder(own));
     }
 
-    /** Those with a position are sorted by it, and the others keep their places. A text that has a time somewhere needs no guess. */
+    /** Those with a position are sorted by it, and the others keep their places. A text without a time takes that of an equal text. */
     static List<HandIn> inOrder(List<HandIn> own) {
         List<HandIn> dated = own.stream()
                 .map(each -> own.stream()
@@ -78,7 +78,7 @@ public final class HandIns {
         return versions.getOrDefault(List.of(learner, exercise), List.of());
     }
 
-    /** The last of each answer, unless that is only missing or unopened and an earlier text stays. */
+    /** The last version of each answer. If that one is missing or cannot be opened, it is the last version with a text. */
     public Stream<HandIn> latest() {
         return versions.values().stream().map(HandIns::latest);
     }

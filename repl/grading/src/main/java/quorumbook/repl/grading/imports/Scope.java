@@ -13,8 +13,6 @@ import quorumbook.repl.grading.term.Term;
  * @param earlier without a term, the exercises that only earlier commands have named for the same download
  */
 public record Scope(List<String> assignments, List<String> exercises, List<String> earlier) {
-    public static final Scope UNNAMED = new Scope(List.of(), List.of(), List.of());
-
     public static Scope of(List<String> exercises, Term term) {
         List<Assignment> touched = term.with(exercises);
         boolean areWhole = touched.stream().allMatch(each -> exercises.containsAll(each.exercises()));

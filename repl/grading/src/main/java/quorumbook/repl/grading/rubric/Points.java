@@ -40,6 +40,11 @@ public record Points(
         return open.signum() > 0;
     }
 
+    /** True for a mark whose maximum the rubric has lowered to less than its points. */
+    public boolean exceedMaximum() {
+        return earned.compareTo(max) > 0;
+    }
+
     /** Each check loses in proportion. */
     public Points reducedBy(int percent) {
         BigDecimal share = BigDecimal.valueOf(100L - percent, 2);

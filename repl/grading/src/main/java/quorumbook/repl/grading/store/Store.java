@@ -139,7 +139,7 @@ public final class Store implements AutoCloseable {
                 .toList();
     }
 
-    /** What a run came to last for the text with that SHA-256. Empty if that receipt was changed since: an earlier one does not speak for it. */
+    /** The latest result for the text with that SHA-256. Empty if its receipt was changed since, even if there is an earlier result. */
     public synchronized Optional<AttemptResult> judged(String learner, String exercise, String submitted) {
         Predicate<Index.Line> isOfText =
                 line -> line.isOfText(learner, exercise) && line.submitted().equals(submitted);

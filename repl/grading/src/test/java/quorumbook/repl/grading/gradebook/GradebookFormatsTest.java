@@ -65,7 +65,7 @@ class GradebookFormatsTest {
         assertThat(written.notes())
                 .containsExactly(
                         "An assignment that exists in Canvas must have our maximum: zookeeper/tree 10, zookeeper/lock 10, Quorumbook total 20.",
-                        "Without an upload there is no row, so give any 0 on the site: Late, Lee.");
+                        "Students without an upload have no row. Enter their 0 on the site: Late, Lee.");
     }
 
     @Test
@@ -86,7 +86,9 @@ class GradebookFormatsTest {
         assertThat(Files.readAllLines(written.file()))
                 .endsWith("Ana,1,,ana,A,EX,10.00,20.00", "Ben,2,,ben,A,3.00,0.00,");
         assertThat(written.warnings().toString())
-                .contains("Ana (4 there, 10 here); Ben (5 there, 0 here)", "Ana (EX); Ben (3.00)");
+                .contains(
+                        "Ana (4 on the site, 10 in this file); Ben (5 on the site, 0 in this file)",
+                        "Ana (EX); Ben (3.00)");
     }
 
     @Test
