@@ -191,7 +191,7 @@ final class CheckCli implements Callable<Integer> {
             screen.show(Page.of(Span.faint(Message.of("seed {0}", drawn))));
             writeFiles(examined.report(), submission, screen);
             if (examined.report().isSolved() && isTestOfIde()) {
-                recordPass(book, id, screen);
+                recordPass(book, id, drawn, submission, screen);
             }
             return examined.report().outcome().exitCode();
         }
@@ -225,18 +225,20 @@ final class CheckCli implements Callable<Integer> {
         return results.isPresent() && file.flatMap(IdeProject::around).isPresent();
     }
 
-    private static void recordPass(Book book, LessonId id, Screen screen) {
+    private static void recordPass(Book book, LessonId id, long seed, String source, Screen screen) {
         Places usual = Places.ofThisUser();
         Path journal = book.course()
                 .map(course -> usual.forCourse(course.name()))
                 .orElse(usual)
                 .journal();
         try {
-            IdePasses.record(Journal.at(journal), id);
+            IdePasses.record(Journal.at(journal), book.lab(id).orElseThrow(), seed, source);
         } catch (IOException e) {
             screen.stream(
                     Screen.Stream.ERR,
-                    Message.of("{0}\n", Message.of("Cannot write {0} ({1}).", journal, Submission.why(e))));
+                    Message.of(
+                            "{0}\n",
+                            Message.of("Cannot write {0} ({1}).", journal.resolveSibling(""), Submission.why(e))));
         }
     }
 

@@ -33,8 +33,11 @@ public final class Submission {
 
     /** The line that names a submission's exercise, which {@link #draw} reads. */
     public static String header(LessonId exercise, AttemptSession session) {
-        boolean isForOneDraw = session.hasLab() && session.lab().isForOneDraw();
-        return "// " + exercise + (isForOneDraw ? DRAW + session.given().seed() : "") + "\n";
+        return session.hasLab() ? header(session.lab(), session.given().seed()) : "// " + exercise + "\n";
+    }
+
+    public static String header(Lab lab, long seed) {
+        return "// " + lab.id() + (lab.isForOneDraw() ? DRAW + seed : "") + "\n";
     }
 
     /**

@@ -1,15 +1,39 @@
 package quorumbook.repl.workbook;
 
 import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import quorumbook.labs.Lab;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.PromptVerdict;
+import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.file.AnswerNote;
+import quorumbook.repl.input.JavaSources;
 
-/** Passes of an IDE's tests in the progress journal. Another process writes them, often while the workbook is open. */
+/** Passes of an IDE's tests. Another process writes them, often while the workbook is open. */
 public final class IdePasses {
     private static final String WORDS = "pass in the IDE";
 
     private IdePasses() {}
 
-    public static void record(Journal journal, LessonId exercise) throws IOException {
+    /**
+     * Saves the source as the exercise's solution, which {@code /submit} hands in, and notes the pass in the journal.
+     *
+     * @param source the text that was checked, with the other files that it uses
+     */
+    public static void record(Journal journal, Lab lab, long seed, String source) throws IOException {
+        LessonId exercise = LessonId.of(lab.id().toString());
+        boolean hasOpenedAnswer = Standing.of(journal.readFrom(0).entries()).hasOpenedAnswer(exercise.toString());
+        String header =
+                Submission.header(lab, seed) + (hasOpenedAnswer ? AnswerNote.OPENED : AnswerNote.NOT_OPENED).line();
+        // Marked files count their lines from their marks. In any other source, a header above it would shift them.
+        String work = JavaSources.of(source).filter(JavaSources::isMarked).isPresent()
+                ? header + source
+                : source + "\n" + header;
+        Solutions solutions = Solutions.in(Optional.of(journal.beside("solutions")));
+        // Otherwise each run of a changed class would leave a numbered copy of the solution before.
+        solutions.adopt();
+        solutions.keep(exercise, work + new PromptVerdict(true, List.of(), List.of()).line());
         journal.append(Standing.entry("checked", exercise.toString(), WORDS));
     }
 

@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import quorumbook.labs.LabId;
+import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.page.CapturingScreen;
 
@@ -20,7 +22,7 @@ class IdePassesTest {
         LearnerProgress progress = LearnerProgress.of(Optional.of(journal), new CapturingScreen("unused"));
         progress.write("opened", LessonId.of("zookeeper/tree"), "7");
 
-        IdePasses.record(journal, LessonId.of("zookeeper/lock"));
+        IdePasses.record(journal, Catalogue.of(LabId.of("zookeeper/lock")), 7, "int a;");
         progress.standing();
 
         Standing.Lesson passed = new Standing.Lesson(0, 0, Standing.Mark.PASSED, 1, 0);

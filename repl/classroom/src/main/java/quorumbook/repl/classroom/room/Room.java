@@ -1,10 +1,12 @@
 package quorumbook.repl.classroom.room;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -221,8 +223,19 @@ public final class Room {
     public Welcome welcome(Member member, List<DueDate> dueDates) {
         List<String> exercises =
                 curriculum.exercises().stream().map(Curriculum.Exercise::id).toList();
+        Map<String, String> handIns = new HashMap<>();
+        for (Curriculum.Exercise exercise : curriculum.exercises()) {
+            new SubmissionStore(folder)
+                    .digest(member.identity(), exercise)
+                    .ifPresent(digest -> handIns.put(exercise.id(), digest));
+        }
         return new Welcome(
-                rowOf(member).name(), exercises, curriculum.mistakeDigests(), Optional.of(dueDates), Optional.of(true));
+                rowOf(member).name(),
+                exercises,
+                curriculum.mistakeDigests(),
+                Optional.of(dueDates),
+                Optional.of(true),
+                Optional.of(handIns));
     }
 
     public Feedback feedback(Member member) {
@@ -263,15 +276,33 @@ public final class Room {
     }
 
     public void handIn(Member member, String exerciseId, byte[] submission) throws IOException {
-        Curriculum.Exercise exercise = curriculum
-                .exercise(exerciseId)
-                .orElseThrow(() -> new RefusedException(
-                        RefusedException.INVALID,
-                        "The class's course has no such exercise. Ask your teacher which --course to use."));
+        Curriculum.Exercise exercise = exercise(exerciseId);
         synchronized (member) {
             new SubmissionStore(folder).store(member.identity(), exercise, submission, clock.instant());
             update(member, learner -> learner.withHandedIn(exercise.id()));
         }
+    }
+
+    /** Refuses it if the class has other work. The same work with other notes keeps its stored version, which may be the punctual one. */
+    public void handInIfNew(Member member, String exerciseId, byte[] submission) throws IOException {
+        synchronized (member) {
+            Optional<String> stored = new SubmissionStore(folder).digest(member.identity(), exercise(exerciseId));
+            if (stored.isEmpty()) {
+                handIn(member, exerciseId, submission);
+            } else if (!stored.get().equals(Welcome.digest(new String(submission, StandardCharsets.UTF_8)))) {
+                throw new RefusedException(
+                        RefusedException.HAS_OTHER_WORK,
+                        "This attempt has not passed /check, and the class has other work that may be worth more. To replace that work, open the exercise and type /submit --class --replace.");
+            }
+        }
+    }
+
+    private Curriculum.Exercise exercise(String id) {
+        return curriculum
+                .exercise(id)
+                .orElseThrow(() -> new RefusedException(
+                        RefusedException.INVALID,
+                        "The class's course has no such exercise. Ask your teacher which --course to use."));
     }
 
     private void update(Member member, UnaryOperator<Learner> change) throws IOException {

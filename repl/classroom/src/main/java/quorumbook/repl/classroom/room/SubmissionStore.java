@@ -1,16 +1,19 @@
 package quorumbook.repl.classroom.room;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.stream.Stream;
 import quorumbook.labs.io.NumberedPaths;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.Json;
 import quorumbook.repl.classroom.protocol.Limits;
 import quorumbook.repl.classroom.protocol.RefusedException;
+import quorumbook.repl.classroom.protocol.Welcome;
 import quorumbook.repl.file.PrivateFiles;
 import quorumbook.repl.file.StoredFile;
 
@@ -40,6 +43,18 @@ record SubmissionStore(ClassFolder folder) {
         }
         // Also if it is unchanged: the process that wrote it may have been killed before its last fsync.
         PrivateFiles.write(file, submission);
+    }
+
+    /** The {@link Welcome#digest} of the latest version. A file that cannot be read matches no text, and must not keep its learner out. */
+    Optional<String> digest(Learner.Identity learner, Curriculum.Exercise exercise) {
+        Path file = folder.submissions().resolve(learner.folder()).resolve(exercise.id() + ".jsh");
+        try {
+            return Files.exists(file)
+                    ? Optional.of(Welcome.digest(new String(StoredFile.bytes(file), StandardCharsets.UTF_8)))
+                    : Optional.empty();
+        } catch (IOException e) {
+            return Optional.of("unreadable");
+        }
     }
 
     private static void requireSpace(long bytes) {

@@ -78,7 +78,12 @@ record LearnerEndpoint(
     private void handIn(Context request) throws IOException {
         Member member = sender(request);
         String exercise = request.pathParam("exercise");
-        room.handIn(member, exercise, body(request, Limits.SUBMISSION_BYTES));
+        byte[] submission = body(request, Limits.SUBMISSION_BYTES);
+        if (request.queryParam(Endpoints.ONLY_IF_NEW) == null) {
+            room.handIn(member, exercise, submission);
+        } else {
+            room.handInIfNew(member, exercise, submission);
+        }
         news.accept(Texts.of("{0} has handed in {1}.", room.rowOf(member).name(), exercise));
     }
 

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -65,7 +66,7 @@ class ClassroomLinkTest {
         teacher.close();
         eventuallyContains(screen::text, "You can keep working");
         link.progress().restore(LessonId.of(TREE), true, 4, 0);
-        link.handIn(Map.of(TREE, "work"));
+        link.handIn(Map.of(TREE, "work"), Set.of());
         assertThat(screen.text()).contains("not handed in yet").doesNotContain("Handed in:");
 
         teacher.reopen();
@@ -81,7 +82,7 @@ class ClassroomLinkTest {
         teacher.announce("first message");
         eventuallyContains(() -> Files.readString(file()), "\"lastMessage\" : 1");
         teacher.close();
-        link.handIn(Map.of(TREE, "work"));
+        link.handIn(Map.of(TREE, "work"), Set.of());
         link.close();
         assertThat(screen.text()).contains("Your teacher: first message", "tries again when you start it");
         teacher.reopen();
@@ -129,7 +130,7 @@ class ClassroomLinkTest {
     void aRefusedSubmissionDoesNotHoldUpTheOthers() throws Exception {
         join();
 
-        Outcome outcome = link.handIn(Map.of("other/course", "work", TREE, "work"));
+        Outcome outcome = link.handIn(Map.of("other/course", "work", TREE, "work"), Set.of());
 
         expect(outcome, "Handed in: zookeeper/tree.");
         expect(outcome, "other/course is not handed in. The class's course has no such exercise.");
@@ -164,7 +165,9 @@ class ClassroomLinkTest {
         MembershipFile second = new MembershipFile(Optional.of(file()), screen);
         Membership atStart = first.all().get(0);
 
-        first.update(atStart, each -> each.withoutQueued(TREE, "zk ls /\n").withQueued(Map.of("kafka/acks", "work")));
+        first.update(
+                atStart,
+                each -> each.withoutQueued(TREE, "zk ls /\n").withQueued(Map.of("kafka/acks", "work"), Set.of()));
         Membership updated = second.update(atStart, each -> each.withLastMessage(4));
 
         assertThat(updated.outbox()).isEqualTo(Map.of("kafka/acks", "work"));
@@ -191,9 +194,9 @@ class ClassroomLinkTest {
     }
 
     @Test
-    void handInsAreRememberedAndAFileWithoutThatRecordMayHaveAny() throws Exception {
+    void handInsAreRememberedAndAFileWithoutThatRecordMayHaveAnyUntilTheClassAnswers() throws Exception {
         join();
-        expect(link.handIn(Map.of(TREE, "work")), "Handed in");
+        expect(link.handIn(Map.of(TREE, "work"), Set.of()), "Handed in");
         link.close();
         startWorkbook();
         assertThat(link.mayHaveHandedIn(TREE)).isTrue();
@@ -201,10 +204,52 @@ class ClassroomLinkTest {
         link.close();
 
         Files.writeString(file(), Files.readString(file()).replaceAll(",\\s*\"handedIn\"[^]]*]", ""));
+        teacher.close();
         startWorkbook();
-        expect(link.handIn(Map.of(TREE, "more work")), "Handed in");
-
         assertThat(link.mayHaveHandedIn("kafka/acks")).isTrue();
+        teacher.reopen();
+        expect(link.handIn(Map.of(TREE, "more work"), Set.of()), "Handed in");
+        eventuallyContains(() -> Files.readString(teacher.submissions().resolve("Ana/zookeeper/tree.jsh")), "more");
+
+        assertThat(link.mayHaveHandedIn("kafka/acks")).isFalse();
         assertThat(screen.text()).doesNotContain("not saved");
+    }
+
+    @Test
+    void aCopyOfTheDataFolderReplacesAPassOnlyOnRequestEvenIfItsWorkWasQueuedOffline() throws Exception {
+        join();
+        byte[] copy = Files.readAllBytes(file());
+        expect(link.handIn(Map.of(TREE, "pass"), Set.of()), "Handed in");
+        link.close();
+        teacher.close();
+        Path handedIn = folder.resolve("class/submissions/Ana/zookeeper/tree.jsh");
+
+        Files.write(file(), copy);
+        startWorkbook();
+        assertThat(link.mayHaveHandedIn(TREE)).isFalse();
+        link.handIn(Map.of(TREE, "fail"), Set.of(TREE));
+        link.close();
+        teacher.reopen();
+        startWorkbook();
+
+        eventuallyContains(screen::text, "zookeeper/tree is not handed in.");
+        assertThat(screen.text()).contains("--replace");
+        assertThat(handedIn).hasContent("pass");
+        assertThat(link.hasStored(TREE, "pass")).contains(true);
+
+        expect(link.handIn(Map.of(TREE, "fail"), Set.of()), "Handed in");
+        assertThat(handedIn).hasContent("fail");
+    }
+
+    @Test
+    void theSameUnsolvedWorkWithOtherNotesIsNoNewVersion() throws Exception {
+        join();
+        expect(link.handIn(Map.of(TREE, "work\n"), Set.of(TREE)), "Handed in");
+        link.close();
+        startWorkbook();
+
+        expect(link.handIn(Map.of(TREE, "work\n// /check: failed\n"), Set.of(TREE)), "Handed in");
+
+        assertThat(teacher.submissions().resolve("Ana/zookeeper/tree.jsh")).hasContent("work");
     }
 }

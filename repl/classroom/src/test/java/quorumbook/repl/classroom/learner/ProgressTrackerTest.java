@@ -36,6 +36,7 @@ class ProgressTrackerTest {
             List.of(TREE),
             Set.copyOf(Fixtures.COURSE.exercise(TREE).orElseThrow().mistakes().keySet()),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty());
 
     private final ProgressTracker tracker = new ProgressTracker();

@@ -6,6 +6,7 @@ import static quorumbook.repl.classroom.Fixtures.eventuallyContains;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.command.InputDispatcher;
@@ -116,7 +117,9 @@ class ClassroomCommandsTest extends AtThePrompt {
             eventuallyContains(screen::text, "You have joined");
             typeIn("missed-events", "/predict set-twice 1");
             workbook.classroom()
-                    .handIn(Map.of("zookeeper/missed-events", workbook.lesson().submission() + "// /check: failed\n"));
+                    .handIn(
+                            Map.of("zookeeper/missed-events", workbook.lesson().submission() + "// /check: failed\n"),
+                            Set.of());
             eventuallyContains(() -> workbook.classroom().storedExercises().toString(), "missed-events");
 
             dialogue.submit("/goto tree");
@@ -129,7 +132,7 @@ class ClassroomCommandsTest extends AtThePrompt {
                     .containsSubsequence(
                             "already has this work",
                             "missed-events: not solved, but handed in",
-                            "missed-events: not solved, and changed since")
+                            "missed-events: not solved, and the class has another version")
                     .doesNotContain("is not handed in", "left out");
         }
     }
@@ -175,6 +178,25 @@ class ClassroomCommandsTest extends AtThePrompt {
                             "also expects zookeeper/multi,",
                             "solved and handed in")
                     .doesNotContain("--replace");
+        }
+    }
+
+    @Test
+    void aWorkbookSaysHandedInOnlyOfWhatTheClassHasNow() throws Exception {
+        try (LocalClass teacher = new LocalClass(folder.resolve("class"))) {
+            dialogue.submit("/join " + teacher.invitation() + " Ana");
+            workbook.solutions().keep(LessonId.of("zookeeper/lock"), "// solved");
+            dialogue.submit("/submit --class");
+            eventuallyContains(screen::text, "Handed in");
+
+            Files.writeString(teacher.submissions().resolve("Ana/zookeeper/lock.jsh"), "// of another computer");
+
+            eventuallyContains(
+                    () -> {
+                        dialogue.submit("/lessons");
+                        return screen.text();
+                    },
+                    "zookeeper/lock: solved, but this solution is not handed in");
         }
     }
 

@@ -78,12 +78,21 @@ public final class ClassroomClient {
     }
 
     public void handIn(String exercise, String submission) throws IOException, InterruptedException {
+        put(Endpoints.SUBMISSIONS + exercise, submission);
+    }
+
+    /** See {@link Endpoints#ONLY_IF_NEW}. */
+    void handInIfNew(String exercise, String submission) throws IOException, InterruptedException {
+        put(Endpoints.SUBMISSIONS + exercise + "?" + Endpoints.ONLY_IF_NEW + "=true", submission);
+    }
+
+    private void put(String path, String submission) throws IOException, InterruptedException {
         byte[] body = submission.getBytes(UTF_8);
         // On a slow network, sending it would time out before the refusal, each time that it is tried.
         if (body.length > Limits.SUBMISSION_BYTES) {
             throw RefusedException.tooLarge(Limits.SUBMISSION_BYTES);
         }
-        call("PUT", Endpoints.SUBMISSIONS + exercise, body);
+        call("PUT", path, body);
     }
 
     public Feedback feedback() throws IOException, InterruptedException {

@@ -71,6 +71,10 @@ public final class ClassroomLink implements AutoCloseable {
         return active().isPresent();
     }
 
+    public boolean isConnected() {
+        return active().filter(Connection::isConnected).isPresent();
+    }
+
     /** A sentence on the class that the learner is in. */
     public String status() {
         return active().map(connection -> Texts.of(
@@ -101,6 +105,7 @@ public final class ClassroomLink implements AutoCloseable {
                             Map.of(),
                             Optional.of(Set.of()),
                             Optional.empty(),
+                            Optional.empty(),
                             Optional.empty()));
             joined = connect(file.update(membership, each -> each.joiningAt(invitation)));
             connection = latest.orElseThrow();
@@ -121,7 +126,7 @@ public final class ClassroomLink implements AutoCloseable {
         Connection connection = new Connection(membership, file, progress, screen, hasExercise, latest);
         latest = Optional.of(connection);
         if (!membership.outbox().isEmpty()) {
-            showWhenDone(connection.handIn(Map.of()));
+            showWhenDone(connection.handIn(Map.of(), Set.of()));
         }
         return connection.start();
     }
@@ -171,11 +176,14 @@ public final class ClassroomLink implements AutoCloseable {
         return await(connection, connection.feedback(), "Your feedback is shown as soon as it answers.");
     }
 
-    /** From the class if it answers in time, and otherwise as it last gave them. Empty outside a class. */
+    /**
+     * From the class if it answers in time, and otherwise as it last gave them. Empty outside a class. The answer also renews
+     * {@link #hasStored}.
+     */
     public List<DueDate> dueDates() throws InterruptedException {
         Optional<Connection> connection = active();
         if (connection.filter(Connection::isConnected).isPresent()) {
-            Eventually.holds(patience(), connection.get().refreshDueDates()::isDone);
+            Eventually.holds(patience(), connection.get().refresh()::isDone);
         }
         return lastDueDates();
     }
@@ -185,7 +193,7 @@ public final class ClassroomLink implements AutoCloseable {
         return active().flatMap(each -> each.membership().dueDates()).orElse(List.of());
     }
 
-    /** Whether this is the work that the class has acknowledged last. Empty if no text of that exercise is on record. */
+    /** Whether this is the work that the class had when it last answered. Empty if no text of that exercise is on record. */
     public Optional<Boolean> hasStored(String exercise, String text) {
         String unchecked = PromptVerdict.removedFrom(text);
         // Up to 1.9.0, the digest included the notes.
@@ -206,7 +214,7 @@ public final class ClassroomLink implements AutoCloseable {
         return required().membership().outbox().containsKey(exercise);
     }
 
-    /** The exercises for which the class has acknowledged some work. Empty outside a class. */
+    /** The exercises for which the class has some work. Empty outside a class. */
     public Set<String> storedExercises() {
         return storedDigests().keySet();
     }
@@ -221,16 +229,25 @@ public final class ClassroomLink implements AutoCloseable {
 
     /** Whether handing in that exercise could replace an earlier version. It needs no connection. */
     public boolean mayHaveHandedIn(String exercise) {
-        String token = required().membership().token();
-        return file.all().stream().anyMatch(each -> each.token().equals(token) && each.mayHaveHandedIn(exercise));
+        Connection connection = required();
+        if (storedExercises().contains(exercise) || isQueued(exercise)) {
+            return true;
+        }
+        // With a class of an earlier release, or without a connection, only this workbook's own record is left.
+        String token = connection.membership().token();
+        return !connection.listsHandIns()
+                && file.all().stream().anyMatch(each -> each.token().equals(token) && each.mayHaveHandedIn(exercise));
     }
 
-    /** @param submissions the text of each, by the id of its exercise */
-    public Outcome handIn(Map<String, String> submissions) throws InterruptedException {
+    /**
+     * @param submissions the text of each, by the id of its exercise
+     * @param onlyIfNew those that the class is to refuse if it has other work
+     */
+    public Outcome handIn(Map<String, String> submissions, Set<String> onlyIfNew) throws InterruptedException {
         Connection connection = required();
         return await(
                 connection,
-                connection.handIn(submissions),
+                connection.handIn(submissions, onlyIfNew),
                 "Your work is not handed in yet. It is sent as soon as the class answers, and you will see \"Handed in\".");
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -48,6 +49,7 @@ final class Connection {
     private volatile boolean stopped;
     private volatile boolean connected;
     private volatile boolean idle;
+    private volatile boolean listsHandIns;
     private volatile Optional<String> problem = Optional.empty();
 
     // Only the connection's thread uses these.
@@ -108,6 +110,11 @@ final class Connection {
         return connected;
     }
 
+    /** Whether the class has said which work it has. */
+    boolean listsHandIns() {
+        return listsHandIns;
+    }
+
     /** Why the last attempt failed; empty while it works, or before the first failure. */
     Optional<String> problem() {
         return problem;
@@ -133,22 +140,25 @@ final class Connection {
         return queue(client -> new Outcome(true, FeedbackPage.of(client.feedback(), file.beside("feedback"))));
     }
 
-    CompletableFuture<Outcome> refreshDueDates() {
+    CompletableFuture<Outcome> refresh() {
         return queue(client -> {
-            keepDueDates(client.reconnect());
+            keep(client.reconnect());
             return new Outcome(true, Page.empty());
         });
     }
 
-    private void keepDueDates(Welcome welcome) {
+    private void keep(Welcome welcome) {
         if (!welcome.dueDates().equals(membership.dueDates())) {
             update(current -> current.withDueDates(welcome.dueDates()));
         }
+        // Another computer with a copy of the data folder, or the teacher, may have changed what the class has.
+        welcome.handIns().ifPresent(digests -> update(current -> current.withStored(digests)));
+        listsHandIns = welcome.handIns().isPresent();
     }
 
     /** Stores the submissions first, so that a later start sends them if this one cannot. */
-    CompletableFuture<Outcome> handIn(Map<String, String> submissions) {
-        update(current -> current.withQueued(submissions));
+    CompletableFuture<Outcome> handIn(Map<String, String> submissions, Set<String> onlyIfNew) {
+        update(current -> current.withQueued(submissions, onlyIfNew));
         // These outlive an attempt that is interrupted halfway.
         List<String> stored = new ArrayList<>();
         List<Outcome> refusals = new ArrayList<>();
@@ -169,9 +179,14 @@ final class Connection {
             throws IOException, InterruptedException {
         // Another workbook may have sent or replaced a submission. An older one must not follow it.
         update(UnaryOperator.identity());
-        for (Map.Entry<String, String> each : new TreeMap<>(membership.outbox()).entrySet()) {
+        Membership queued = membership;
+        for (Map.Entry<String, String> each : new TreeMap<>(queued.outbox()).entrySet()) {
             try {
-                client.handIn(each.getKey(), each.getValue());
+                if (queued.mayReplace(each.getKey())) {
+                    client.handIn(each.getKey(), each.getValue());
+                } else {
+                    client.handInIfNew(each.getKey(), each.getValue());
+                }
                 stored.add(each.getKey());
                 update(current -> current.withStored(each.getKey(), each.getValue()));
             } catch (RefusedException e) {
@@ -273,7 +288,7 @@ final class Connection {
         if (joining) {
             update(current -> current.withState(State.JOINED));
         }
-        keepDueDates(welcome);
+        keep(welcome);
         showsPrograms = welcome.showsPrograms().orElse(false);
         progress.resendAll();
         idle = false;

@@ -6,10 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.classroom.protocol.DueDate;
 import quorumbook.repl.classroom.protocol.Invitation;
-import quorumbook.repl.file.Sha256;
+import quorumbook.repl.classroom.protocol.Welcome;
 
 /**
  * A learner's place in one class. It is kept after {@code /leave}, so that joining again leads to the same place.
@@ -19,7 +18,8 @@ import quorumbook.repl.file.Sha256;
  * @param outbox the submissions that the teacher's process has not acknowledged, by exercise
  * @param handedIn the exercises that were ever queued; absent if the membership was stored by a release that did not record them
  * @param dueDates as the class last gave them, so that they can be shown while it is not running
- * @param stored the SHA-256 of the last work that the class has acknowledged, without its notes, by exercise; earlier releases did not record it
+ * @param stored by exercise, the {@link Welcome#digest} of the work that the class last had; earlier releases did not record it
+ * @param onlyIfNew the exercises whose latest queued text must not replace other work in the class
  */
 record Membership(
         String invitation,
@@ -30,7 +30,8 @@ record Membership(
         Map<String, String> outbox,
         Optional<Set<String>> handedIn,
         Optional<List<DueDate>> dueDates,
-        Optional<Map<String, String>> stored) {
+        Optional<Map<String, String>> stored,
+        Optional<Set<String>> onlyIfNew) {
     Membership {
         invitation = Invitation.parse(invitation).toString();
         outbox = Map.copyOf(outbox);
@@ -49,47 +50,102 @@ record Membership(
 
     Membership joiningAt(Invitation current) {
         return new Membership(
-                current.toString(), name, token, State.JOINING, lastMessage, outbox, handedIn, dueDates, stored);
+                current.toString(),
+                name,
+                token,
+                State.JOINING,
+                lastMessage,
+                outbox,
+                handedIn,
+                dueDates,
+                stored,
+                onlyIfNew);
     }
 
     Membership withState(State next) {
-        return new Membership(invitation, name, token, next, lastMessage, outbox, handedIn, dueDates, stored);
+        return new Membership(
+                invitation, name, token, next, lastMessage, outbox, handedIn, dueDates, stored, onlyIfNew);
     }
 
     Membership withDueDates(Optional<List<DueDate>> next) {
-        return new Membership(invitation, name, token, state, lastMessage, outbox, handedIn, next, stored);
+        return new Membership(invitation, name, token, state, lastMessage, outbox, handedIn, next, stored, onlyIfNew);
     }
 
     Membership withLastMessage(int id) {
-        return new Membership(invitation, name, token, state, id, outbox, handedIn, dueDates, stored);
+        return new Membership(invitation, name, token, state, id, outbox, handedIn, dueDates, stored, onlyIfNew);
     }
 
-    Membership withOutbox(Map<String, String> next) {
-        return new Membership(invitation, name, token, state, lastMessage, next, handedIn, dueDates, stored);
+    private Membership withOutbox(Map<String, String> next) {
+        return new Membership(invitation, name, token, state, lastMessage, next, handedIn, dueDates, stored, onlyIfNew);
     }
 
-    Membership withQueued(Map<String, String> submissions) {
+    Membership withOutboxOf(Membership other) {
+        return new Membership(
+                invitation, name, token, state, lastMessage, other.outbox, handedIn, dueDates, stored, other.onlyIfNew);
+    }
+
+    Membership withQueued(Map<String, String> submissions, Set<String> ifNew) {
         Map<String, String> next = new HashMap<>(outbox);
         next.putAll(submissions);
-        return withOutbox(next).withHandedIn(submissions.keySet());
+        Set<String> conditional = new TreeSet<>(onlyIfNew.orElse(Set.of()));
+        conditional.removeAll(submissions.keySet());
+        conditional.addAll(ifNew);
+        return new Membership(
+                        invitation,
+                        name,
+                        token,
+                        state,
+                        lastMessage,
+                        next,
+                        handedIn,
+                        dueDates,
+                        stored,
+                        Optional.of(conditional))
+                .withHandedIn(submissions.keySet());
     }
 
     Membership withHandedIn(Set<String> exercises) {
         Set<String> all = new TreeSet<>(exercises);
         handedIn.ifPresent(all::addAll);
         return new Membership(
-                invitation, name, token, state, lastMessage, outbox, handedIn.map(recorded -> all), dueDates, stored);
+                invitation,
+                name,
+                token,
+                state,
+                lastMessage,
+                outbox,
+                handedIn.map(recorded -> all),
+                dueDates,
+                stored,
+                onlyIfNew);
     }
 
     Membership withStored(String exercise, String text) {
         Map<String, String> next = new HashMap<>(stored.orElse(Map.of()));
-        next.put(exercise, Sha256.of(Submission.withoutNotes(text)));
+        next.put(exercise, Welcome.digest(text));
+        return withStored(next);
+    }
+
+    Membership withStored(Map<String, String> digests) {
         return new Membership(
-                invitation, name, token, state, lastMessage, outbox, handedIn, dueDates, Optional.of(next));
+                invitation,
+                name,
+                token,
+                state,
+                lastMessage,
+                outbox,
+                handedIn,
+                dueDates,
+                Optional.of(digests),
+                onlyIfNew);
     }
 
     boolean mayHaveHandedIn(String exercise) {
         return handedIn.map(all -> all.contains(exercise)).orElse(true);
+    }
+
+    boolean mayReplace(String exercise) {
+        return !onlyIfNew.orElse(Set.of()).contains(exercise);
     }
 
     /** A newer text that was queued meanwhile stays. */

@@ -80,7 +80,7 @@ final class MembershipFile {
         } catch (IOException e) {
             warn(e);
         }
-        return changed.withOutbox(find(known, own).orElse(changed).outbox());
+        return changed.withOutboxOf(find(known, own).orElse(changed));
     }
 
     private static Optional<Membership> find(List<Membership> memberships, Membership like) {

@@ -20,6 +20,12 @@ public final class Endpoints {
     /** PUT the text of a submission, with the exercise's id appended to the path. */
     public static final String SUBMISSIONS = "/v1/submissions/";
 
+    /**
+     * A parameter of {@link #SUBMISSIONS} for work that has not passed: the class refuses it if it has other work for that exercise. A
+     * class of 1.11.0 or before ignores it.
+     */
+    public static final String ONLY_IF_NEW = "only-if-new";
+
     /** GET with {@code ?after=ID} returns an {@link Inbox}, as a long poll. */
     public static final String INBOX = "/v1/inbox";
 

@@ -10,6 +10,7 @@ public final class RefusedException extends RuntimeException {
     public static final int NOT_FOUND = 404;
     public static final int FULL = 409;
     public static final int LEFT = 410;
+    public static final int HAS_OTHER_WORK = 412;
     public static final int TOO_LARGE = 413;
     public static final int TOO_MANY_REQUESTS = 429;
     public static final int UNAVAILABLE = 503;

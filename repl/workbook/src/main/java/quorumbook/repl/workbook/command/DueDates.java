@@ -57,9 +57,18 @@ final class DueDates {
                     .add(id);
         }
         byState.forEach((state, ids) -> page.indented(2, Span.plain(Message.of("{0}: {1}", ids, state))));
-        return page.line(Span.faint("/submit --class hands in your work, and /feedback shows your points."))
+        return page.page(offlineNote(workbook))
+                .line(Span.faint("/submit --class hands in your work, and /feedback shows your points."))
                 .gap()
                 .done();
+    }
+
+    /** Meanwhile, another computer may have replaced a hand-in. */
+    static Page offlineNote(Workbook workbook) {
+        return workbook.classroom().isConnected()
+                ? Page.empty()
+                : Page.of(
+                        Span.faint("The class is not connected now, so this shows what it had when it last answered."));
     }
 
     private static boolean isShown(DueDate date, Instant now) {
@@ -95,6 +104,9 @@ final class DueDates {
     private static String stateOfUnsolved(Workbook workbook, String exercise) throws InterruptedException {
         ClassroomLink classroom = workbook.classroom();
         Optional<LessonId> id = workbook.book().syllabus().find(exercise);
+        if (id.filter(workbook.standing()::isSolved).isPresent()) {
+            return "solved, but the code that passed was not saved";
+        }
         if (id.isEmpty() || !classroom.storedExercises().contains(exercise)) {
             return classroom.mayHaveHandedIn(exercise) ? "has not passed /check" : "not solved, and not handed in";
         }
@@ -102,7 +114,7 @@ final class DueDates {
                         .flatMap(work -> classroom.hasStored(exercise, work))
                         .orElse(true)
                 ? "not solved, but handed in"
-                : "not solved, and changed since you handed it in";
+                : "not solved, and the class has another version";
     }
 
     /** The exercises that are due next, and those that were due lately. */

@@ -30,6 +30,11 @@ final class HandInPlan {
     private final List<LessonId> missing = new ArrayList<>();
     private final List<LessonId> unchanged = new ArrayList<>();
 
+    /** Solved, but by another program or in the IDE project of an earlier release, so that no solution was saved. */
+    private final List<LessonId> withoutSource = new ArrayList<>();
+
+    private final boolean replaces;
+
     /** What a hand-in would replace. */
     enum Earlier {
         NONE,
@@ -39,12 +44,18 @@ final class HandInPlan {
 
     /**
      * @param exercises those that may be handed in
+     * @param replaces whether the open attempt is handed in even if it may be worth less than other work
      * @param earlier compares unsolved work with what is there already
      */
-    HandInPlan(Workbook workbook, List<LessonId> exercises, BiFunction<LessonId, String, Earlier> earlier)
+    HandInPlan(
+            Workbook workbook,
+            List<LessonId> exercises,
+            boolean replaces,
+            BiFunction<LessonId, String, Earlier> earlier)
             throws InterruptedException {
         this.workbook = workbook;
         this.earlier = earlier;
+        this.replaces = replaces;
         List<DueDate> dates = workbook.classroom().dueDates();
         Set<String> due = DueDates.dueNow(dates, Instant.now());
         for (LessonId id : exercises) {
@@ -54,6 +65,8 @@ final class HandInPlan {
             Optional<String> solution = solution(workbook, id);
             if (solution.isPresent()) {
                 submissions.put(id, solution.get());
+            } else if (workbook.standing().isSolved(id) && !isForced(id)) {
+                withoutSource.add(id);
             } else if (mayBeAssigned || isOpen(id)) {
                 chooseUnsolved(id, due.contains(id.toString()));
             }
@@ -62,14 +75,14 @@ final class HandInPlan {
 
     private void chooseUnsolved(LessonId id, boolean isDue) throws InterruptedException {
         boolean isStarted = workbook.navigator().isStarted(id);
-        // The solution of an exercise that has passed in an IDE is not the attempt that this workbook has.
-        boolean hasPassedElsewhere = workbook.standing().isSolved(id);
-        boolean isWanted = isOpen(id) || (isDue && isStarted && !hasPassedElsewhere);
+        boolean isWanted = isOpen(id) || (isDue && isStarted);
         Optional<String> work =
                 isWanted || workbook.classroom().storedExercises().contains(id.toString())
                         ? work(workbook, id)
                         : Optional.empty();
-        Earlier replaced = work.map(text -> earlier.apply(id, text)).orElse(Earlier.NONE);
+        Earlier replaced = work.filter(any -> !isForced(id))
+                .map(text -> earlier.apply(id, text))
+                .orElse(Earlier.NONE);
         // Sent again with other notes, the same work would be a new version, and perhaps a late one.
         if (replaced == Earlier.SAME) {
             unchanged.add(id);
@@ -111,6 +124,15 @@ final class HandInPlan {
         return id.equals(workbook.lesson().id());
     }
 
+    private boolean isForced(LessonId id) {
+        return replaces && isOpen(id);
+    }
+
+    /** Whether that submission may take the place of other work, although that could be worth more. */
+    boolean mayReplace(LessonId id) {
+        return hasPassed(id) || isForced(id);
+    }
+
     Map<LessonId, String> submissions() {
         return submissions;
     }
@@ -124,7 +146,7 @@ final class HandInPlan {
     }
 
     boolean omitsOpenAttempt() {
-        return Stream.concat(withheld.stream(), leftOut.stream()).anyMatch(this::isOpen);
+        return Stream.of(withheld, leftOut, withoutSource).flatMap(List::stream).anyMatch(this::isOpen);
     }
 
     /** @param command as it was typed, without {@code --replace} */
@@ -148,6 +170,17 @@ final class HandInPlan {
                                             ? "To hand it in anyway, type "
                                             : Message.of("To hand it in anyway, type /goto {0} and then ", id)),
                             Span.code(command + " " + SubmitCommand.REPLACE));
+        }
+        if (!withoutSource.isEmpty()) {
+            page.line(Span.warning(Message.of(
+                    "These exercises are solved, but are left out, because the code that passed was not saved: {0}. Pass each again, with its test in your IDE project or with /check, and then type {1}.",
+                    withoutSource, command)));
+        }
+        if (withoutSource.stream()
+                .anyMatch(id -> isOpen(id) && workbook.navigator().isStarted(id))) {
+            page.line(
+                    Span.plain("To hand in this attempt instead, although it has not passed, type "),
+                    Span.code(command + " " + SubmitCommand.REPLACE));
         }
         if (hasUnchangedWork()) {
             page.line(Span.plain(

@@ -10,6 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import quorumbook.labs.io.NumberedPaths;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
@@ -41,17 +44,19 @@ final class SubmitCommand implements CommandHandler<Workbook> {
         }
         Path folder = words.isEmpty() ? FOLDER : words.path();
         LessonId open = workbook.lesson().id();
+        Predicate<LessonId> hasOwnFile = id -> !toClass && !id.equals(open) && Files.exists(program(folder, id));
         List<LessonId> exercises = workbook.book().exercises().stream()
-                .filter(id -> id.equals(open) || toClass || !Files.exists(program(folder, id)))
+                .filter(hasOwnFile.negate())
                 .sorted(Comparator.comparing(id -> !id.equals(open)))
                 .toList();
-        HandInPlan plan = new HandInPlan(workbook, exercises, (id, work) -> {
-            if (id.equals(open) && arguments.all().contains(REPLACE)) {
-                return HandInPlan.Earlier.NONE;
-            }
-            return toClass ? inClass(workbook.classroom(), id, work) : inFile(file(folder, id), work);
-        });
-        Page warnings = plan.warnings(("/submit " + words.text()).strip());
+        HandInPlan plan = new HandInPlan(
+                workbook,
+                exercises,
+                arguments.all().contains(REPLACE),
+                (id, work) -> toClass ? inClass(workbook.classroom(), id, work) : inFile(file(folder, id), work));
+        Page warnings = plan.warnings(("/submit " + words.text()).strip())
+                .then(toClass && plan.hasUnchangedWork() ? DueDates.offlineNote(workbook) : Page.empty())
+                .then(ownFileNotes(workbook, folder, hasOwnFile));
         if (plan.submissions().isEmpty()) {
             if (plan.hasUnchangedWork() && !plan.omitsOpenAttempt()) {
                 return Reply.done(warnings);
@@ -66,6 +71,16 @@ final class SubmitCommand implements CommandHandler<Workbook> {
         Reply reply = toClass ? handIn(workbook, plan) : writeAll(workbook, folder, plan);
         Page page = reply.page().then(warnings);
         return plan.omitsOpenAttempt() ? Reply.failed(page) : new Reply(page, reply.turn(), reply.scripts());
+    }
+
+    private static Page ownFileNotes(Workbook workbook, Path folder, Predicate<LessonId> hasOwnFile) {
+        Page.Writing page = Page.writing();
+        workbook.book().exercises().stream()
+                .filter(hasOwnFile.and(workbook.standing()::isSolved))
+                .forEach(id -> page.line(Span.warning(Message.of(
+                        "Your solution of {0} is not written, because the folder has {1}. To hand in the solution that passed, remove that file and type /submit again.",
+                        id, program(folder, id)))));
+        return page.done();
     }
 
     private static HandInPlan.Earlier inClass(ClassroomLink classroom, LessonId id, String work) {
@@ -120,9 +135,13 @@ final class SubmitCommand implements CommandHandler<Workbook> {
 
     private static Reply handIn(Workbook workbook, HandInPlan plan) throws InterruptedException {
         Map<String, String> texts = new LinkedHashMap<>();
+        Set<String> onlyIfNew = new TreeSet<>();
         Page.Writing warnings = Page.writing();
         plan.submissions().forEach((exercise, text) -> {
             texts.put(exercise.toString(), text);
+            if (!plan.mayReplace(exercise)) {
+                onlyIfNew.add(exercise.toString());
+            }
             warnings.page(GraderLevel.warning(workbook.book(), exercise, text));
         });
         if (hasNewerWork(workbook, plan)) {
@@ -130,7 +149,7 @@ final class SubmitCommand implements CommandHandler<Workbook> {
                     "{0} is sent as it passed /check, without what you typed since.",
                     workbook.lesson().id())));
         }
-        Outcome outcome = workbook.classroom().handIn(texts);
+        Outcome outcome = workbook.classroom().handIn(texts, onlyIfNew);
         if (outcome.succeeded()
                 && plan.hasPassed(workbook.lesson().id())
                 && workbook.openProgram().isEmpty()) {

@@ -15,6 +15,9 @@ import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import quorumbook.labs.Lab;
+import quorumbook.labs.LabId;
+import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Question;
@@ -35,6 +38,10 @@ class AfterAPassTest extends AtThePrompt {
         return Journal.at(folder.resolve("progress.journal"));
     }
 
+    private void solve(LessonId id) throws IOException {
+        journal().append(new Journal.Entry(Instant.now(), "checked", id.toString(), "pass in the IDE"));
+    }
+
     /** Starts the workbook again, with a learner who will give these answers. */
     private CapturingScreen start(Path home, int daysLater, String... answers) {
         CapturingScreen attended = new CapturingScreen(answers);
@@ -50,7 +57,7 @@ class AfterAPassTest extends AtThePrompt {
 
     @Test
     void progressMarksOnlyAPassOfTheExtendedCheck() throws IOException {
-        IdePasses.record(journal(), WATCHES);
+        solve(WATCHES);
         journal().append(new Journal.Entry(TODAY, "extended", WATCHES.toString(), "fail"));
         CapturingScreen shown = start(HOME, 0);
 
@@ -60,6 +67,50 @@ class AfterAPassTest extends AtThePrompt {
         journal().append(new Journal.Entry(TODAY, "extended", WATCHES.toString(), "pass"));
         dialogue.submit("/progress");
         assertThat(shown.text()).containsPattern("one-shot-watches +solved \\+ extended +1");
+    }
+
+    @Test
+    void submitHandsInThePassOfAnIdeAndNamesAPassThatHasNoSource() throws IOException {
+        CapturingScreen shown = start(HOME, 0);
+        dialogue.submit("/goto one-shot");
+        workbook.session().recordInput("zk ls /");
+        workbook.session().inputEnded();
+        solve(WATCHES);
+        Lab lock = Catalogue.of(LabId.of("zookeeper/lock"));
+        IdePasses.record(journal(), lock, 7, "//// file Old.java\nclass Old {}\n//// end of files\n");
+        IdePasses.record(journal(), lock, 7, "//// file Lock.java\nclass Lock {}\n//// end of files\n");
+        Path submission = folder.resolve("submission");
+
+        assertThat(dialogue.submit("/submit " + submission)).isEqualTo(Turn.FAILED);
+
+        assertThat(submission.resolve("zookeeper/lock.jsh")).hasContent("""
+                // zookeeper/lock
+                // /answer opened: no
+                //// file Lock.java
+                class Lock {}
+                //// end of files
+                // /check: passed
+                """);
+        assertThat(folder.resolve("solutions/zookeeper/lock.1.jsh")).doesNotExist();
+        assertThat(submission.resolve(WATCHES + ".jsh")).doesNotExist();
+        assertThat(shown.text()).contains("the code that passed was not saved: " + WATCHES, "--replace");
+
+        assertThat(dialogue.submit("/submit --replace " + submission)).isEqualTo(Turn.DONE);
+        assertThat(submission.resolve(WATCHES + ".jsh")).exists();
+    }
+
+    @Test
+    void submitNamesASolutionThatAFileOfTheLearnerKeepsOutOfTheFolder() throws IOException {
+        IdePasses.record(journal(), Catalogue.of(LabId.of("zookeeper/lock")), 7, "int a;");
+        Path own =
+                Files.createDirectories(folder.resolve("submission/zookeeper")).resolve("lock.java");
+        Files.writeString(own, "class Lock {}");
+        CapturingScreen shown = start(HOME, 0);
+
+        dialogue.submit("/submit " + folder.resolve("submission"));
+
+        assertThat(shown.text())
+                .contains("Your solution of zookeeper/lock is not written, because the folder has " + own);
     }
 
     @Test
@@ -82,7 +133,7 @@ class AfterAPassTest extends AtThePrompt {
         start(HOME, 0);
         assertThat(workbook.navigator().visit(WATCHES, OptionalInt.empty()).plainText())
                 .doesNotContain("already solved");
-        IdePasses.record(journal(), WATCHES);
+        solve(WATCHES);
         CapturingScreen shown = start(HOME, 0);
 
         assertThat(workbook.navigator().resume().plainText()).startsWith("You have already solved");
@@ -96,7 +147,7 @@ class AfterAPassTest extends AtThePrompt {
     @ParameterizedTest
     @CsvSource({"１, A", "2, B", "b, B", "Ｃ., C"})
     void theChosenOptionIsStoredAndExplainedWithTheRecordedFailure(String typed, String label) throws IOException {
-        IdePasses.record(journal(), WATCHES);
+        solve(WATCHES);
         CapturingScreen shown = start(HOME, 0, "9", "z", "", typed, "q");
 
         dialogue.submit("/quiz one-shot");
@@ -124,7 +175,7 @@ class AfterAPassTest extends AtThePrompt {
 
     @Test
     void aMissedQuestionIsDueFirstAfterARestart() throws IOException {
-        IdePasses.record(journal(), WATCHES);
+        solve(WATCHES);
         start(HOME, 0);
         List<Quizzes.Item> items = workbook.quizzes().of(WATCHES);
         workbook.quizzes().answer(items.get(0), 0);
@@ -141,7 +192,7 @@ class AfterAPassTest extends AtThePrompt {
 
     @Test
     void aCommandEndsTheRoundAndRuns() throws IOException {
-        IdePasses.record(journal(), WATCHES);
+        solve(WATCHES);
         start(HOME, 0, "/exit");
 
         assertThat(dialogue.submit("/quiz one-shot")).isEqualTo(Turn.LEAVE);
@@ -159,7 +210,7 @@ class AfterAPassTest extends AtThePrompt {
 
     @Test
     void compareShowsTwoOtherSolutionsAndSaysWhatItLacks() throws IOException {
-        IdePasses.record(journal(), WATCHES);
+        solve(WATCHES);
         CapturingScreen shown = start(HOME, 0);
         workbook.solutions().keep(WATCHES, "// zookeeper/one-shot-watches\nvoid follow(String mine) {}\n");
 
@@ -173,7 +224,7 @@ class AfterAPassTest extends AtThePrompt {
 
     @Test
     void compareShowsOnlyTheVersionThatPassed() throws IOException {
-        IdePasses.record(journal(), WATCHES);
+        solve(WATCHES);
         CapturingScreen shown = start(HOME, 0);
         workbook.solutions().keep(WATCHES, """
                 // header
@@ -192,7 +243,7 @@ class AfterAPassTest extends AtThePrompt {
     @Test
     void compareKeepsTheOtherCausesOfADrillSecret() throws IOException {
         LessonId drill = LessonId.of("zookeeper/missing-server");
-        IdePasses.record(journal(), drill);
+        solve(drill);
         CapturingScreen shown = start(HOME, 0);
         workbook.solutions().keep(drill, "// cause: wrong-id\n/start zk3\n");
 
@@ -210,7 +261,7 @@ class AfterAPassTest extends AtThePrompt {
                 List.of("syllabus.yaml", WATCHES + ".md", workbook.lesson().id() + ".md")) {
             Files.copy(HOME.resolve("lessons/" + file), student.resolve("lessons/" + file));
         }
-        IdePasses.record(journal(), WATCHES);
+        solve(WATCHES);
         CapturingScreen shown = start(student, 0, "1");
 
         dialogue.submitAll("/quiz one-shot\n/compare one-shot");
@@ -223,7 +274,7 @@ class AfterAPassTest extends AtThePrompt {
     @Test
     void compareLeavesOutExamplesAndFailedLines() throws IOException {
         LessonId tree = LessonId.of("zookeeper/tree");
-        IdePasses.record(journal(), tree);
+        solve(tree);
         CapturingScreen shown = start(HOME, 0);
         workbook.solutions().keep(tree, """
                 zk create /harbour
