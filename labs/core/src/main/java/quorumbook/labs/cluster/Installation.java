@@ -24,6 +24,16 @@ public record Installation(Path home) {
         return Files.exists(home.resolve("lib/class-path"));
     }
 
+    /** The folder with the jars of the program itself. */
+    public Path programJars() {
+        return home.resolve(isPackage() ? "lib" : "repl/target/app/lib");
+    }
+
+    /** The file that lists those jars for the launcher. */
+    public Path classPathFile() {
+        return home.resolve(isPackage() ? "lib/class-path" : "repl/target/app/class-path");
+    }
+
     /** The folder with the jars of that server. */
     public Path serverJars(Software software) {
         return isPackage()

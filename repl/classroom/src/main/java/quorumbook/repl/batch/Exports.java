@@ -114,7 +114,7 @@ public record Exports(GradeRequest request, ClassScores scores, StoredAttempts a
                         .orElseThrow()
                         .write(
                                 folder,
-                                scores.grades().results(),
+                                MissingFileNotes.addTo(scores.grades().results(), request),
                                 scores.exercises().totals());
         Leftovers.remove(folder, files);
         return new Export(files.size() == 1 ? files.get(0) : folder, List.of());

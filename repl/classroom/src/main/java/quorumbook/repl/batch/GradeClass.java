@@ -19,6 +19,7 @@ import quorumbook.repl.grading.imports.Import;
 import quorumbook.repl.grading.imports.Imports;
 import quorumbook.repl.grading.imports.MoodleWeek;
 import quorumbook.repl.grading.imports.Scopes;
+import quorumbook.repl.grading.intake.GradescopeMetadata;
 import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.roster.LastingIds;
@@ -73,6 +74,7 @@ public record GradeClass(
                 readOverrides(request, people),
                 remarks);
         work.moodleWeeks().forEach(group::grantExtensions);
+        request.gradescope().ifPresent(group::grantExtensions);
         return group;
     }
 
@@ -103,6 +105,15 @@ public record GradeClass(
                         .ifPresent(due -> person(row)
                                 .ifPresent(person -> handIns.deadlines().extend(person, assignment, due)));
             }
+        }
+    }
+
+    private void grantExtensions(GradescopeMetadata metadata) {
+        for (Assignment assignment : request.assignments()) {
+            metadata.dueTimes().stream()
+                    .flatMap(time -> time.in(assignment.due().getZone()).stream())
+                    .forEach(due ->
+                            people.all().forEach(person -> handIns.deadlines().extend(person, assignment, due)));
         }
     }
 

@@ -1,5 +1,6 @@
 package quorumbook.repl.batch;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZonedDateTime;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.format.Format;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
+import quorumbook.repl.grading.intake.GradescopeMetadata;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.term.Assignment;
@@ -88,6 +90,16 @@ public record GradeRequest(
     /** Those that have an exercise to grade. */
     List<Assignment> assignments() {
         return term.with(wanted());
+    }
+
+    /** Whether this is one learner's submission, as an autograder grades it. */
+    boolean isOneSubmission() {
+        return oneEach && submissions.size() == 1;
+    }
+
+    /** Present when Gradescope's autograder runs this command. */
+    Optional<GradescopeMetadata> gradescope() throws IOException {
+        return isOneSubmission() ? GradescopeMetadata.in(out.resolve("gradescope")) : Optional.empty();
     }
 
     boolean isNamedByTeacher() {

@@ -167,7 +167,10 @@ final class SubmissionReader {
                     + paths.stream().map(Path::toString).collect(Collectors.joining(", "))
                     + ". Give a folder that holds a folder or a zip of each learner, or such submissions.");
         }
-        List<Intake> own = found.learners();
+        List<Intake> own = request.gradescope()
+                .map(metadata ->
+                        found.learners().stream().map(metadata::describe).toList())
+                .orElse(found.learners());
         List<Intake> whole =
                 exercises.isEmpty() ? own : open(paths, List.of(), earlier).learners();
         List<String> said = new ArrayList<>(found.remarks());

@@ -1,24 +1,37 @@
 package quorumbook.repl.cli;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import quorumbook.labs.cluster.Folders;
+import quorumbook.labs.cluster.Installation;
+import quorumbook.labs.cluster.Software;
+import quorumbook.lessons.LessonId;
 import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.course.CourseFolder;
+import quorumbook.repl.course.DueTime;
+import quorumbook.repl.grading.export.AutograderZip;
+import quorumbook.repl.grading.export.Graded;
 import quorumbook.repl.grading.export.Kit;
+import quorumbook.repl.grading.rubric.Rubric;
+import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
@@ -36,8 +49,15 @@ final class ExportCli implements Callable<Integer> {
             completionCandidates = KitNames.class)
     private String system = "";
 
-    @Parameters(index = "1", paramLabel = "DIR", description = "The folder to write. It is created if necessary.")
-    private Path folder = Path.of("");
+    @Parameters(
+            index = "1",
+            paramLabel = "TARGET",
+            description =
+                    "The folder to write, which is created if necessary. For Gradescope, a name that ends in .zip gives a file that is ready to upload.")
+    private Path target = Path.of("");
+
+    @Mixin
+    private final GradedOption graded = new GradedOption();
 
     @Option(names = "--force", description = "Overwrite existing files.")
     private boolean force;
@@ -53,18 +73,78 @@ final class ExportCli implements Callable<Integer> {
                         "There is nothing to export for '" + system + "'; there are " + String.join(", ", Kit.names())
                                 + "."));
         Book book = Quorumbook.book(spec);
+        Graded work = Usage.checked(spec, () -> graded.read(book, spec));
+        if (graded.isGiven() && !kit.hasConfiguration()) {
+            throw Usage.wrong(spec, "export ci has no configuration. Give these options to quorumbook-ci.sh instead.");
+        }
+        try {
+            boolean isZip = target.toString().toLowerCase(Locale.ROOT).endsWith(".zip");
+            PlainScreen.ofStandardStreams()
+                    .show(isZip ? writeZip(kit, book, work) : writeFolder(kit, book, work, target));
+        } catch (IOException e) {
+            throw Usage.wrong(
+                    spec, "Cannot write to " + target + " (" + e + "). Name a place that can be made or written to.");
+        }
+        return 0;
+    }
+
+    private Page writeZip(Kit kit, Book book, Graded work) throws IOException {
+        if (kit != Kit.GRADESCOPE) {
+            throw Usage.wrong(spec, "Only Gradescope takes a zip. Name a folder for " + system + ".");
+        }
+        if (!graded.namesExercises()) {
+            throw Usage.wrong(
+                    spec, "Say what the autograder grades: add --term FILE --assignment NAME, or --exercise.");
+        }
+        requireAbsent(Stream.of(target).filter(Files::exists).toList());
+        Set<Software> servers = work.exercises().stream()
+                .flatMap(id -> book.lab(LessonId.of(id)).orElseThrow().cluster().software().stream())
+                .collect(Collectors.toSet());
+        Path scratch = Files.createTempDirectory("quorumbook-export");
+        try {
+            writeFolder(kit, book, work, scratch.resolve("source"));
+            new AutograderZip(Installation.current(), servers)
+                    .write(scratch.resolve("source"), scratch.resolve("autograder.zip"));
+            Files.createDirectories(target.toAbsolutePath().getParent());
+            Files.move(scratch.resolve("autograder.zip"), target, StandardCopyOption.REPLACE_EXISTING);
+        } finally {
+            Folders.delete(scratch);
+        }
+        long size = Files.size(target);
+        Page.Writing page = Page.writing()
+                .line(Span.good("Wrote %s (%d MB). Upload it under Configure Autograder."
+                        .formatted(target, Math.round(size / 1e6))));
+        if (size > AutograderZip.UPLOAD_LIMIT) {
+            page.line(
+                    Span.warning(
+                            "Gradescope may refuse a file of more than 100 MB. If it does, export to a folder, and follow its README."));
+        }
+        return page.page(settings(book, work, work.rubric())).done();
+    }
+
+    /** What the teacher has to set on Gradescope. */
+    private static Page settings(Book book, Graded work, Optional<Path> rubricFile) {
+        Rubric rubric = RubricOption.read(rubricFile, book);
+        BigDecimal total = work.exercises().stream().map(rubric::max).reduce(BigDecimal.ZERO, BigDecimal::add);
+        Page.Writing page = Page.writing()
+                .line(Span.plain("It grades " + String.join(", ", work.exercises()) + ". Set these on Gradescope:"))
+                .line(Span.plain("  Autograder points  " + Score.plain(total)))
+                .line(Span.plain("  Container          at least 2 CPUs and 3 GB"))
+                .line(Span.plain("  Timeout            " + work.timeoutMinutes() + " minutes"));
+        work.assignment()
+                .ifPresent(each -> page.line(Span.plain("  Due date           " + DueTime.format(each.due())))
+                        .line(Span.plain(
+                                "Late work loses %s. A later due date or an extension on Gradescope counts too."
+                                        .formatted(each.late().text()))));
+        return page.done();
+    }
+
+    private Page writeFolder(Kit kit, Book book, Graded work, Path folder) throws IOException {
         Optional<CourseFolder> course = book.course();
         Optional<Path> copy = course.flatMap(any -> kit.courseFolder()).map(folder::resolve);
-        List<Path> present = Stream.concat(kit.presentIn(folder).stream(), copy.filter(Files::exists).stream())
-                .toList();
-        if (!present.isEmpty() && !force) {
-            throw Usage.wrong(
-                    spec,
-                    "There is already "
-                            + present.stream().map(Path::toString).collect(Collectors.joining(", "))
-                            + ". Nothing was written; choose another folder, or write over it with --force.");
-        }
-        List<Path> written = written(kit, course.isPresent() ? book.exerciseIds() : List.of());
+        requireAbsent(Stream.concat(kit.presentIn(folder, work).stream(), copy.filter(Files::exists).stream())
+                .toList());
+        List<Path> written = kit.write(folder, work);
         Page.Writing page = Page.writing();
         written.forEach(file -> page.line(Span.code(file.toString())));
         course.ifPresent(
@@ -78,9 +158,25 @@ final class ExportCli implements Callable<Integer> {
                     Span.warning(
                             "GitHub Classroom is retired and collects no points. The workflow still runs on GitHub Actions. For a new course, use export classroom50."));
         }
-        page.line(Span.plain("Read " + written.get(written.size() - 1) + " next."));
-        PlainScreen.ofStandardStreams().show(page.done());
-        return 0;
+        if (kit == Kit.GRADESCOPE && graded.namesExercises()) {
+            // The teacher may have written a rubric into the folder.
+            page.page(settings(
+                    book, work, Optional.of(folder.resolve("rubric.yaml")).filter(Files::exists)));
+        } else if (work.assignment().isPresent()) {
+            page.line(Span.warning("This autograder applies no late rule. Only that of Gradescope does."));
+        }
+        return page.line(Span.plain("Read " + written.get(written.size() - 1) + " next."))
+                .done();
+    }
+
+    private void requireAbsent(List<Path> present) {
+        if (!present.isEmpty() && !force) {
+            throw Usage.wrong(
+                    spec,
+                    "There is already "
+                            + present.stream().map(Path::toString).collect(Collectors.joining(", "))
+                            + ". Nothing was written; choose another name, or write over it with --force.");
+        }
     }
 
     private Path copied(CourseFolder course, Path target) {
@@ -93,15 +189,6 @@ final class ExportCli implements Callable<Integer> {
             return target;
         } catch (IOException e) {
             throw Usage.wrong(spec, "Cannot copy the course to %s (%s).".formatted(target, e));
-        }
-    }
-
-    private List<Path> written(Kit kit, List<String> exercises) {
-        try {
-            return kit.write(folder, exercises);
-        } catch (IOException e) {
-            throw Usage.wrong(
-                    spec, "Cannot write to " + folder + " (" + e + "). Name a folder that can be made or written to.");
         }
     }
 

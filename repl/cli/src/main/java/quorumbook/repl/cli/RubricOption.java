@@ -11,7 +11,7 @@ import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.rubric.CourseChecks;
 import quorumbook.repl.grading.rubric.Rubric;
 
-/** {@code --rubric} of {@code grade}. It falls back on the term's rubric. */
+/** {@code --rubric} of {@code grade} and {@code export}. It falls back on the term's rubric. */
 final class RubricOption {
 
     @Option(

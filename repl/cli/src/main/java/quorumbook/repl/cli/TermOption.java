@@ -151,17 +151,18 @@ final class TermOption {
     }
 
     private List<Assignment> named(Term term) {
-        return names.stream()
-                .map(name -> term.assignments().stream()
-                        .filter(each -> each.name().equalsIgnoreCase(name))
-                        .findFirst()
-                        .orElseThrow(() -> new IllegalArgumentException(Message.of(
-                                "{0} has no assignment '{1}'. It has {2}.",
-                                used.orElseThrow(),
-                                name,
-                                term.assignments().stream()
-                                        .map(Assignment::name)
-                                        .toList()))))
-                .toList();
+        return names.stream().map(name -> named(name, term, used.orElseThrow())).toList();
+    }
+
+    /** @param file from which the term was read */
+    static Assignment named(String name, Term term, Path file) {
+        return term.assignments().stream()
+                .filter(each -> each.name().equalsIgnoreCase(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(Message.of(
+                        "{0} has no assignment '{1}'. It has {2}.",
+                        file,
+                        name,
+                        term.assignments().stream().map(Assignment::name).toList())));
     }
 }

@@ -28,10 +28,10 @@ final class ServerJars {
         return home;
     }
 
-    /** What is missing, as a sentence; empty if every line-up is there. */
+    /** What is missing, as a sentence. An exported autograder has an empty folder for each line-up that it does not need. */
     Optional<String> missing() {
         for (Software software : Software.values()) {
-            if (list(software).isEmpty()) {
+            if (!Files.isDirectory(folder(software))) {
                 return Optional.of(absence(software));
             }
         }

@@ -8,10 +8,14 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import quorumbook.lessons.text.DecodedText;
 
 /** What one system wants in a folder. */
 public enum Kit {
@@ -74,39 +78,59 @@ public enum Kit {
         return this == GITHUB_CLASSROOM ? Optional.empty() : Optional.of("quorumbook-course");
     }
 
+    /** False if its script takes the exercises and the rubric as options. */
+    public boolean hasConfiguration() {
+        return this != CI;
+    }
+
     /** What of it is in the folder already; a link counts, wherever it leads. */
-    public List<Path> presentIn(Path folder) {
-        return parts.stream()
-                .map(part -> folder.resolve(part.target()))
+    public List<Path> presentIn(Path folder, Graded graded) throws IOException {
+        return files(graded).keySet().stream()
+                .map(folder::resolve)
                 .filter(file -> Files.exists(file, LinkOption.NOFOLLOW_LINKS))
                 .toList();
     }
 
-    /**
-     * Writes all files over those that exist; a link is replaced, not followed. Returns them, with the one to read first at the end.
-     *
-     * @param exercises go into the configuration unless the list is empty
-     */
-    public List<Path> write(Path folder, List<String> exercises) throws IOException {
-        List<Path> files = new ArrayList<>();
-        for (Part part : parts) {
-            Path file = folder.resolve(part.target());
+    /** Writes all files over those that exist; a link is replaced, not followed. Returns them, with the one to read first at the end. */
+    public List<Path> write(Path folder, Graded graded) throws IOException {
+        List<Path> written = new ArrayList<>();
+        for (Map.Entry<String, String> each : files(graded).entrySet()) {
+            Path file = folder.resolve(each.getKey());
             Files.createDirectories(file.toAbsolutePath().getParent());
             Files.deleteIfExists(file);
-            String text = text(part);
-            Files.writeString(
-                    file,
-                    exercises.isEmpty()
-                            ? text
-                            : text.replaceFirst(
-                                    "(?m)^exercises=\".*\"$",
-                                    "exercises=\"" + String.join(this == GRADESCOPE ? " " : ",", exercises) + "\""));
-            if (part.isScript() && Files.getFileAttributeView(file, PosixFileAttributeView.class) != null) {
+            Files.writeString(file, each.getValue());
+            if (each.getValue().startsWith("#!")
+                    && Files.getFileAttributeView(file, PosixFileAttributeView.class) != null) {
                 Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
             }
-            files.add(file);
+            written.add(file);
+        }
+        return written;
+    }
+
+    /** The text of each file, by its path. */
+    private Map<String, String> files(Graded graded) throws IOException {
+        Map<String, String> files = new LinkedHashMap<>();
+        if (graded.rubric().isPresent()) {
+            String folder = this == GITHUB_CLASSROOM ? ".github/quorumbook/" : "";
+            files.put(
+                    folder + "rubric.yaml",
+                    DecodedText.read(graded.rubric().get()).text());
+        }
+        if (this == GRADESCOPE) {
+            graded.termFile().ifPresent(text -> files.put("term.yaml", text));
+        }
+        for (Part part : parts) {
+            files.put(part.target(), graded.exercises().isEmpty() ? text(part) : configured(text(part), graded));
         }
         return files;
+    }
+
+    private String configured(String text, Graded graded) {
+        String named = text.replaceFirst(
+                "(?m)^exercises=\".*\"$", "exercises=\"" + String.join(",", graded.exercises()) + "\"");
+        long deadline = Duration.ofMinutes(graded.timeoutMinutes() - 1L).toSeconds();
+        return this == GRADESCOPE ? named.replaceFirst("(?m)^deadline=\\d+$", "deadline=" + deadline) : named;
     }
 
     /** With line ends as shells want them, also where the project was checked out with others. */
@@ -126,10 +150,6 @@ public enum Kit {
 
         static Part downloadScript(String folder) {
             return new Part(DOWNLOAD, folder + DOWNLOAD);
-        }
-
-        boolean isScript() {
-            return resource.endsWith(".sh") && !resource.startsWith("course.conf");
         }
     }
 }

@@ -2,25 +2,16 @@ package quorumbook.repl.grading.format;
 
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import quorumbook.repl.file.FileName;
-import quorumbook.repl.file.StoredFile;
-import tools.jackson.core.JacksonException;
+import quorumbook.repl.grading.intake.GradescopeMetadata;
 import tools.jackson.databind.JsonNode;
 
-/**
- * What a learner's earlier submissions scored, as Gradescope tells an autograder in {@code submission_metadata.json}: the
- * autograder's script lays a copy in the folder that the format writes to.
- */
+/** What a learner's earlier submissions scored, according to the {@link GradescopeMetadata}. */
 final class Before {
-    /** No learner's folder can have this name: {@link FileName} begins none with a dot. */
-    static final String FILE = ".submission_metadata.json";
-
     private final List<Score> scores;
 
     private Before(List<Score> scores) {
@@ -46,23 +37,15 @@ final class Before {
 
     /** What the copy in that folder says; nothing if there is none, or if it says nothing that we understand. */
     static Before in(Path folder) throws IOException {
-        Path file = folder.resolve(FILE);
-        if (!Files.isRegularFile(file)) {
-            return nothing();
-        }
-        try {
-            JsonNode metadata = JsonText.MAPPER.readTree(StoredFile.bytes(file));
-            // Only the latest has results; an attempt that broke is none.
-            List<JsonNode> valid = metadata.path("previous_submissions")
-                    .valueStream()
-                    .filter(each -> !each.path("autograder_error").asBoolean(false))
-                    .filter(each -> each.path("results").path("tests").isArray())
-                    .toList();
-            return valid.isEmpty() ? nothing() : new Before(scores(valid.get(valid.size() - 1)));
-        } catch (JacksonException e) {
-            // Whatever Gradescope left there, this run's own verdicts must be written.
-            return nothing();
-        }
+        // Only the latest has results; an attempt that broke is none.
+        return GradescopeMetadata.in(folder).stream()
+                .flatMap(
+                        metadata -> metadata.root().path("previous_submissions").valueStream())
+                .filter(each -> !each.path("autograder_error").asBoolean(false))
+                .filter(each -> each.path("results").path("tests").isArray())
+                .reduce((earlier, later) -> later)
+                .map(latest -> new Before(scores(latest)))
+                .orElseGet(Before::nothing);
     }
 
     private static List<Score> scores(JsonNode submission) {

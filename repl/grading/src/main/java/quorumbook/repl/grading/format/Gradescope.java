@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.file.FileName;
+import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
@@ -22,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class Gradescope implements Format {
     private static final String NOT_COMPLETED =
-            "This run could not be completed. That is not your fault, and it is not your last word: staff were told.";
+            "Not everything could be judged; the rows below say why. Submit again, and tell your teacher if this message stays.";
     private static final String EARLIER = "The score is that of your last submission, as far as it still counts.";
     private static final int LONGEST_OUTPUT = 8_000;
     private static final int LONGEST_NAME = 400;
@@ -136,7 +137,10 @@ final class Gradescope implements Format {
         for (Scored each : results) {
             String exercise = each.result().exercise();
             if (each.isForAPerson() || each.result().verdict() != Outcome.PASS) {
-                lines.add(exercise + ": " + Words.of(each.result().verdict()));
+                lines.add(exercise + ": "
+                        + (each.result().nothingHandedIn()
+                                ? AttemptResult.NOTHING_HANDED_IN
+                                : Words.of(each.result().verdict())));
             }
             Row.notes(List.of(each)).ifPresent(lines::add);
             each.points().capped().ifPresent(why -> lines.add(exercise + ": " + why));

@@ -51,9 +51,10 @@ record Row(
         return rows;
     }
 
-    /** For the formats that add up their rows: an override is one more row. */
+    /** For the formats that add up their rows: missing work is a failed row with the maximum, and an override is one more row. */
     static List<Row> withPoints(Scored scored) {
-        List<Row> rows = new ArrayList<>(of(scored));
+        boolean isMissing = scored.result().nothingHandedIn() && !scored.is(Adjustment.Flag.OVERRIDDEN);
+        List<Row> rows = new ArrayList<>(isMissing ? List.of(missing(scored.points())) : of(scored));
         if (scored.is(Adjustment.Flag.OVERRIDDEN)) {
             Points points = scored.points();
             String text = CleanText.line(scored.adjustment().text(), LONGEST_TEXT);
@@ -98,13 +99,28 @@ record Row(
                 points.open());
     }
 
+    private static Row missing(Points points) {
+        String why = AttemptResult.NOTHING_HANDED_IN;
+        return new Row(
+                REST,
+                "an answer was handed in",
+                Outcome.FAIL,
+                why,
+                why,
+                BigDecimal.ZERO.setScale(2),
+                points.max(),
+                false);
+    }
+
     private static Row rest(AttemptResult result, Points points) {
         boolean charged = result.trouble().isPresent() && result.blame() == Blame.LEARNER;
         String why = result.trouble()
                 .orElseGet(() -> result.checks().size() + " of " + result.declared() + " checks said something");
         List<String> lines = new ArrayList<>(List.of(why));
         lines.addAll(result.limits());
-        if (!charged) {
+        if (result.trouble().isPresent() && result.blame() == Blame.NOBODY) {
+            lines.add("These points stay open until a person has looked, or another version is handed in.");
+        } else if (!charged) {
             lines.add("This is not the learner's doing; a person should look.");
         }
         return new Row(

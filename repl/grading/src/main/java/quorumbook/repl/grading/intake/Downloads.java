@@ -2,6 +2,7 @@ package quorumbook.repl.grading.intake;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -225,15 +226,19 @@ final class Downloads {
 
     /** A group's submission counts for each of its members. */
     private List<Upload> gradescope(Item metadata) {
-        Map<?, ?> submissions = Map.of();
+        Map<Object, Object> submissions = new HashMap<>();
         try {
             LoadSettings settings = LoadSettings.builder()
                     .setCodePointLimit(LARGEST_METADATA)
                     .setMaxAliasesForCollections(100_000)
                     .build();
-            if (new Load(settings).loadFromString(SavedText.of(metadata.bytes(LARGEST_METADATA)))
-                    instanceof Map<?, ?> read) {
-                submissions = read;
+            // Some downloads have a line of three dots after a submission. It ends a YAML document, and no other
+            // begins.
+            String text = SavedText.of(metadata.bytes(LARGEST_METADATA)).replaceAll("(?m)^\\.\\.\\.\\h*$", "");
+            for (Object document : new Load(settings).loadAllFromString(text)) {
+                if (document instanceof Map<?, ?> read) {
+                    submissions.putAll(read);
+                }
             }
         } catch (IOException | YamlEngineException e) {
             remarks.add(METADATA + " cannot be read, so learners are named after their folders. Download it again.");

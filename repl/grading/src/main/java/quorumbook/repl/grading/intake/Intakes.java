@@ -1,5 +1,6 @@
 package quorumbook.repl.grading.intake;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Comparator;
@@ -45,6 +46,12 @@ public record Intakes(List<Intake> learners, List<String> remarks, Map<Path, Str
     public static Intakes ofOneEach(
             List<Path> submissions, Collection<String> exercises, Collection<String> known, Earlier earlier) {
         return new Submitters(exercises, known, earlier).open(submissions, true);
+    }
+
+    /** The paths of the files in one learner's submission, also of those inside its archives. */
+    public static List<String> fileNames(Path submission, Collection<String> known) throws IOException {
+        return Inventory.of(List.of(DiskItem.given(submission)), known, List.of())
+                .allNames();
     }
 
     /** What submissions for this book can be named after: its exercises, and its projects. */

@@ -35,6 +35,7 @@ final class Inventory {
     private final Collection<String> wanted;
     private final JavaProject project = new JavaProject();
     private List<Found> files = new ArrayList<>();
+    private final List<String> allNames = new ArrayList<>();
     private final List<Handed> obstacles = new ArrayList<>();
     private final List<String> remarks = new ArrayList<>();
     private int folders;
@@ -79,6 +80,11 @@ final class Inventory {
 
     List<Found> files() {
         return files;
+    }
+
+    /** The paths of all files that were seen, also of those that cannot be answers. */
+    List<String> allNames() {
+        return allNames;
     }
 
     /** What could not be searched, and so may hide an answer to any exercise. */
@@ -217,6 +223,7 @@ final class Inventory {
 
     private void file(List<String> path, Item item) {
         AnswerName name = AnswerName.of(item.name(), path.size() > 1 ? path.get(path.size() - 2) : "", known);
+        allNames.add(shown(path));
         if (name.form() == AnswerName.Form.OTHER) {
             return;
         }

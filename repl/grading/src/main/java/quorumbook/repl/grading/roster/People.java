@@ -141,7 +141,7 @@ public final class People {
         String letters = Spelling.letters(text);
         List<Person> found = all.stream()
                 .filter(person -> students.isEmpty()
-                        ? Spelling.id(person.key()).equals(Spelling.id(text))
+                        ? lastingIds(person).map(Spelling::id).anyMatch(Spelling.id(text)::equals)
                                 || Spelling.rotations(person.identity().name()).contains(letters)
                         : person.student().filter(students::contains).isPresent())
                 .toList();
@@ -152,6 +152,14 @@ public final class People {
                                     where, text, found.stream().map(Person::key).collect(Collectors.joining(", "))));
         }
         return found.stream().findFirst();
+    }
+
+    /** Gradescope gives the student id and the email address, whereas the ids of other sites are their own numbers. */
+    private static Stream<String> lastingIds(Person person) {
+        Identity identity = person.identity();
+        return identity.site() == Identity.Site.GRADESCOPE
+                ? Stream.of(person.key(), identity.id(), identity.login()).filter(each -> !each.isEmpty())
+                : Stream.of(person.key());
     }
 
     /** The message for a text for which {@link #find} has nobody. */

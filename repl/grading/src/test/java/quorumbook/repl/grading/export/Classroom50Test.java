@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,7 +28,7 @@ class Classroom50Test {
 
     @BeforeEach
     void layOut() throws Exception {
-        Kit.CLASSROOM50.write(root.resolve("bundle"), List.of());
+        Kit.CLASSROOM50.write(root.resolve("bundle"), Graded.EXAMPLES);
         grader = Pretended.in(root, root.resolve("copy"));
         assumeTrue(grader.run(Map.of(), "sh", "-c", "command -v python3").endsWith("exit 0"), "needs python3");
         assertThat(

@@ -7,8 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
-import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,8 +15,6 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.repl.grading.format.Case;
-import quorumbook.repl.grading.intake.Earlier;
-import quorumbook.repl.grading.intake.Intakes;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -34,8 +30,8 @@ class ClassroomStepTest {
 
     @BeforeEach
     void layOut() throws IOException {
-        Kit.GITHUB_CLASSROOM.write(root.resolve("submission"), List.of());
-        Kit.CI.write(root.resolve("course"), List.of());
+        Kit.GITHUB_CLASSROOM.write(root.resolve("submission"), Graded.EXAMPLES);
+        Kit.CI.write(root.resolve("course"), Graded.EXAMPLES);
         grader = Pretended.in(root, root.resolve("quorumbook"));
     }
 
@@ -64,30 +60,10 @@ class ClassroomStepTest {
     }
 
     @Test
-    void aRepositoryIsOneLearnersHoweverManyFoldersLookLikeASubmission() throws Exception {
-        Path repository = root.resolve("submission");
-        for (String folder : List.of("old", "submission", "src")) {
-            Path track = Files.createDirectories(repository.resolve(folder).resolve("zookeeper"));
-            Files.writeString(track.resolve("Tree.jsh"), "// " + folder + "\n");
-        }
-        assertThat(grader.run(
-                        Map.of(),
-                        "sh",
-                        "-c",
-                        "cd '" + repository + "' && git init -q && git add . && "
-                                + "git -c user.name=ada -c user.email=ada@localhost commit -qm tree"))
-                .isEqualTo("exit 0");
-
+    void theWholeRepositoryIsGradedAsOneLearners() throws Exception {
         step();
 
-        String given = grader.calls().get(0).split(" ")[1];
-        Collection<String> tree = List.of("zookeeper/tree");
-        assertThat(Intakes.of(List.of(Path.of(given)), tree, tree, Earlier.NOBODY)
-                        .learners())
-                .singleElement()
-                .satisfies(each -> assertThat(each.exercises().get("zookeeper/tree"))
-                        .asString()
-                        .contains("// submission"));
+        assertThat(grader.calls().get(0)).startsWith("grade " + root.resolve("submission") + " --one ");
     }
 
     @Test

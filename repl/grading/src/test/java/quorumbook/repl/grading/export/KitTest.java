@@ -24,17 +24,17 @@ class KitTest {
     @ParameterizedTest
     @EnumSource
     void isWholeAndSaysWhatToReadNext(Kit kit) throws IOException {
-        List<Path> written = kit.write(folder, List.of());
+        List<Path> written = kit.write(folder, Graded.EXAMPLES);
 
         assertThat(written).allSatisfy(file -> assertThat(file).isNotEmptyFile());
         assertThat(written.get(written.size() - 1).toString()).endsWith(".md");
-        assertThat(kit.presentIn(folder)).isEqualTo(written);
+        assertThat(kit.presentIn(folder, Graded.EXAMPLES)).isEqualTo(written);
     }
 
     @ParameterizedTest
     @EnumSource
     void filesAreOfTheirKind(Kit kit) throws IOException {
-        for (Path file : kit.write(folder, List.of())) {
+        for (Path file : kit.write(folder, Graded.EXAMPLES)) {
             String text = Files.readString(file);
             if (file.toString().endsWith(".yml")) {
                 assertThat(new Load(LoadSettings.builder().build()).loadFromString(text))
@@ -51,7 +51,7 @@ class KitTest {
     @EnumSource
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "has no sh")
     void scriptsAreWhatAnyShellReads(Kit kit) throws Exception {
-        for (Path file : scripts(kit.write(folder, List.of()))) {
+        for (Path file : scripts(kit.write(folder, Graded.EXAMPLES))) {
             assertThat(file).isExecutable();
             Process check = new ProcessBuilder("sh", "-n", file.toString())
                     .redirectErrorStream(true)
@@ -67,8 +67,8 @@ class KitTest {
         Path elsewhere = Files.writeString(folder.resolve("elsewhere"), "precious");
         Files.createSymbolicLink(folder.resolve("setup.sh"), elsewhere);
 
-        assertThat(Kit.GRADESCOPE.presentIn(folder)).containsExactly(folder.resolve("setup.sh"));
-        Kit.GRADESCOPE.write(folder, List.of());
+        assertThat(Kit.GRADESCOPE.presentIn(folder, Graded.EXAMPLES)).containsExactly(folder.resolve("setup.sh"));
+        Kit.GRADESCOPE.write(folder, Graded.EXAMPLES);
 
         assertThat(elsewhere).hasContent("precious");
         assertThat(folder.resolve("setup.sh")).isRegularFile();

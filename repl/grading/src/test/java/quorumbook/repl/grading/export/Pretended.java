@@ -46,7 +46,7 @@ record Pretended(Path folder) {
         return said + "exit " + process.waitFor();
     }
 
-    /** The options it was called with, and the files that it was given. */
+    /** The arguments of each call. */
     List<String> calls() {
         try {
             Path calls = folder.resolve("calls");

@@ -6,13 +6,14 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import quorumbook.repl.grading.format.Case;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -29,7 +30,7 @@ class RunAutograderTest {
 
     @BeforeEach
     void layOut() throws IOException {
-        Kit.GRADESCOPE.write(root.resolve("source"), List.of());
+        Kit.GRADESCOPE.write(root.resolve("source"), Graded.EXAMPLES);
         grader = Pretended.in(root, root.resolve("source").resolve("quorumbook"));
         Files.createDirectory(root.resolve("submission"));
     }
@@ -47,44 +48,72 @@ class RunAutograderTest {
     }
 
     @Test
-    void takesOnlyDeclaredFilesWhereverTheyLie() throws Exception {
-        course("zookeeper/tree zookeeper/lock zookeeper/sessions");
-        Files.createDirectory(root.resolve("submission").resolve("zookeeper"));
-        Files.writeString(root.resolve("submission").resolve("zookeeper").resolve("tree.jsh"), "zk ls /");
-        Files.writeString(root.resolve("submission").resolve("lock.jsh"), "zk ls /");
-        Files.writeString(root.resolve("submission").resolve("evil.jsh"), "");
-        Files.createSymbolicLink(
-                root.resolve("submission").resolve("sessions.jsh"), Files.writeString(root.resolve("secret"), ""));
+    void givesTheGraderTheWholeSubmissionAndTheCoursesFiles() throws Exception {
+        course("tree, lock");
+        Path term = Files.writeString(root.resolve("source/term.yaml"), "");
         grader.handOut("gradescope", Case.PASS);
 
         run();
 
-        assertThat(grader.calls().subList(1, 3)).containsExactly("zookeeper/lock.jsh", "zookeeper/tree.jsh");
+        assertThat(grader.calls())
+                .hasSize(2)
+                .last()
+                .asString()
+                .startsWith("grade " + root.resolve("submission") + " --one --exercise tree,lock ")
+                .contains("--term " + term);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2027-03-08T23:58:00.5-07:00, 2027-03-08T23:59:00.000000-07:00, 0",
+        "2027-03-09T06:58:00Z,        2027-03-08T23:59:00.000000-07:00, 0",
+        "2027-03-09T07:00:00Z,        2027-03-08T23:59:00.000000-07:00, 8",
+        "2027-03-09T07:00:00+01:00,   2027-03-08T23:59:00.000000-07:00, 0",
+        "2027-03-10T12:00:00-07:00,   2027-03-11T23:59:00.000000-07:00, 0"
+    })
+    void onlyAfterTheDueTimeDoesAnExerciseKeepItsEarlierScore(String time, String ownDue, double score)
+            throws Exception {
+        course("tree");
+        metadata("""
+                {"created_at": "%s", "assignment": {"due_date": "2027-03-08T23:59:00.000000-07:00"},
+                 "users": [{"assignment": {"due_date": "%s"}}],
+                 "previous_submissions": [{"score": "8.0", "results": {"tests": [
+                   {"name": "zookeeper/tree: it holds", "score": 8, "max_score": 10}]}}]}
+                """.formatted(time, ownDue));
+        handOutNothingOfTen();
+
+        run();
+
+        assertThat(results().path("score").asDouble()).isEqualTo(score);
+        assertThat(results()
+                        .path("tests")
+                        .valueStream()
+                        .mapToDouble(test -> test.path("score").asDouble())
+                        .sum())
+                .isEqualTo(score);
     }
 
     @Test
-    void takesAFileInUpperOrLowerCaseAsTheGraderDoes() throws Exception {
-        course("zookeeper/tree zookeeper/node-kinds");
-        Files.writeString(root.resolve("submission").resolve("Tree.JSH"), "zk ls /");
-        Path track = Files.createDirectories(root.resolve("submission/my work/ZooKeeper"));
-        Files.writeString(track.resolve("Node-Kinds.jsh"), "zk ls /");
-        grader.handOut("gradescope", Case.PASS);
+    void aLateSubmissionAfterARunThatFailedKeepsTheTotalOfTheOneBefore() throws Exception {
+        course("tree");
+        metadata("""
+                {"created_at": "2027-03-10T12:00:00-07:00",
+                 "assignment": {"due_date": "2027-03-08T23:59:00-07:00", "total_points": "10.0"},
+                 "previous_submissions": [{"score": 9.0}, {"score": 7.5}, {"score": 0.0, "autograder_error": true}]}
+                """);
+        handOutNothingOfTen();
 
         run();
 
-        assertThat(grader.calls()).contains("zookeeper/tree.jsh", "zookeeper/node-kinds.jsh");
+        assertThat(results().path("score").asDouble()).isEqualTo(7.5);
+        assertThat(results().path("output").asString()).startsWith("Your earlier score of 7.5 stays");
     }
 
-    @Test
-    void takesWhatLiesInTheFolderThatSubmitWrites() throws Exception {
-        course("zookeeper/tree");
-        Path track = Files.createDirectories(root.resolve("submission/submission/zookeeper"));
-        Files.writeString(track.resolve("tree.jsh"), "zk ls /");
-        grader.handOut("gradescope", Case.PASS);
-
-        run();
-
-        assertThat(grader.calls()).contains("zookeeper/tree.jsh");
+    private void handOutNothingOfTen() throws IOException {
+        Files.writeString(
+                Files.createDirectories(root.resolve("pretended/results/ada")).resolve("results.json"), """
+                {"score": 0, "output": "", "tests": [{"name": "zookeeper/tree: it holds", "score": 0, "max_score": 10}]}
+                """);
     }
 
     @Test
@@ -103,7 +132,7 @@ class RunAutograderTest {
         assertThat(run()).contains("UNKNOWN: not everything was judged: the deadline of 3600 s");
 
         assertThat(results().path("score").asDouble()).isEqualTo(10);
-        assertThat(results().path("output").asString()).startsWith("Not everything could be judged. That is not your");
+        assertThat(results().path("output").asString()).startsWith("Not everything could be judged. Submit again");
     }
 
     @Test
@@ -119,7 +148,7 @@ class RunAutograderTest {
 
     @Test
     void whatTheLastSubmissionScoredStandsIfNothingCanBeJudged() throws Exception {
-        course("zookeeper/broken kafka/acks");
+        course("broken,acks");
         lastSubmission();
 
         run();
@@ -132,7 +161,7 @@ class RunAutograderTest {
 
     @Test
     void whatTheDeadlineCutsOffHasTheScoreOfTheLastSubmission() throws Exception {
-        course("zookeeper/tree kafka/acks zookeeper/slow");
+        course("zookeeper/tree zookeeper/slow");
         lastSubmission();
         grader.handOut("gradescope", Case.PASS);
 
@@ -144,10 +173,7 @@ class RunAutograderTest {
 
     /** With an exercise that is no longer asked for. */
     private void lastSubmission() throws Exception {
-        assumeThat(grader.run(Map.of(), "sh", "-c", "command -v jq"))
-                .as("jq is installed, as setup.sh does it on Gradescope")
-                .endsWith("exit 0");
-        Files.writeString(root.resolve("submission_metadata.json"), """
+        metadata("""
                 {"previous_submissions": [{"results": {"tests": [
                   {"name": "zookeeper/broken: it holds", "score": 4.5, "max_score": 10},
                   {"name": "zookeeper/slow: it holds", "score": 1, "max_score": 10},
@@ -155,6 +181,13 @@ class RunAutograderTest {
                   {"name": "kafka/acks: it holds", "score": 7.5, "max_score": 10},
                   {"name": "the submission was judged"}]}}]}
                 """);
+    }
+
+    private void metadata(String json) throws Exception {
+        assumeThat(grader.run(Map.of(), "sh", "-c", "command -v jq"))
+                .as("jq is installed, as setup.sh does it on Gradescope")
+                .endsWith("exit 0");
+        Files.writeString(root.resolve("submission_metadata.json"), json);
     }
 
     @Test

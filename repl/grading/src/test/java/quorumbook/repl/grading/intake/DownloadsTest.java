@@ -55,6 +55,20 @@ class DownloadsTest {
         return download(site, week, file, content).at(temp.resolve("week" + week + ".zip"));
     }
 
+    @Test
+    void linesOfThreeDotsInGradescopesMetadataLoseNoName() throws IOException {
+        String second = METADATA.formatted(2).replace("---\n", "").replace("zoe@", "ben@");
+        Path download = Zips.zip()
+                .with("submission_1/tree.jsh", "1")
+                .with("submission_2/tree.jsh", "2")
+                .with("submission_metadata.yml", METADATA.formatted(1) + "...\n" + second + "...\n")
+                .at(temp.resolve("week.zip"));
+
+        assertThat(learners(Earlier.NOBODY, download))
+                .extracting(Intake::learner)
+                .containsExactly("ben@example.edu", "zoe@example.edu");
+    }
+
     private static List<Intake> learners(Earlier earlier, Path... given) {
         return Intakes.of(List.of(given), EXERCISES, EXERCISES, earlier).learners();
     }

@@ -1,8 +1,6 @@
 #!/bin/sh
 # Grades nothing: hands out $PRETENDED as what the format wrote, and ends as the name of the last exercise says.
 echo "$@" >>"$CALLS"
-shift
-learner=$1
 while [ "$#" -gt 0 ]; do
     case $1 in
         --exercise) exercises=$2 ;;
@@ -11,7 +9,6 @@ while [ "$#" -gt 0 ]; do
     esac
     shift
 done
-find "$learner" -type f -name '*.jsh' | sort | sed "s|$learner/||" >>"$CALLS"
 case $exercises in
     *slow) exec sleep 60 ;;
     *broken) exit 4 ;;

@@ -27,17 +27,9 @@ fi
 word=$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')
 echo "::stop-commands::$word"
 
-# Only the committed answers are graded.
-handed_in=$submission
-zip=${RUNNER_TEMP:-/tmp}/learner.zip
-if [ -e "$submission/.git" ] \
-    && git -C "$submission" archive --format=zip --output="$zip" HEAD -- ':(icase)*.j[as][hv]*'; then
-    handed_in=$zip
-fi
-
 # $options is words, by intention.
 # shellcheck disable=SC2086
-timeout -k 10 "$deadline" sh "$quorumbook/quorumbook" grade "$handed_in" --one \
+timeout -k 10 "$deadline" sh "$quorumbook/quorumbook" grade "$submission" --one \
     --exercise "$exercises" --out "$out" --format github-classroom,junit "$@" $options </dev/null
 code=$?
 echo "::$word::"

@@ -2,7 +2,7 @@
 # Gradescope runs this once, when it makes the autograder's image. It installs a JDK, jq and Quorumbook.
 set -eu
 
-cd /autograder/source
+cd "${AUTOGRADER:-/autograder}/source"
 # shellcheck source=course.conf.sh
 . ./course.conf.sh
 
@@ -13,7 +13,18 @@ export DEBIAN_FRONTEND=noninteractive
 apt-get update
 # shellcheck disable=SC2086 # several words
 apt-get install -y --no-install-recommends $tools
-rm -rf /var/lib/apt/lists/*
 
 [ -d quorumbook ] || sh get-quorumbook.sh "${package:-}" quorumbook
-sh quorumbook/quorumbook doctor --runtime processes
+
+# An exported zip has each jar once. The servers get their copies here.
+if [ -f quorumbook/shared-jars.txt ]; then
+    while read -r folder jars; do
+        mkdir -p "quorumbook/$folder"
+        for jar in $jars; do
+            cp "quorumbook/lib/$jar" "quorumbook/$folder/"
+        done
+    done <quorumbook/shared-jars.txt
+fi
+
+# This builds a clone, and fails if Quorumbook cannot start.
+QUORUMBOOK_TRAINING=off sh quorumbook/quorumbook --version

@@ -1,0 +1,49 @@
+package quorumbook.repl.batch;
+
+import java.io.IOException;
+import java.util.List;
+import quorumbook.labs.history.Sentence;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.grading.intake.Intakes;
+import quorumbook.repl.grading.rubric.Scored;
+
+/** Tells a student why an autograder has found no answer. Its results are all that the student sees. */
+final class MissingFileNotes {
+    private static final int MOST_NAMES = 12;
+
+    private MissingFileNotes() {}
+
+    /** The same results. For one learner's submission, those without a text say what was expected and what arrived. */
+    static List<Scored> addTo(List<Scored> results, GradeRequest request) throws IOException {
+        if (!request.isOneSubmission() || results.stream().noneMatch(MissingFileNotes::hasNoText)) {
+            return results;
+        }
+        Sentence arrived = arrived(Intakes.fileNames(request.submissions().get(0), Intakes.knownIn(request.book())));
+        return results.stream()
+                .map(each -> hasNoText(each)
+                        ? each.with(each.adjustment().with(expected(each)).with(arrived))
+                        : each)
+                .toList();
+    }
+
+    private static boolean hasNoText(Scored scored) {
+        return scored.result().submitted().isEmpty();
+    }
+
+    private static Sentence expected(Scored scored) {
+        String name = LessonId.of(scored.result().exercise()).name();
+        return Sentence.of(
+                "The grader looks in all folders for {0}.jsh, which /submit writes, for {0}.java, or for a changed class of the IDE project.",
+                name);
+    }
+
+    private static Sentence arrived(List<String> names) {
+        if (names.isEmpty()) {
+            return Sentence.of("The submission has no file that the grader can open.");
+        }
+        List<String> first = names.stream().sorted().limit(MOST_NAMES).toList();
+        return names.size() > MOST_NAMES
+                ? Sentence.of("The submission has these files and {1} more: {0}.", first, names.size() - MOST_NAMES)
+                : Sentence.of("The submission has these files: {0}.", first);
+    }
+}

@@ -1,0 +1,58 @@
+package quorumbook.repl.grading.intake;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
+import quorumbook.repl.file.StoredFile;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * What Gradescope tells an autograder about the one submission that it grades. The exported script copies {@code
+ * submission_metadata.json} into the folder of the format {@code gradescope}.
+ */
+public record GradescopeMetadata(JsonNode root) {
+    /** No learner's folder can have this name, because none begins with a dot. */
+    public static final String FILE = ".submission_metadata.json";
+
+    /** Empty if that folder has no copy. One that is not JSON is ignored, because the verdicts must be written all the same. */
+    public static Optional<GradescopeMetadata> in(Path formatFolder) throws IOException {
+        Path file = formatFolder.resolve(FILE);
+        try {
+            return Files.isRegularFile(file)
+                    ? Optional.of(new GradescopeMetadata(JsonMapper.shared().readTree(StoredFile.bytes(file))))
+                    : Optional.empty();
+        } catch (JacksonException e) {
+            LoggerFactory.getLogger(GradescopeMetadata.class).warn("{} is ignored.", file, e);
+            return Optional.empty();
+        }
+    }
+
+    /** The same with the time of the submission, and with its first author, whom the term's extensions may name. */
+    public Intake describe(Intake intake) {
+        JsonNode user = root.path("users").path(0);
+        Identity author = new Identity(
+                user.path("name").asString(intake.learner()),
+                Identity.Site.GRADESCOPE,
+                user.path("sid").asString(""),
+                user.path("email").asString(""));
+        return intake.with(author, intake.revisions()).with(new SiteUpload("", time(root.path("created_at"))));
+    }
+
+    /** That of the assignment, and that of each author, which an extension on Gradescope moves. */
+    public List<Arrival> dueTimes() {
+        return Stream.concat(Stream.of(root), root.path("users").valueStream())
+                .map(each -> time(each.path("assignment").path("due_date")))
+                .toList();
+    }
+
+    private static Arrival time(JsonNode text) {
+        return Arrival.parse(text.asString(""), DateTimeFormatter.ISO_OFFSET_DATE_TIME);
+    }
+}
