@@ -99,7 +99,7 @@ class EveryWayToHandInIT {
                 """);
         GradescopeContainer gradescope = gradescope("--term", "term.yaml", "--assignment", "week-1");
         Path right = ANSWERS.resolve("zookeeper/tree/answer.jsh");
-        Path wrong = ANSWERS.resolve("zookeeper/tree/wrong/ephemeral-leaves.jsh");
+        Path wrong = Files.writeString(folder.resolve("tree.jsh"), "zk deleteall $root/$old\n");
         Path nothing = Files.writeString(folder.resolve("notes.png"), "");
         Student ana = new Student(gradescope, "ana@example.com", 8);
 
