@@ -25,7 +25,7 @@
                         !{int from = diagram.position(mark.from()); int to = diagram.position(mark.to());}
                         <p class="${mark.isArrow() ? from < to ? "arrow rightward" : "arrow leftward" : "label"} ${FailurePage.cssClass(mark.shape())} from-${FailurePage.cssClass(mark.from().role())}" style="--left:${Math.min(from, to)}%;--right:${Math.max(from, to)}%">
                             <span class="spoken">${names.apply(mark.spoken())}</span>
-                            <span class="words" data-headline="${mark.shape() == Mark.Shape.VIOLATION ? Texts.of(page.check().headline()) : null}">${names.apply(mark.text())}</span>
+                            <span class="words" data-headline="${mark.shape() == Mark.Shape.VIOLATION ? Texts.of(page.check().headline()) : null}">${mark.shortText(names)}</span>
                         </p>
                     @endfor
                     @if(row.isCause())<p class="blame"><span>${names.apply(row.cause())}</span></p>@endif

@@ -8,6 +8,7 @@
     @for(Transcript.Entry entry : item.entry().stream().toList())
         <div class="output" tabindex="0">
             @template.web.output(entry.lines())
+            @template.web.jobLines(entry)
             @if(entry.state() == Transcript.State.RUNNING)
                 <p class="phase">${Texts.of("Running …")}</p>
             @elseif(entry.lines().isEmpty())

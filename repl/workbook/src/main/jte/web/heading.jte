@@ -10,9 +10,9 @@
     <a id="save-case" href="failure.html" download hidden="${page.failure().isEmpty()}">${Texts.of("Save as a file")}</a>
     <button type="button" class="link" data-line="/back" hidden="${!page.isPlayground()}">${Texts.of("Return to the lesson")}</button>
     <nav id="tabs" aria-label="${Texts.of("Views")}" hidden="${!page.hasServers() && page.editor().file().isEmpty()}">
-        <button type="button" data-view="${page.hasServers() ? "lesson" : "prompt"}" hidden="${page.isPlayground()}">${Texts.of("Lesson")}</button>
+        <button type="button" data-view="lesson" hidden="${page.isPlayground()}">${Texts.of("Lesson")}</button>
         <button type="button" data-view="code" hidden="${page.editor().file().isEmpty()}">${Texts.of("Editor")}</button>
         <button type="button" data-view="cluster" hidden="${!page.hasServers()}">${Texts.of("Cluster")}</button>
-        <button type="button" data-view="failure" hidden="${page.failure().isEmpty()}">${Texts.of("The failing case")}</button>
+        <button type="button" data-view="case" hidden="${page.failure().isEmpty()}">${Texts.of("The failing case")}</button>
     </nav>
 </div>

@@ -2,6 +2,7 @@
 <%-- One update. Each element replaces the one with its id, except for the parts that are marked as unchanged. --%>
 @template.web.heading(page)
 @template.web.lesson(page)
+@template.web.run(page)
 @template.web.cluster(page)
 @template.web.transcript(page)
 @if(!page.sent().isUnchanged("course", page.course().contents(), page.course().followsCorePath()))

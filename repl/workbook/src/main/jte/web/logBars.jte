@@ -3,12 +3,5 @@
 @param TopicsView.Block block
 @param quorumbook.repl.workbook.web.Age groupAge
 @if(block.grid().isPresent())@template.web.logGrid(block.grid().get())@endif
-@for(TopicsView.Bar bar : block.bars())
-    <div class="replica ${bar.style()}">
-        <code title="${bar.name()}"><bdi>${bar.name()}</bdi></code>
-        <span class="status">${bar.status()}</span>
-        <span class="bar" style="--solid: ${bar.solid()}%; --end: ${bar.end()}%"></span>
-        <small>${bar.numbers()}</small>
-    </div>
-@endfor
+@template.web.bars(block.bars())
 @if(!block.bars().isEmpty())<p class="note">${Texts.of("Solid: up to the high watermark (HW), or a group's committed offset. Striped: up to the log end, or a group's lag.")} @if(groupAge.stale())${Texts.of("Groups:")} @template.web.age(groupAge)@endif</p>@endif

@@ -58,10 +58,15 @@
         <p id="unfinished" class="note" role="status" hidden>${Texts.of("This input is not complete yet. Ctrl-C discards it.")}</p>
     </section>
     <div id="case">
-        <h2 class="unseen">${Texts.of("The failing case")}</h2>
+        <div class="title">
+            <h2>${Texts.of("The failing case")}</h2>
+            <button type="button" class="link" data-view="failure">${Texts.of("Enlarge")}</button>
+            <button type="button" class="link" data-view="code">${Texts.of("Show the task")}</button>
+        </div>
         <p id="earlier" class="banner" role="status" hidden>${Texts.of("This case belongs to the text before your last edit. Check again to test the new text.")}</p>
         <div id="failure"></div>
     </div>
+    @template.web.run(document.page())
     <div id="cluster">
         @template.web.cluster(document.page())
         <footer>

@@ -4,7 +4,7 @@
 @param LessonView.Item item
 @param LessonView.Field field
 <form id="${item.slot()}" class="prediction" data-wrong="${field.isWrong()}" data-line="/predict ${field.question()}">
-    <small data-named="${field.isNamed()}"><code>${field.question()}</code></small>
+    <small hidden="${!field.isNamed()}"><code>${field.question()}</code></small>
     <div id="ask-${item.slot()}">$unsafe{item.html()}</div>
     <div class="answer">
         <fieldset aria-labelledby="ask-${item.slot()}">

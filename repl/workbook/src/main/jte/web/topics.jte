@@ -4,9 +4,11 @@
 @param TopicsView topics
 <section id="topics" class="panel" aria-label="${Texts.of("Partitions")}" style="--brokers: ${topics.table().brokers().size()}">
     <div class="title"><h2>${Texts.of("Partitions")}</h2>@template.web.age(topics.age())</div>
-    <p id="partition-summary">@for(var sentence : topics.table().summary())<span class="${sentence.style()}">${sentence.text()}</span> @endfor</p>
+    <p id="partition-summary" hidden="${!topics.table().hasReplication()}">@for(var sentence : topics.table().summary())<span class="${sentence.style()}">${sentence.text()}</span> @endfor</p>
     <div class="content" tabindex="0" role="group" aria-label="${Texts.of("Replicas and consumer groups")}">
-        @for(int index = 0; index < topics.blocks().size(); index++)@if(topics.isFeatured(topics.blocks().get(index)))
+        @for(int index = 0; index < topics.blocks().size(); index++)@if(!topics.table().hasReplication())
+            @template.web.records(topics.blocks().get(index), topics.groupAge())
+        @elseif(topics.isFeatured(topics.blocks().get(index)))
             !{TopicsView.Block block = topics.blocks().get(index); IsrMargin margin = topics.table().rows().get(index).margin();}
             <div id="featured" class="partition">
                 <h3>
@@ -16,7 +18,7 @@
                 @template.web.logBars(block, topics.groupAge())
             </div>
         @endif@endfor
-        @if(topics.blocks().size() > 1)
+        @if(topics.table().hasReplication() && topics.blocks().size() > 1)
             @template.web.partitionTable(topics)
         @endif
         @if(!topics.note().isEmpty())

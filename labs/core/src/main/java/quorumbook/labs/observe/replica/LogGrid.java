@@ -1,5 +1,6 @@
 package quorumbook.labs.observe.replica;
 
+import java.util.function.Function;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,9 +18,20 @@ import quorumbook.labs.text.Texts;
  * @param highWatermark the leader's, if it answers
  */
 public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWatermark) {
-    /** @param value its start and end, or the name of a tombstone or a transaction marker */
-    public record Cell(String value, int epoch, boolean isMissingOnLeader) {
+    /**
+     * @param value its start and end, or the name of a tombstone or a transaction marker
+     * @param keyAndValue for a drawing that has room for both
+     */
+    public record Cell(String value, String keyAndValue, int epoch, boolean isMissingOnLeader) {
         private static final int MAX_SHORT_VALUE = 7;
+
+        public Cell(String value, int epoch, boolean isMissingOnLeader) {
+            this(value, value, epoch, isMissingOnLeader);
+        }
+
+        Cell showing(String text) {
+            return new Cell(text, keyAndValue, epoch, isMissingOnLeader);
+        }
 
         boolean hasLongValue() {
             boolean isName = value.matches("\\[\\w+]");
@@ -49,15 +61,31 @@ public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWater
 
     public record Row(NodeId broker, Status status, Map<Long, Cell> cells) {
         Row withoutLongValues() {
-            Map<Long, Cell> shorter = new HashMap<>(cells);
-            shorter.replaceAll((offset, cell) ->
-                    cell.hasLongValue() ? new Cell("", cell.epoch(), cell.isMissingOnLeader()) : cell);
-            return new Row(broker, status, shorter);
+            return showing(cell -> cell.hasLongValue() ? "" : cell.value());
+        }
+
+        Row showing(Function<Cell, String> text) {
+            Map<Long, Cell> changed = new HashMap<>(cells);
+            changed.replaceAll((offset, cell) -> cell.showing(text.apply(cell)));
+            return new Row(broker, status, changed);
         }
 
         boolean differs() {
             return cells.values().stream().anyMatch(Cell::isMissingOnLeader);
         }
+    }
+
+    /** With each record's key and value in place of the shortened value. */
+    public LogGrid inFull() {
+        return new LogGrid(
+                offsets, rows.stream().map(row -> row.showing(Cell::keyAndValue)).toList(), highWatermark);
+    }
+
+    public boolean fits(int width, ToIntBiFunction<LogGrid, Long> widthAtOffset) {
+        return offsets.stream()
+                        .mapToInt(offset -> widthAtOffset.applyAsInt(this, offset))
+                        .sum()
+                <= width;
     }
 
     /** Keeps each row's last record and first difference. The other columns go to the newest records. */
@@ -87,11 +115,7 @@ public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWater
 
     /** Keeps as many columns as fit into that width. Where the replicas differ, the columns matter more than long values. */
     public LogGrid narrowedTo(int width, ToIntBiFunction<LogGrid, Long> widthAtOffset) {
-        boolean fits = offsets.stream()
-                        .mapToInt(offset -> widthAtOffset.applyAsInt(this, offset))
-                        .sum()
-                <= width;
-        if (fits) {
+        if (fits(width, widthAtOffset)) {
             return this;
         }
         boolean replicasDiffer = rows.stream().map(Row::cells).distinct().count() > 1;

@@ -154,7 +154,7 @@ final class PartitionLogs {
             Map<Long, LogRecord> records, Function<LogRecord, String> labels, Predicate<LogRecord> leaderLacks) {
         Map<Long, LogGrid.Cell> cells = new HashMap<>();
         records.forEach((offset, record) ->
-                cells.put(offset, new LogGrid.Cell(labels.apply(record), record.epoch(), leaderLacks.test(record))));
+                cells.put(offset, new LogGrid.Cell(labels.apply(record), record.keyAndValue(), record.epoch(), leaderLacks.test(record))));
         return cells;
     }
 }

@@ -39,9 +39,10 @@ record ReplicaLog(String topicId, NavigableMap<Long, LogRecord> records, long en
 
     /**
      * @param label the shortened value, or else the name of a tombstone or a transaction marker
+     * @param keyAndValue for a drawing that has room for both
      * @param checksum of the whole value
      */
-    record LogRecord(long offset, int epoch, long timestamp, String value, String label, long checksum) {}
+    record LogRecord(long offset, int epoch, long timestamp, String value, String label, String keyAndValue, long checksum) {}
 
     /**
      * @param folder the first {@link #MAX_BYTES} of a file in the partition's folder
@@ -110,6 +111,7 @@ record ReplicaLog(String topicId, NavigableMap<Long, LogRecord> records, long en
                 record.timestamp(),
                 Bytes.preview(data, MAX_VALUE),
                 label(batch, record),
+                keyAndValue(batch, record),
                 checksum.getValue());
     }
 
@@ -125,6 +127,17 @@ record ReplicaLog(String topicId, NavigableMap<Long, LogRecord> records, long en
         return whole.isEmpty()
                 ? "\"\""
                 : LONG_VALUE.matcher(whole).replaceFirst("$1…$2").replaceAll("\\p{C}", "?");
+    }
+
+    private static String keyAndValue(RecordBatch batch, Record record) {
+        String value = batch.isControlBatch() || record.valueSize() <= 0
+                ? label(batch, record)
+                : printable(record.value());
+        return record.hasKey() && !batch.isControlBatch() ? Texts.of("{0}: {1}", printable(record.key()), value) : value;
+    }
+
+    private static String printable(ByteBuffer data) {
+        return Bytes.preview(data, MAX_VALUE).replaceAll("\\p{C}", "?");
     }
 
     private static String segmentName(long offset) {

@@ -1,9 +1,14 @@
 package quorumbook.repl.page.failure;
 
+import quorumbook.repl.page.timeline.ShortNames;
+import quorumbook.repl.page.look.Columns;
 import quorumbook.labs.text.Texts;
 
 /** An arrow between two lanes, or a note, which begins and ends in one. */
 public record Mark(Shape shape, Lane from, Lane to, String text) {
+    /** About three lines of a narrow diagram. A list of hundreds of values would push the other steps out of view. */
+    private static final int MAX_COLUMNS = 160;
+
     public enum Shape {
         REQUEST,
         LOST_REQUEST,
@@ -26,6 +31,10 @@ public record Mark(Shape shape, Lane from, Lane to, String text) {
 
     public boolean isArrow() {
         return !from.equals(to);
+    }
+
+    public String shortText(ShortNames names) {
+        return Columns.cut(names.apply(text), MAX_COLUMNS, "…");
     }
 
     /** What the drawing shows, for a screen reader. */

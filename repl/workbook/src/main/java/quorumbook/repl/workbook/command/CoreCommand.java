@@ -56,23 +56,13 @@ final class CoreCommand implements CommandHandler<Workbook> {
                 Message.of("Together, these lessons take about {0} h {1} min.", minutes / 60, minutes % 60)));
     }
 
-    private static Stream<LessonId> exercises(Workbook workbook) {
+    static Stream<LessonId> exercises(Workbook workbook) {
         return workbook.book().exercises().stream()
                 .filter(workbook.book().syllabus().core()::contains);
     }
 
     private static Stream<LessonId> unsolved(Workbook workbook) {
         return exercises(workbook).filter(id -> !workbook.standing().isSolved(id));
-    }
-
-    /** Empty unless the learner follows the path. */
-    static Page progress(Workbook workbook) {
-        long all = exercises(workbook).count();
-        return workbook.navigator().followsCorePath()
-                ? Page.of(Span.plain(Message.of(
-                        "On the core path, you have solved {0} of {1} exercises. /core lists them.",
-                        all - unsolved(workbook).count(), all)))
-                : Page.empty();
     }
 
     /** What is left to do after the last lesson of the path. */

@@ -59,7 +59,9 @@ final class HintCommand implements CommandHandler<Workbook> {
         climbed.put(key, rung + 1);
         workbook.lesson().note("hint", check.get() + " " + (rung + 1));
         workbook.classroom().progress().hinted(workbook.lesson().id());
-        String which = Message.of("hint {0} of {1}, {2}", rung + 1, ladder.size(), check.get());
+        String which = workbook.screen().isInPage()
+                ? Message.of("hint {0} of {1}", rung + 1, ladder.size())
+                : Message.of("hint {0} of {1}, {2}", rung + 1, ladder.size(), check.get());
         return Reply.done(Page.writing()
                 .page(rung == 0 ? aboutAnException(workbook, check.get()) : Page.empty())
                 .line(Span.faint(which))

@@ -63,7 +63,7 @@ final class LessonsCommand implements CommandHandler<Workbook> {
     static List<Span> row(Workbook workbook, Syllabus.Entry entry) {
         String name = workbook.book().syllabus().shortName(entry.id());
         return List.of(
-                Marks.of(workbook.standing().lesson(entry.id().toString())),
+                Marks.inContents(workbook.book(), workbook.standing(), entry.id()),
                 workbook.lesson().id().equals(entry.id()) ? Span.strong(name) : Span.code(name),
                 Span.plain(workbook.book().title(entry.id())),
                 Span.faint(entry.difficulty()

@@ -21,11 +21,9 @@ final class ProgressCommand implements CommandHandler<Workbook> {
     public Reply run(Workbook workbook, Words words) throws Exception {
         List<List<Span>> rows = new ArrayList<>();
         int solved = 0;
-        for (LessonId id : workbook.book().syllabus().lessons()) {
+        boolean followsCorePath = workbook.navigator().followsCorePath();
+        for (LessonId id : followsCorePath ? CoreCommand.exercises(workbook).toList() : workbook.book().exercises()) {
             Optional<Standing.Lesson> lesson = workbook.standing().lesson(id.toString());
-            if (workbook.book().lab(id).isEmpty()) {
-                continue;
-            }
             solved += workbook.standing().isSolved(id) ? 1 : 0;
             rows.add(List.of(
                     Span.code(id.toString()),
@@ -39,8 +37,12 @@ final class ProgressCommand implements CommandHandler<Workbook> {
         }
         return Reply.done(Page.writing()
                 .table(List.of("exercise", "", "checks", "hints"), rows)
-                .line(Span.plain(Message.of("{0} of {1} solved.", solved, rows.size())))
-                .page(CoreCommand.progress(workbook))
+                .line(Span.plain(Message.of(
+                        followsCorePath
+                                ? "On the core path, you have solved {0} of {1} exercises. After /core off, /progress lists all exercises."
+                                : "{0} of {1} solved.",
+                        solved,
+                        rows.size())))
                 .done());
     }
 }

@@ -48,12 +48,15 @@ public final class Markdown {
     private final String track;
     private final boolean hasPrompt;
     private int sections;
+
+    /** The number of the next block of the lines to try; 0 in other text. */
+    private int nextStepToTry;
     private final HtmlRenderer renderer = HtmlRenderer.builder()
             .extensions(TABLES)
             .escapeHtml(true)
             .sanitizeUrls(true)
             .softbreak(" ")
-            .nodeRendererFactory(context -> codeRenderer(context.getWriter()))
+            .nodeRendererFactory(context -> new CodeRenderer(context.getWriter()))
             .attributeProviderFactory(context -> (node, tag, attributes) -> {
                 if (beginsSection(node)) {
                     attributes.put("id", "section-" + ++sections);
@@ -91,6 +94,14 @@ public final class Markdown {
             }
         });
         return renderer.render(document);
+    }
+
+    /** The section "Try your program", in which a button runs each block as a step. */
+    public String linesToTry(String markdown) {
+        nextStepToTry = 1;
+        String html = html(markdown);
+        nextStepToTry = 0;
+        return html;
     }
 
     /** One paragraph, without an element around it. */
@@ -163,11 +174,13 @@ public final class Markdown {
         return isKnown && text.lines().count() == 1;
     }
 
-    private NodeRenderer codeRenderer(HtmlWriter writer) {
-        return new CodeRenderer(writer, hasPrompt);
-    }
+    private final class CodeRenderer implements NodeRenderer {
+        private final HtmlWriter writer;
 
-    private record CodeRenderer(HtmlWriter writer, boolean hasPrompt) implements NodeRenderer {
+        CodeRenderer(HtmlWriter writer) {
+            this.writer = writer;
+        }
+
         @Override
         public Set<Class<? extends Node>> getNodeTypes() {
             return Set.of(FencedCodeBlock.class, Code.class);
@@ -201,7 +214,9 @@ public final class Markdown {
             String language = block.getInfo().strip();
             boolean beginsWithCommand = !language.equals("sh")
                     && isCommand(block.getLiteral().lines().findFirst().orElse(""));
-            if (hasPrompt && (beginsWithCommand || language.equals("command"))) {
+            if (nextStepToTry > 0 && language.equals("command")) {
+                writer.raw(Templates.render("web/stepButton.jte", nextStepToTry++));
+            } else if (hasPrompt && (beginsWithCommand || language.equals("command"))) {
                 writer.raw(Templates.render("book/templateButton.jte", Texts.of("Copy to the prompt")));
             }
         }

@@ -12,7 +12,7 @@ import quorumbook.repl.workbook.program.LearnerProgram;
  *
  * @param passed the claims that the running check has passed so far
  * @param result empty until the first check has ended
- * @param isOlder whether another check has begun since, or the program has changed
+ * @param isOlder whether another check has begun since, the program has changed, or the learner has acted on the cluster
  * @param entry the id of the transcript's entry that has the result
  */
 public record CheckPanel(
@@ -22,7 +22,7 @@ public record CheckPanel(
         long entry,
         boolean hasExtended,
         Optional<String> repairAdvice) {
-    static CheckPanel of(WorkbookMonitor monitor, AttemptSession session, PagePrompt prompt, List<Frame> frames) {
+    static CheckPanel of(WorkbookMonitor monitor, AttemptSession session, PagePrompt prompt, PromptView inputs, List<Frame> frames) {
         Optional<FailedCheck> withCase =
                 monitor.failure().map(shown -> shown.page().check());
         Optional<ComparedReport> last = session.lastResult();
@@ -30,11 +30,13 @@ public record CheckPanel(
                 .openProgram()
                 .filter(LearnerProgram::wasEditedSinceCheck)
                 .isPresent();
+        long entry = last.map(ComparedReport::report).map(prompt::entryOf).orElse(-1L);
+        boolean isLatestReport = session.latestReport().equals(last.map(ComparedReport::report));
         return new CheckPanel(
                 monitor.passedClaims(),
                 last.map(result -> CheckView.of(result, frames, monitor.lastCheckEnd(), withCase)),
-                monitor.isChecking() || wasEdited || !session.latestReport().equals(last.map(ComparedReport::report)),
-                last.map(ComparedReport::report).map(prompt::entryOf).orElse(-1L),
+                monitor.isChecking() || wasEdited || !isLatestReport || inputs.hasActionAfter(entry),
+                entry,
                 session.lab().extendedCheck().isPresent()
                         && last.filter(result -> result.report().isSolved()).isPresent(),
                 monitor.workbook().lesson().repairAdvice());

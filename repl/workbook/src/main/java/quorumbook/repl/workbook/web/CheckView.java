@@ -37,6 +37,13 @@ public record CheckView(String outcome, String summary, List<Span> progress, Lis
             OptionalLong frame,
             boolean hasCase) {}
 
+    /** The claims that have passed, or else those that have not. */
+    public List<Claim> claims(boolean havePassed) {
+        return claims.stream()
+                .filter(claim -> claim.outcome().equals("pass") == havePassed)
+                .toList();
+    }
+
     /**
      * @param ended when the check ended, for a failure that names no event
      * @param withCase the check whose failing case the page has
@@ -92,7 +99,7 @@ public record CheckView(String outcome, String summary, List<Span> progress, Lis
             return new Claim("pass", "~", late, List.of(), OptionalLong.empty(), false);
         }
         List<Map.Entry<String, Span>> results = ExperimentResult.in(verdict).stream()
-                .map(result -> Map.entry(Texts.untranslated(result.question()), Span.plain(result.text())))
+                .map(result -> Map.entry(Texts.of("result"), Span.plain(result.text())))
                 .toList();
         return new Claim("pass", "✓", text, results, OptionalLong.empty(), false);
     }

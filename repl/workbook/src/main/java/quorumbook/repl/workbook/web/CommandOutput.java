@@ -50,6 +50,10 @@ final class CommandOutput {
         cutTo(MAX_LINES);
     }
 
+    boolean isEmpty() {
+        return lines.isEmpty();
+    }
+
     /** Returns how many lines are left. */
     int cutTo(int maxLines) {
         while (lines.size() > maxLines) {

@@ -1,5 +1,6 @@
 package quorumbook.repl.workbook.web;
 
+import quorumbook.repl.workbook.Step;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -42,16 +43,28 @@ final class LessonHtml {
             Markdown markdown = markdown(lesson.id());
             lastHtml = new HashMap<>();
             UnaryOperator<String> adapter = WelcomeInPage.adapter(links.book().lesson(lesson.id()));
+            int taskLine = taskLine(lesson);
             for (Block block : lesson.blocks()) {
                 lastHtml.put(
                         block,
                         block instanceof Block.Prose prose
-                                ? proseHtml(adapter.apply(prose.markdown()), markdown)
+                                ? proseHtml(
+                                        PageWording.of(adapter.apply(prose.markdown()), block.line() >= taskLine),
+                                        markdown)
                                 : of(block, markdown));
             }
             lastLesson = Optional.of(lesson);
         }
         return lastHtml;
+    }
+
+    /** Where the part with the task begins. From there on, the page has Check, Hint and Reset. */
+    private static int taskLine(Lesson lesson) {
+        return Step.of(lesson).stream()
+                .filter(step -> step.blocks().stream().anyMatch(Block.CheckHints.class::isInstance))
+                .mapToInt(step -> step.blocks().get(0).line())
+                .findFirst()
+                .orElse(Integer.MAX_VALUE);
     }
 
     /** The main button leads to the end of the task, and not past the lines to try. */
@@ -60,7 +73,7 @@ final class LessonHtml {
         String html = markdown.html(text.substring(0, end));
         return end == text.length()
                 ? html
-                : html + "<div class=\"to-try\">" + markdown.html(text.substring(end)) + "</div>";
+                : html + "<div class=\"to-try\">" + markdown.linesToTry(text.substring(end)) + "</div>";
     }
 
     static String of(Block block, Markdown markdown) {

@@ -1,5 +1,7 @@
 package quorumbook.repl.workbook.web;
 
+import quorumbook.repl.attempt.AttemptSession;
+import java.util.regex.Pattern;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +25,9 @@ import quorumbook.repl.workbook.html.Markdown;
 /** Puts what the workbook shows into the page's transcript, and opens files in the page's editor. */
 record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcript, PageFiles files, LessonHtml html)
         implements MirroredScreen.Listener {
+    /** Each line of a job begins with its number. */
+    private static final Pattern JOB_NUMBER = Pattern.compile("\\[\\d+] ");
+
     @Override
     public void shown(Page page) {
         // The reply to the /web that has opened this page is only its address.
@@ -54,7 +59,11 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
 
     @Override
     public void happened(Page page) {
-        transcript.add(lines(page.parts()));
+        transcript.add(lines(page.parts()), isOfJob(page.plainText()));
+    }
+
+    private static boolean isOfJob(String text) {
+        return JOB_NUMBER.matcher(text).lookingAt();
     }
 
     @Override
@@ -69,14 +78,17 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
     private Stream<OutputLine> lines(Part part) {
         if (part instanceof Part.Line line) {
             List<Piece> pieces = line.spans().stream()
+                    .filter(span -> !isCheckId(span))
                     .flatMap(span -> Piece.of(span).stream())
                     .toList();
             return Stream.of(new OutputLine.Text(
                     pieces, line.indent(), line.indent() > 2, line.file().map(files::offer)));
         }
         if (part instanceof Part.Markdown markdown) {
-            return Stream.of(
-                    new OutputLine.Prose(markdown().html(Translator.current().value(markdown.source()))));
+            String text = PageWording.of(
+                    Translator.current().value(markdown.source()),
+                    workbook.session().hasExercise());
+            return Stream.of(new OutputLine.Prose(markdown().html(text)));
         }
         if (part instanceof Part.Options options) {
             return Stream.of(cards(options, Optional.empty()));
@@ -108,6 +120,15 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
                         .map(pieces -> new OutputLine.Text(pieces, 0, true, Optional.empty()));
     }
 
+    /** A reader of the page never has to type one. */
+    private boolean isCheckId(Span span) {
+        AttemptSession session = workbook.session();
+        return span.tone() == Tone.FAINT
+                && session.latestReport().stream()
+                        .flatMap(report -> report.judged().stream())
+                        .anyMatch(judged -> judged.check().id().equals(span.text()));
+    }
+
     private OutputLine cards(Part.Options options, Optional<Part.Choice> choice) {
         return new OutputLine.Options(
                 options.texts().stream().map(markdown()::inline).toList(), choice);
@@ -121,7 +142,7 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
     public void streamed(Screen.Stream stream, String text) {
         transcript.print(
                 stream == Screen.Stream.ERR ? Ink.BAD : Ink.PLAIN,
-                Translator.current().value(text));
+                Translator.current().value(text), isOfJob(text));
     }
 
     @Override
@@ -138,7 +159,7 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
     public void answered(String prompt, String answer) {
         // The cards of a quiz show its answers.
         if (!transcript.isInQuiz()) {
-            transcript.print(Ink.FAINT, prompt + answer + "\n");
+            transcript.print(Ink.FAINT, prompt + answer + "\n", false);
         }
     }
 

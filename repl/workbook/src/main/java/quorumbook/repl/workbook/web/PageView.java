@@ -1,5 +1,7 @@
 package quorumbook.repl.workbook.web;
 
+import quorumbook.repl.workbook.LinesToTry;
+import java.util.Map;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -12,7 +14,8 @@ import quorumbook.repl.workbook.Workbook;
  * What the templates need for the live page.
  *
  * @param identity a secret that the page never sends, by which it tells this server from a later one on the same port
- * @param view the arrangement that suits this step: "lesson", "prompt", "code" or "cluster"
+ * @param view the arrangement that suits this step: "lesson", "code" or "cluster"
+ * @param jobs the command of each running job, by its number
  * @param check empty in a lesson without an exercise
  * @param failure the id of the failing case that the page can show; empty if there is none
  * @param attempt the id that a click on a server sends back; 0 without servers
@@ -27,9 +30,11 @@ public record PageView(
         Editor editor,
         boolean hasServers,
         boolean hasReadTask,
+        boolean hasLinesToTry,
         CourseState course,
         LessonView lesson,
         PromptView prompt,
+        Map<Integer, String> jobs,
         Optional<CheckPanel> check,
         String failure,
         long attempt,
@@ -71,10 +76,12 @@ public record PageView(
                 editor,
                 session.hasLab(),
                 lesson.reading().hasReadTask(),
+                workbook.openProgram().isPresent() && LinesToTry.of(lesson.content()).isPresent(),
                 course,
                 LessonView.of(workbook, promptView.entries(), screen.html(), course.offered()),
                 promptView,
-                session.hasExercise() ? Optional.of(CheckPanel.of(monitor, session, prompt, frames)) : Optional.empty(),
+                monitor.jobs(),
+                session.hasExercise() ? Optional.of(CheckPanel.of(monitor, session, prompt, promptView, frames)) : Optional.empty(),
                 monitor.failure().map(shown -> Long.toString(shown.id())).orElse(""),
                 attempt.map(AttemptMonitor::id).orElse(0L),
                 frames.stream().map(frame -> Long.toString(frame.id())).collect(Collectors.joining(",")),
@@ -113,15 +120,12 @@ public record PageView(
         if (workbook.playground().isPresent()) {
             return "cluster";
         }
-        if (workbook.openProgram().isPresent() && workbook.lesson().reading().hasReadTask()) {
-            return "code";
-        }
-        return workbook.session().hasLab() ? "lesson" : "prompt";
+        return workbook.openProgram().isPresent() && workbook.lesson().reading().hasReadTask() ? "code" : "lesson";
     }
 
     private static String placeholder(AttemptSession session) {
         if (!session.hasLab()) {
-            return "This lesson has no servers. Type /next at the prompt, or /play for a cluster to try things on.";
+            return "This lesson has no servers. /play starts a cluster to try things on.";
         }
         if (!session.isStarted()) {
             return "Your unfinished attempt at another lesson has the servers. Return to it, or run something here.";

@@ -47,6 +47,11 @@ public record PartitionTable(List<Cell> summary, List<Broker> brokers, List<Row>
                         .toList());
     }
 
+    /** With a single broker, leaders, epochs and the ISR say nothing, and the first lessons have not taught them. */
+    public boolean hasReplication() {
+        return brokers.size() > 1;
+    }
+
     public boolean hasGroups() {
         return rows.stream().anyMatch(row -> !row.lag().isEmpty());
     }

@@ -45,7 +45,19 @@ public record PromptView(
     private Stream<Transcript.Entry> visibleEntries() {
         return entries.stream()
                 .filter(entry ->
-                        !entry.lines().isEmpty() || !entry.input().matches("|clear|/next|/back|/skip|/goto .*"));
+                        !entry.lines().isEmpty() || !entry.jobLines().isEmpty() || !entry.input().matches("|clear|/next|/back|/skip|/goto .*"));
+    }
+
+    /** The last run of the lines to try, unless a check has followed it. */
+    public Optional<Transcript.Entry> lastRun() {
+        return currentEntries().stream()
+                .filter(entry -> entry.isRun() || entry.isCheck())
+                .reduce((earlier, later) -> later)
+                .filter(Transcript.Entry::isRun);
+    }
+
+    boolean hasActionAfter(long entryId) {
+        return currentEntries().stream().anyMatch(entry -> entry.id() > entryId && entry.isAction());
     }
 
     public boolean readsLines() {

@@ -20,7 +20,10 @@ public record TopicsView(
     private static final int FEW_PARTITIONS = 6;
     private static final int GRID_CHARACTERS = 45;
 
-    /** @param degraded whether it has no leader, or a replica is outside the ISR */
+    /**
+     * @param degraded whether it has no leader, or a replica is outside the ISR
+     * @param bars of its replicas if it has no grid, and of the consumer groups
+     */
     public record Block(
             String name, String leader, String isr, boolean degraded, Optional<LogGrid> grid, List<Bar> bars) {}
 
@@ -44,12 +47,13 @@ public record TopicsView(
                     "{0} not shown. /cluster lists all.",
                     DisplayText.count(partitions.hidden(), "{0} more partition is", "{0} more partitions are"));
         }
+        PartitionTable table = PartitionTable.of(state);
         return new TopicsView(
                 ages.of(state.partitions()),
                 ages.of(state.groups()),
-                PartitionTable.of(state),
+                table,
                 partitions.shown().stream()
-                        .map(each -> block(each, groups, state.logs()))
+                        .map(each -> block(each, groups, state.logs(), table.hasReplication()))
                         .toList(),
                 state.logs().followed(),
                 note);
@@ -63,15 +67,15 @@ public record TopicsView(
         return blocks.size() == 1 || (block.name().equals(followed) && deservesRoom);
     }
 
-    private static Block block(Partitions.Partition partition, List<GroupOffset> groups, DrawnLogs logs) {
+    private static Block block(Partitions.Partition partition, List<GroupOffset> groups, DrawnLogs logs, boolean hasReplication) {
         long longest = partition.longest();
         Optional<LogGrid> grid = Optional.ofNullable(logs.grids().get(partition.name()))
-                .map(whole -> whole.narrowedTo(GRID_CHARACTERS, TopicsView::width));
+                .map(whole -> hasReplication ? fitted(whole) : whole.inFull());
         List<Bar> bars = new ArrayList<>();
         if (grid.isEmpty()) {
             for (Partitions.Replica replica : partition.replicas()) {
                 boolean leads = partition.leader().equals(OptionalInt.of(replica.broker()));
-                bars.add(replicaBar(replica, leads, longest));
+                bars.add(hasReplication ? replicaBar(replica, leads, longest) : logBar(replica, longest));
             }
         }
         for (GroupOffset group : groups) {
@@ -91,6 +95,13 @@ public record TopicsView(
                 partition.leader().isEmpty() || inSync < partition.replicas().size(),
                 grid,
                 bars);
+    }
+
+    private static LogGrid fitted(LogGrid grid) {
+        LogGrid full = grid.inFull();
+        return full.fits(GRID_CHARACTERS, TopicsView::width)
+                ? full
+                : grid.narrowedTo(GRID_CHARACTERS, TopicsView::width);
     }
 
     private static int width(LogGrid grid, long offset) {
@@ -114,6 +125,17 @@ public record TopicsView(
                 percent(replica.highWatermark().orElse(0), longest),
                 percent(replica.logEnd().orElse(0), longest),
                 numbers);
+    }
+
+    private static Bar logBar(Partitions.Replica only, long longest) {
+        int end = percent(only.logEnd().orElse(0), longest);
+        return new Bar(
+                Partitions.broker(only.broker()),
+                "",
+                only.answered() ? "leading" : "leading outdated",
+                end,
+                end,
+                Texts.of("next offset {0}", offset(only.logEnd())));
     }
 
     private static Bar groupBar(GroupOffset group, OptionalLong highWatermark, long longest) {

@@ -1,5 +1,6 @@
 package quorumbook.repl.workbook.web;
 
+import quorumbook.repl.attempt.command.Command;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -13,6 +14,7 @@ import quorumbook.repl.page.look.Ink;
 public final class Transcript {
     static final int MAX_ENTRIES = 200;
     private static final int MAX_LINES = 2000;
+    private static final String TRY = "/try";
     /** A notice that comes so soon after an example, as a watch event does, is taken for its result. */
     private static final Duration AFTER_EXAMPLE = Duration.ofSeconds(3);
 
@@ -29,8 +31,26 @@ public final class Transcript {
         REFUSED
     }
 
-    /** @param slot the {@linkplain LessonView#slot example or prediction} that it ran, or empty */
-    public record Entry(long id, String input, String slot, State state, List<OutputLine> lines) {}
+    /**
+     * @param slot the {@linkplain LessonView#slot example or prediction} that it ran, or empty
+     * @param jobLines what jobs have printed since the input began, kept apart so that it cannot displace the answer
+     */
+    public record Entry(
+            long id, String input, String slot, State state, List<OutputLine> lines, List<OutputLine> jobLines) {
+        /** Whether it runs all lines to try, and not a single step. */
+        public boolean isRun() {
+            return input.equals(TRY);
+        }
+
+        boolean isCheck() {
+            return Command.in(input).equals(Optional.of(Command.CHECK));
+        }
+
+        /** Whether it may have changed what a check judges. A hint or a time line has not. */
+        boolean isAction() {
+            return !input.isEmpty() && Command.in(input).map(Command::isSaved).orElse(true);
+        }
+    }
 
     /**
      * What the running input is doing.
@@ -48,6 +68,7 @@ public final class Transcript {
         private String slot;
         private State state = State.DONE;
         private CommandOutput output = new CommandOutput();
+        private final CommandOutput jobOutput = new CommandOutput();
 
         Recorded(long id, String input, String slot) {
             this.id = id;
@@ -63,7 +84,9 @@ public final class Transcript {
         }
         int room = MAX_LINES - CommandOutput.MAX_LINES;
         for (Iterator<Recorded> newestFirst = recorded.descendingIterator(); newestFirst.hasNext(); ) {
-            room -= newestFirst.next().output.cutTo(room);
+            Recorded older = newestFirst.next();
+            room -= older.output.cutTo(room);
+            room -= older.jobOutput.cutTo(room);
         }
         Recorded entry = new Recorded(recorded.getLast().id + 1, input, slot);
         entry.state = State.RUNNING;
@@ -84,12 +107,18 @@ public final class Transcript {
         isLastClosed = true;
     }
 
-    private CommandOutput output() {
+    private CommandOutput output(boolean isOfJob) {
         if (isLastClosed && recorded.getLast().state != State.RUNNING) {
             begin("", "");
             end(State.DONE);
         }
-        return recorded.getLast().output;
+        Recorded last = recorded.getLast();
+        if (last.state == State.RUNNING) {
+            // The reports of its jobs belong to the steps of a run.
+            return isOfJob && !last.input.startsWith(TRY) ? last.jobOutput : last.output;
+        }
+        // A notice such as the end of a job must stay below that job's lines.
+        return isOfJob || !last.jobOutput.isEmpty() ? last.jobOutput : last.output;
     }
 
     /** The page folds the entries before the last one. */
@@ -117,6 +146,10 @@ public final class Transcript {
     }
 
     synchronized void add(List<OutputLine> lines) {
+        add(lines, false);
+    }
+
+    synchronized void add(List<OutputLine> lines, boolean isOfJob) {
         Recorded last = recorded.getLast();
         boolean isExampleOver = !last.slot.isEmpty()
                 && last.state != State.RUNNING
@@ -125,7 +158,7 @@ public final class Transcript {
             // The example may be out of sight by now.
             closeLastEntry();
         }
-        lines.forEach(line -> output().add(line));
+        lines.forEach(line -> output(isOfJob).add(line));
     }
 
     synchronized void replace(List<OutputLine> lines) {
@@ -133,8 +166,8 @@ public final class Transcript {
         add(lines);
     }
 
-    synchronized void print(Ink ink, String text) {
-        output().print(ink, text);
+    synchronized void print(Ink ink, String text, boolean isOfJob) {
+        output(isOfJob).print(ink, text);
     }
 
     synchronized void setPhase(String phase) {
@@ -159,7 +192,7 @@ public final class Transcript {
     synchronized List<Entry> entries() {
         return recorded.stream()
                 .map(each -> new Entry(
-                        each.id, each.input, each.slot, each.state, each.output.lines(each.state == State.RUNNING)))
+                        each.id, each.input, each.slot, each.state, each.output.lines(each.state == State.RUNNING), each.jobOutput.lines(true)))
                 .toList();
     }
 }

@@ -29,7 +29,7 @@ class Divider {
   }
 
   get arrangement() {
-    return `${this.axis.tracks} ${getComputedStyle(main).gridTemplateAreas} ${document.getElementById('lesson')?.hidden}`;
+    return `${this.axis.tracks} ${getComputedStyle(main).gridTemplateAreas}`;
   }
 
   /** In pixels. */
@@ -59,7 +59,7 @@ class Divider {
   /** @param {number} pixels */
   move(pixels) {
     const { sizes, after } = this;
-    // An empty prompt is already smaller than a divider may make it.
+    // In a small window, a panel may already be smaller than a divider may make it.
     const spareBehind = Math.max(0, sizes[after] - SMALLEST_PIXELS);
     const allowed = Math.max(SMALLEST_PIXELS - sizes[after - 1], Math.min(pixels, spareBehind));
     sizes[after - 1] += allowed;

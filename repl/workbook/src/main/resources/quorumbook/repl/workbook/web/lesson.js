@@ -40,14 +40,8 @@ function showCurrentPart() {
   noteReadingPosition();
 }
 
-/** When the lesson has become narrower, the task's rules are what the learner needs beside the failing case. */
-export function showTask() {
-  [...(byId(workbook.place ?? '')?.querySelectorAll('h2:not(.to-try *)') ?? [])].at(-1)?.scrollIntoView();
-  noteReadingPosition();
-}
-
 /**
- * The paragraph at the top of the text. Each view gives the lesson another width, and it has to stay there.
+ * The paragraph at the top of the text. It has to stay there when the lesson gets another width.
  * @type {{paragraph?: Element, top: number, width: number}}
  */
 let reading = { top: 0, width: 0 };

@@ -6,7 +6,7 @@ import { history, historyKeymap, insertNewlineKeepIndent, standardKeymap } from 
 import { EditorState } from '@codemirror/state';
 import { EditorView, highlightSpecialChars, keymap, placeholder } from '@codemirror/view';
 import { byId, element, hasChanged, onUpdate, request, workbook } from './page.js';
-import { send, signal } from './send.js';
+import { send, signal, stop } from './send.js';
 import { lastEntry } from './transcript.js';
 
 const labels = byId('input').dataset;
@@ -169,8 +169,8 @@ function tab() {
 /** With a selection, the key copies as usual. */
 function interrupt() {
   if (!input.state.selection.main.empty) return false;
-  if ('busy' in workbook) signal('stop');
-  else setText('');
+  if (text() && !('busy' in workbook)) setText('');
+  else stop();
   return true;
 }
 

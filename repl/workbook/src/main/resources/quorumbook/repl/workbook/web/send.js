@@ -34,3 +34,10 @@ export function refusesClick() {
 export async function signal(path) {
   say((await request(path, {}, '')).text);
 }
+
+/** Stops the running input, or else the newest job. */
+export function stop() {
+  const newestJob = /** @type {HTMLElement | null} */ (byId('jobs').querySelector('li:last-child button'));
+  if ('busy' in workbook) signal('stop');
+  else newestJob?.click();
+}

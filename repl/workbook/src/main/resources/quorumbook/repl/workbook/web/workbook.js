@@ -3,19 +3,22 @@
 
 import './address.js';
 import { editor, moveToLine } from './editor.js';
-import { goOnWith, showTask } from './lesson.js';
+import { goOnWith } from './lesson.js';
 import { leadOn } from './main-button.js';
 import { byId, hasChanged, onUpdate, request, say, workbook } from './page.js';
 import { isSaved, synchronize } from './program.js';
 import { focusInput, hasDraft, suggest } from './prompt.js';
-import { refusesClick, send, signal } from './send.js';
+import { refusesClick, send, signal, stop } from './send.js';
 
 /** The server limits the length of an address. */
 const MAX_QUERY = 600;
 
+const showsEditor = () => ['code', 'case', 'run'].includes(document.body.dataset.view ?? '');
+
 /** @param {string | undefined} view */
 function show(view) {
-  document.body.dataset.view = view;
+  // Without an editor beside it, the failing case has the whole page, and shows the code itself.
+  document.body.dataset.view = view === 'case' && !workbook.program ? 'failure' : view;
   // The current step can be scrolled into sight only while the case is visible.
   byId('failure').querySelector('.controls input')?.dispatchEvent(new Event('input', { bubbles: true }));
 }
@@ -30,7 +33,7 @@ function visit(view) {
 
 byId('tabs').addEventListener('returned', event => {
   const view = /** @type {CustomEvent<string>} */ (event).detail;
-  const isGone = byId('tabs').querySelector(`[data-view="${view}"][hidden]`);
+  const isGone = byId('tabs').querySelector(`[data-view="${view === 'failure' ? 'case' : view}"][hidden]`) || (view === 'run' && !byId('run').dataset.entry);
   show(isGone ? workbook.suggested : view);
 });
 
@@ -38,23 +41,29 @@ async function loadFailure() {
   const id = workbook.failure;
   const response = id ? await request('failure') : undefined;
   if (id !== workbook.failure) return;
-  const isFirst = !byId('failure').firstElementChild;
   byId('failure').innerHTML = response?.ok ? response.text : '';
   if (response?.ok) {
-    document.body.dataset.view = workbook.program ? 'code' : 'failure';
+    document.body.dataset.view = workbook.program ? 'case' : 'failure';
     byId('failure').firstElementChild?.dispatchEvent(new Event('failure-added', { bubbles: true }));
-    if (isFirst) showTask();
     return;
   }
   // After a request that has failed, the next update tries again.
   if (id) hasChanged('failure', undefined);
-  if (document.body.dataset.view === 'failure') show(workbook.suggested);
+  if (['case', 'failure'].includes(document.body.dataset.view ?? '')) show(workbook.suggested);
   document.dispatchEvent(new Event('step-shown'));
+}
+
+/** The output of a run covers the lesson, until a check follows. */
+function followRun() {
+  const { entry } = byId('run').dataset;
+  if (!hasChanged('run', entry)) return;
+  if (entry && workbook.program) show('run');
+  else if (document.body.dataset.view === 'run') show('code');
 }
 
 /** The cursor of someone who is typing stays where it is. */
 async function openEditor() {
-  show('code');
+  if (!showsEditor()) show('code');
   if (editor.hasFocus || !(await synchronize())) return;
   moveToLine(Number(workbook.editLine));
   editor.focus();
@@ -100,8 +109,8 @@ function press(button) {
   const { slot, line, answer, request: path, dialog, view, frame } = button.dataset;
   if (button.id === 'main' && (refusesClick() || leadOn())) return;
   if (slot) goOnWith(slot);
-  else if (button.matches('.template')) suggest(button.previousElementSibling?.textContent ?? '');
   else if (line) run(button, line);
+  else if (button.matches('.template')) suggest(button.previousElementSibling?.textContent ?? '');
   else if (answer) send(answer, 'answer');
   else if (path) signal(path).then(focusInput);
   else if (dialog === 'glossary' && !byId('terms')) loadDialog(dialog, 'glossary');
@@ -158,7 +167,7 @@ document.addEventListener('keydown', ({ key, code, ctrlKey, shiftKey, target }) 
   const mayCopy = !getSelection()?.isCollapsed || (target instanceof Element && target.closest('.cm-editor, input'));
   // A layout without Latin letters has another character on that key.
   const isC = /^[ -~]$/.test(key) ? key.toLowerCase() === 'c' : code === 'KeyC';
-  if (isC && ctrlKey && !shiftKey && 'busy' in workbook && !mayCopy) signal('stop');
+  if (isC && ctrlKey && !shiftKey && !mayCopy) stop();
 });
 
 addEventListener('beforeunload', event => {
@@ -174,9 +183,10 @@ onUpdate(() => {
   const hasMoved = hasChanged('place', workbook.place);
   const hasOtherFile = hasChanged('program', workbook.program);
   const keepsEditor = view === 'code' && !hasOtherFile;
-  const hasLostFile = view === 'code' && !workbook.program && isSaved();
+  const hasLostFile = showsEditor() && !workbook.program && isSaved();
   if (hasChanged('suggested', workbook.suggested) || (hasMoved && !keepsEditor) || hasLostFile) show(workbook.suggested);
   if (hasOtherFile) synchronize();
+  followRun();
   if (hasChanged('edit', workbook.editRequest) && workbook.editRequest !== '0') openEditor();
   if (hasChanged('failure', workbook.failure)) loadFailure();
 });
