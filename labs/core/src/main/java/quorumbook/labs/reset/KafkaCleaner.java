@@ -191,6 +191,11 @@ final class KafkaCleaner {
         }
     }
 
+    static Set<String> topicsKnownToAll(Admin admin, Cluster cluster)
+            throws ExecutionException, InterruptedException, NotEmptyException {
+        return topicsKnownToAll(admin, brokers(cluster));
+    }
+
     private static Set<String> topicsKnownToAll(Admin admin, Set<Integer> brokers)
             throws ExecutionException, InterruptedException, NotEmptyException {
         awaitMetadata(admin, brokers);

@@ -48,6 +48,13 @@ final class ZooKeeperCleaner {
         return List.of("every server counts " + proveCounts(cluster) + " znodes, as a new one does");
     }
 
+    /** What cannot be deleted stays. */
+    static void deleteTree(ZooKeeper client, String root) throws KeeperException, InterruptedException {
+        List<String> paths = new ArrayList<>();
+        listChildrenFirst(client, root, paths);
+        deleteEach(client, paths);
+    }
+
     /** Our connection may be to a server that was killed and runs again, and nobody has told us yet. */
     private static List<String> children(ZooKeeper client) throws InterruptedException, NotEmptyException {
         Eventually.Sight<List<String>> children =

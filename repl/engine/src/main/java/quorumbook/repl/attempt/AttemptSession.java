@@ -53,6 +53,7 @@ public final class AttemptSession {
     private volatile boolean started;
     private volatile boolean serversDeferred;
     private volatile Optional<String> infrastructureFailure = Optional.empty();
+    private volatile boolean isTrying;
     private Instant lastLineEnd = Instant.MIN;
 
     /** @param lab empty for a session that only runs Java, without servers */
@@ -319,9 +320,21 @@ public final class AttemptSession {
         return chronicle.with(attempt, latestReport().map(Report::history), replicas.events());
     }
 
+    /** Whether {@code /try} is running the lesson's lines. They are run as typed ones are, but are no part of the learner's work. */
+    public boolean isTrying() {
+        return isTrying;
+    }
+
+    public void setTrying(boolean trying) {
+        isTrying = trying;
+    }
+
     /** Adds an input to those that a saved submission repeats. */
     public void recordInput(String input) {
         start();
+        if (isTrying) {
+            return;
+        }
         replicas.beforeInput();
         if (isTypedExercise()) {
             changes.beforeLine(input.strip(), attemptNow());

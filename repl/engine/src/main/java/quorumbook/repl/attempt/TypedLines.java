@@ -33,14 +33,14 @@ public final class TypedLines {
 
     /** What the last line has run was given that by the learner: whoever runs it again has to give it too. */
     public void toProgram(List<String> input) {
-        if (!input.isEmpty()) {
+        if (isRunning && !input.isEmpty()) {
             replaceLast(line -> line.withText(ShellCommand.typed(line.text(), input)));
         }
     }
 
     /** The last line has read a file that the grader will not have, so it becomes this command with those lines. */
     public void inlineInput(String command, List<String> input) {
-        if (ShellCommand.fits(command, input)) {
+        if (isRunning && ShellCommand.fits(command, input)) {
             replaceLast(line -> line.withText(ShellCommand.typed(command, input)));
         }
     }

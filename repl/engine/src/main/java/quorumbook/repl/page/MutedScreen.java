@@ -4,12 +4,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Passes everything on to another screen, except while it is muted. Then it is unattended, so no tool waits for a Ctrl-C. */
 public final class MutedScreen implements Screen {
     private final Screen screen;
     private volatile boolean muted;
+    private volatile Optional<Consumer<String>> reader = Optional.empty();
 
     public MutedScreen(Screen screen) {
         this.screen = screen;
@@ -25,6 +28,18 @@ public final class MutedScreen implements Screen {
         muted = false;
     }
 
+    /** The reader gets the English text of whatever is shown from now on, on the thread that shows it. */
+    public void setReader(Optional<Consumer<String>> next) {
+        reader = next;
+    }
+
+    private void unlessMuted(Runnable showing, Supplier<String> text) {
+        unlessMuted(() -> {
+            showing.run();
+            reader.ifPresent(each -> each.accept(text.get()));
+        });
+    }
+
     private void unlessMuted(Runnable showing) {
         if (!muted) {
             showing.run();
@@ -33,17 +48,17 @@ public final class MutedScreen implements Screen {
 
     @Override
     public void show(Page page) {
-        unlessMuted(() -> screen.show(page));
+        unlessMuted(() -> screen.show(page), page::plainText);
     }
 
     @Override
     public void stream(Stream stream, String text) {
-        unlessMuted(() -> screen.stream(stream, text));
+        unlessMuted(() -> screen.stream(stream, text), () -> text);
     }
 
     @Override
     public void happened(Page page) {
-        unlessMuted(() -> screen.happened(page));
+        unlessMuted(() -> screen.happened(page), page::plainText);
     }
 
     @Override

@@ -3,15 +3,17 @@ package quorumbook.repl.workbook;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.repl.i18n.Translator;
 
-/** The section after a programming task that shows how to run the program. Enter does not offer its lines, because trying is optional. */
+/** The section after a programming task that shows how to run the program. {@code /try} runs it. Enter does not offer its lines, because trying is optional. */
 public record LinesToTry(String markdown) {
     private static final String HEADING = "Try your program";
     private static final Pattern FENCE = Pattern.compile("(?ms)^```command\n(.*?)\n```$");
+    private static final Pattern CODE_SPAN = Pattern.compile("`([^`]+)`");
 
     public static Optional<LinesToTry> of(Lesson lesson) {
         return lesson.blocks().stream()
@@ -34,6 +36,30 @@ public record LinesToTry(String markdown) {
                 text.indexOf("## " + HEADING + "\n"),
                 text.indexOf("## " + Translator.current().text(HEADING) + "\n"));
         return heading < 0 ? text.length() : heading;
+    }
+
+    /**
+     * A code block with the paragraph above it.
+     *
+     * @param text Markdown, which says what should happen
+     */
+    public record TryStep(String text, String lines) {
+        /** The code spans after the first "should" of an English text. The output of the lines is to have each. */
+        public List<String> promised() {
+            return CODE_SPAN
+                    .matcher(text.replaceFirst("(?s).*?(should|$)", ""))
+                    .results()
+                    .map(span -> span.group(1))
+                    .toList();
+        }
+    }
+
+    public List<TryStep> steps() {
+        String[] paragraphs = FENCE.split(markdown.substring(markdown.indexOf('\n') + 1), -1);
+        List<String> inputs = inputs();
+        return IntStream.range(0, inputs.size())
+                .mapToObj(step -> new TryStep(paragraphs[step].strip(), inputs.get(step)))
+                .toList();
     }
 
     /** The text of each of its code blocks. */

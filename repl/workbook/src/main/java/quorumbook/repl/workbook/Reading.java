@@ -127,9 +127,13 @@ public final class Reading {
         return experiments;
     }
 
+    /** In English, whatever the current language is. */
+    public Optional<LinesToTry> linesToTry() {
+        return LinesToTry.of(english.filledWith(given));
+    }
+
     Examples examples() {
-        List<String> toTry =
-                LinesToTry.of(english.filledWith(given)).map(LinesToTry::inputs).orElse(List.of());
+        List<String> toTry = linesToTry().map(LinesToTry::inputs).orElse(List.of());
         return new Examples(
                 Stream.concat(steps.stream().flatMap(each -> each.offers().stream()), toTry.stream())
                         .toList(),

@@ -22,6 +22,7 @@ public enum Command {
             Group.SOLVING,
             Scope.EXERCISE,
             Kind.SAVED),
+    TRY("/try [STEP]", "run your program with the lesson's lines to try", Group.SOLVING, Scope.LESSON),
     CHECK("/check [details|extended]", "check your solution to this exercise", Group.SOLVING, Scope.EXERCISE),
     HINT("/hint", "show the next hint for the first failed check", Group.SOLVING, Scope.LESSON),
     ANSWER("/answer", "show a solution to this exercise", Group.SOLVING, Scope.LESSON),
@@ -202,6 +203,7 @@ public enum Command {
             case CORE, TASK, SEARCH, RESTORE -> 2;
             case CONFIG, DROP, FEEDBACK, JOBS, LANGUAGE -> 3;
             case COMPARE, QUIZ, REVIEW, SYSTEM -> 4;
+            case TRY -> 5;
             case ASK, JOIN, LEAVE, WEB -> 1;
             default -> 0;
         };

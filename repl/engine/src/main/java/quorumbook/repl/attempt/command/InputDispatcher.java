@@ -57,7 +57,7 @@ public final class InputDispatcher implements InputRunner {
     private boolean isTypedForProgram() {
         AttemptSession session = commands.session();
         return !commands.isSubmission()
-                && runningScripts == 0
+                && (runningScripts == 0 || session.isTrying())
                 && session.hasLab()
                 && session.lab().programs() > 0;
     }
@@ -190,7 +190,9 @@ public final class InputDispatcher implements InputRunner {
 
     private boolean guardsPredictions(AttemptSession session) {
         boolean isTyped = session.screen().isAttended() && !commands.isSubmission() && runningScripts == 0;
-        return isTyped && session.hasExercise() && !session.lab().questions().isEmpty();
+        return (isTyped || session.isTrying())
+                && session.hasExercise()
+                && !session.lab().questions().isEmpty();
     }
 
     /** A submission has no {@code /search}. */
@@ -276,12 +278,20 @@ public final class InputDispatcher implements InputRunner {
                     .map(time -> CompletableFuture.runAsync(
                             this::interrupt,
                             CompletableFuture.delayedExecutor(time.toMillis(), TimeUnit.MILLISECONDS)));
+            int interruptsBefore = interrupts.get();
+            AttemptSession session = commands.session();
+            boolean wasTrying = session.isTrying();
+            session.setTrying(wasTrying || scripts.triesProgram());
             runningScripts++;
             try {
                 turn = submitEach(next.get(), input -> scripts.around(input, () -> submit(input)));
             } finally {
                 runningScripts--;
+                session.setTrying(wasTrying);
                 stop.ifPresent(timer -> timer.cancel(false));
+            }
+            if (interrupts.get() != interruptsBefore) {
+                scripts.interrupted();
             }
             scripts.ended(turn);
             // The script's last input has cleared it, but the wait for the next script must be interruptible.

@@ -19,7 +19,7 @@ final class JobHint {
     static Evaluation evaluate(AttemptSession session, String java) throws InterruptedException {
         boolean callsTask =
                 RequiredMethods.ofAllChecks(session.lab()).stream().anyMatch(name -> java.startsWith(name + "("));
-        if (!callsTask || !session.screen().isAttended() || !BackgroundCall.isPossibleFor(java)) {
+        if (!callsTask || session.isTrying() || !session.screen().isAttended() || !BackgroundCall.isPossibleFor(java)) {
             return session.java(java);
         }
         Page hint = Page.of(

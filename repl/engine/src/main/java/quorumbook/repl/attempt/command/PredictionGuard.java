@@ -21,10 +21,25 @@ final class PredictionGuard {
     /** Tries the exercise's own deadlines on the history as it would be after these actions. */
     void beforeActions(AttemptSession session, List<Event.Done> actions) throws InterruptedException {
         Attempt attempt = session.attempt();
+        if (session.isTrying()) {
+            requireAllAnswers(attempt);
+            return;
+        }
         List<String> due = attempt.lab().questions().keySet().stream()
                 .filter(id -> isInTimeAfter(List.of(), attempt, id) && !isInTimeAfter(actions, attempt, id))
                 .toList();
         confirm(session, due);
+    }
+
+    /** A fault of {@code /try} may show the result of any experiment, and the learner has not chosen to cause it. */
+    private static void requireAllAnswers(Attempt attempt) {
+        List<String> open = attempt.lab().questions().keySet().stream()
+                .filter(id -> attempt.lockedIn(id).isEmpty())
+                .toList();
+        if (!open.isEmpty()) {
+            throw new StartDeclinedException(
+                    "This line could give away an answer. Make the lesson's predictions first, and then run again.");
+        }
     }
 
     private static boolean isInTimeAfter(List<Event.Done> actions, Attempt attempt, String question) {

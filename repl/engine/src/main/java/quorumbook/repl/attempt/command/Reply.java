@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -25,6 +26,14 @@ public record Reply(Page page, Turn turn, Optional<Scripts> scripts) {
         default Optional<Duration> stopAfter() {
             return Optional.empty();
         }
+
+        /** See {@link AttemptSession#isTrying}. */
+        default boolean triesProgram() {
+            return false;
+        }
+
+        /** Tells that the latest script was stopped, before {@link #ended} does. Its last input may have succeeded even so. */
+        default void interrupted() {}
 
         /** Tells how the latest script ended. */
         default void ended(Turn turn) throws Exception {}

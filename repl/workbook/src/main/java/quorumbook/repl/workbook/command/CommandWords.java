@@ -26,7 +26,7 @@ final class CommandWords {
     private static String accepted(Command command, Workbook workbook) {
         return switch (command) {
             case NEXT, BACK, SKIP, HINT, RESET, RETRY, REVIEW, PROGRESS, VARS, LIST, FEEDBACK, LEAVE, EXIT -> "";
-            case LESSONS, QUIZ, HISTORY -> "\\S+";
+            case LESSONS, QUIZ, HISTORY, TRY -> "\\S+";
             case ANSWER -> workbook.book().stageBefore(workbook.lesson().id()).isPresent() ? "previous|mine" : "";
             case AWAIT -> "deleted( .+)?";
             case CHECK -> "details|(--)?extended";

@@ -77,6 +77,7 @@ final class PromptCommands implements CommandSet, AutoCloseable {
         handlers.put(Command.DROP, new OnSession(new DropCommand()));
         handlers.put(Command.JOBS, new OnSession(new JobsCommand()));
         handlers.put(Command.OPEN, new OpenCommand());
+        handlers.put(Command.TRY, new TryCommand());
         handlers.put(Command.WATCH, new WatchCommand());
         handlers.put(Command.SYSTEM, new OnSession(new SystemCommand()));
     }

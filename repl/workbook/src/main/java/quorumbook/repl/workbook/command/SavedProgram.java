@@ -87,6 +87,16 @@ final class SavedProgram {
                 .then(Page.of(Span.plain("Your program cannot be checked yet. /edit opens it at the first error.")));
     }
 
+    /** Like {@link #errors}, but it leaves the progress and the last report as they are. */
+    Page errorsBeforeRun() {
+        List<CompileProblem> errors = program.errors(source);
+        Screen screen = lesson.session().screen();
+        if (!errors.isEmpty() && screen.isInPage()) {
+            screen.edit(program.file().path(), errors.get(0).line(), List.of());
+        }
+        return errors.isEmpty() ? Page.empty() : CompileErrors.page(errors);
+    }
+
     /** Shows the errors. If there are none, it runs the file's statements and commands. */
     Reply afterEdit() {
         Page errors = errors();
@@ -100,7 +110,7 @@ final class SavedProgram {
                         "{0} is saved and compiles. /check tests it.",
                         program.file().name()))));
         if (LinesToTry.of(lesson.content()).isPresent()) {
-            lesson.session().screen().show(Page.of(Span.faint("/task has lines with which you can try it first.")));
+            lesson.session().screen().show(Page.of(Span.faint("/try runs it first, and shows what it does.")));
         }
         return run(
                 actions(true),

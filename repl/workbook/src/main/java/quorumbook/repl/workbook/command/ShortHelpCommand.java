@@ -59,6 +59,7 @@ final class ShortHelpCommand implements CommandHandler<Workbook> {
         List<Command> commands = new ArrayList<>(List.of(Command.NEXT));
         if (lesson.session().hasExercise()) {
             commands.addAll(ofExercise(lesson.session().lab()));
+            lesson.reading().linesToTry().ifPresent(any -> commands.add(Command.TRY));
         }
         if (lesson.session().hasLab() && !lesson.session().isWelcome()) {
             String task = lesson.reading().task().plainText();

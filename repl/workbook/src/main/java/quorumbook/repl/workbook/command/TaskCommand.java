@@ -38,7 +38,8 @@ final class TaskCommand implements CommandHandler<Workbook> {
             return Reply.refused("Type /task to see the task, or /task details to see how it is checked.");
         }
         Page.Writing page = Page.writing().page(workbook.lesson().reading().task());
-        LinesToTry.of(workbook.lesson().content()).ifPresent(lines -> page.gap().markdown(lines.markdown()));
+        LinesToTry.of(workbook.lesson().content())
+                .ifPresent(lines -> page.gap().markdown(lines.markdown()).line(Span.faint("/try runs these steps.")));
         if (!session.given().values().isEmpty()) {
             page.gap().line(Span.title("Your values")).table(List.of(), VarsCommand.rows(session.given()));
         }

@@ -358,7 +358,12 @@ public final class LearnerProgram {
         return loadNow(session, program);
     }
 
-    /** The same, for a session that is ready. */
+    /** The next input that uses the program loads it again, so that its fields have their initial values. */
+    public void resetFields() {
+        loader.forgetLoaded();
+    }
+
+    /** The same as {@link #load}, for a session that is ready. */
     boolean loadNow(AttemptSession session, ProgramSource program) {
         OpenedFiles files = host.interpreters().files();
         if (!program.text().equals(files.texts().get(file.name()))) {

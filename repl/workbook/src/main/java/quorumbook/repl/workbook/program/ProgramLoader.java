@@ -112,6 +112,11 @@ final class ProgramLoader {
         return loaded.filter(version::isSameAs).isPresent() && inSession().containsAll(fromFile(lesson));
     }
 
+    void forgetLoaded() {
+        loaded = Optional.empty();
+        wasUsed = false;
+    }
+
     void noteUsed() {
         wasUsed = true;
     }

@@ -6,8 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.regex.MatchResult;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -20,16 +19,11 @@ import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.kit.Project;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
-import quorumbook.repl.page.Conversation;
+import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.workbook.LinesToTry;
 
-/**
- * Runs the section "Try your program" of each lesson. A paragraph promises the code spans after its "should", as output of the lines below
- * it. {@code -Dlessons=PATTERN} chooses among the lessons.
- */
+/** Runs the section "Try your program" of each lesson with {@code /try}. {@code -Dlessons=PATTERN} chooses among the lessons. */
 class LinesToTryIT extends AtThePrompt {
-    private static final Pattern CODE_SPAN = Pattern.compile("`([^`]+)`");
-    private static final Pattern FENCE = Pattern.compile("(?s)```.*?```");
     private static final String TOO_NOISY = "the machine is too noisy";
     private static final String FOLLOW = "follow(given(\"price\")) &";
 
@@ -47,53 +41,88 @@ class LinesToTryIT extends AtThePrompt {
     @ValueSource(strings = {"zookeeper/one-shot-watches", "kafka/first-client"})
     void theModelAnswerReactsAsPromised(String lesson) throws Exception {
         type("/goto " + lesson);
-        tryModelAnswer(lesson, 1);
+        tryModelAnswer(lesson);
     }
 
     @ParameterizedTest
     @MethodSource("tasks")
-    void tryingTheStarterDoesNoHarmAndTryingCanBeRepeated(String lesson) throws Exception {
+    void neitherTheStarterNorAStopHarmsALaterRun(String lesson) throws Exception {
         type("/goto " + lesson);
-        for (String input : lines().inputs()) {
-            type(input);
-            // Most starters throw at once, and the others go on until a later line stops them.
-            Eventually.holds(
-                    Duration.ofSeconds(5),
-                    () -> workbook.session()
-                            .interpreters()
-                            .tools()
-                            .jobs()
-                            .running()
-                            .isEmpty());
-        }
-
+        // Most starters throw at once. The others never report what the run waits for.
+        stopRunAt("Step 2 of");
         assertThat(workbook.openProgram().orElseThrow().hasOwnCode())
                 .as(screen.text())
                 .isFalse();
-        tryModelAnswer(lesson, 2);
+        assertThat(workbook.session().typed().all()).isEmpty();
+
+        tryModelAnswer(lesson);
     }
 
-    private void tryModelAnswer(String lesson, int times) throws Exception {
+    /** Stops the run when it shows that text, or after some seconds. A stop must do no harm at any moment. */
+    private void stopRunAt(String text) throws Exception {
+        int start = screen.text().length();
+        CompletableFuture<Turn> run =
+                CompletableFuture.supplyAsync(() -> dialogue.submit("/try"), task -> new Thread(task).start());
+        Eventually.holds(
+                Duration.ofSeconds(15), () -> run.isDone() || screen.text().indexOf(text, start) >= 0);
+        assertThat(Eventually.holds(Duration.ofMinutes(2), () -> {
+                    if (!run.isDone()) {
+                        dialogue.interrupt();
+                    }
+                    return run.isDone();
+                }))
+                .as(screen.text())
+                .isTrue();
+    }
+
+    private void tryModelAnswer(String lesson) throws Exception {
         type("/open " + HOME.resolve("answers/" + lesson + "/answer.jsh"));
         String handIn = workbook.lesson().submission();
-        String[] paragraphs = FENCE.split(lines().markdown(), -1);
-        List<String> inputs = lines().inputs();
-        for (int step = 0; step < times * inputs.size(); step++) {
-            String promise = paragraphs[step % inputs.size()].replaceFirst("(?s).*?(should|$)", "");
+        stopRunAt(lines().inputs().size() > 1 ? "Step 2 of" : "Created");
+        for (int run = 0; run < 2; run++) {
             int start = screen.text().length();
-            assertThat(dialogue.submitAll(inputs.get(step % inputs.size())))
-                    .as(screen.text())
-                    .isEqualTo(Conversation.Turn.DONE);
-            for (MatchResult span : CODE_SPAN.matcher(promise).results().toList()) {
-                await(start, span.group(1));
-            }
+            assertThat(dialogue.submit("/try")).as(screen.text()).isEqualTo(Turn.DONE);
+            assertThat(screen.text().substring(start))
+                    .contains("The output has what the lesson expects", "This run is no verdict");
         }
         Files.writeString(
                 HOME.resolve("repl/workbook/target/tried-" + LessonId.of(lesson).name() + ".txt"), screen.text());
         assertThat(workbook.lesson().submission()).isEqualTo(handIn).doesNotContain("/try", "--topic try");
+        assertThat(workbook.standing().lesson(lesson).orElseThrow().tries()).isZero();
         String verdict = type("/check");
         assumeFalse(verdict.contains(TOO_NOISY), TOO_NOISY);
         assertThat(verdict).contains("Solved.");
+    }
+
+    @Test
+    @Tag("ci")
+    void aRunEndsAtTheStepThatGoesWrongAndSaysWhy() throws Exception {
+        type("/goto compare-and-set");
+        Path file = workbook.openProgram().orElseThrow().file().path();
+
+        AtomicFiles.write(file, "void increment(String path) {\n  int x\n}\n");
+        assertThat(type("/try")).contains("';' expected").doesNotContain("Step 1");
+
+        AtomicFiles.write(file, "void increment(String path) {\n  path.charAt(99);\n}\n");
+        assertThat(type("/try")).contains("exception in line 2").doesNotContain("zk get /try", "Step 2");
+
+        AtomicFiles.write(file, """
+                void increment(String path) throws Exception {
+                  zk.setData(path, "142".getBytes(), -1);
+                }
+                """);
+        assertThat(type("/try")).contains("has not appeared: 42").doesNotContain("Step 2");
+        assertThat(type("/try 3")).contains("Step 3 of 3", "142").doesNotContain("Step 1");
+        assertThat(type("/try 4")).contains("from 1 to 3");
+    }
+
+    @Test
+    void aRunStopsBeforeItGivesAwayAPrediction() throws Exception {
+        type("/goto quorum-loss");
+        String answer = Files.readString(HOME.resolve("answers/zookeeper/quorum-loss/answer.jsh"));
+        type(answer.replaceAll("(?m)^/.*", ""));
+
+        assertThat(type("/try")).contains("predictions first").doesNotContain("Step 3");
     }
 
     @Test

@@ -1,0 +1,81 @@
+package quorumbook.labs.reset;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
+import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.GroupType;
+import org.apache.zookeeper.ZooKeeper;
+import quorumbook.labs.Bench;
+import quorumbook.labs.await.Eventually;
+
+/** Deletes what the lessons' lines to try create: the znodes, topics and groups that are called {@code try} or begin with {@code try-}. */
+public final class TryData {
+    private static final Pattern NAME = Pattern.compile("try(-.*)?");
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+    private TryData() {}
+
+    /**
+     * It repeats the deletion, because a client of the last run may still be writing, or a restarted server may not answer yet.
+     *
+     * @return what has stayed, or why it has; empty if all is gone
+     */
+    public static Optional<String> delete(Bench bench) throws InterruptedException {
+        Eventually.Sight<List<String>> left = Eventually.look(TIMEOUT, () -> deleteOnce(bench), List::isEmpty);
+        return left.satisfied()
+                ? Optional.empty()
+                : left.failure().map(String::valueOf).or(() -> left.last().map(names -> String.join(", ", names)));
+    }
+
+    /** Returns the names that it has found. */
+    private static List<String> deleteOnce(Bench bench) throws Exception {
+        List<String> found = new ArrayList<>();
+        if (!bench.cluster().connectString().isEmpty()) {
+            ZooKeeper client = bench.zooKeeper();
+            client.sync("/");
+            for (String name : named(client.getChildren("/", false))) {
+                found.add("/" + name);
+                ZooKeeperCleaner.deleteTree(client, "/" + name);
+            }
+        }
+        if (!bench.cluster().bootstrapServers().isEmpty()) {
+            Set<String> topics = named(KafkaCleaner.topicsKnownToAll(bench.admin(), bench.cluster()));
+            found.addAll(topics);
+            KafkaCleaner.dropTopics(bench.admin(), topics);
+            found.addAll(deleteGroups(bench.admin()));
+        }
+        return found;
+    }
+
+    private static List<String> deleteGroups(Admin admin) throws ExecutionException, InterruptedException {
+        List<GroupListing> groups = admin.listGroups().all().get().stream()
+                .filter(group -> NAME.matcher(group.groupId()).matches())
+                .toList();
+        for (GroupListing group : groups) {
+            // A static member, or one that was killed, stays until its session times out. No request removes a share
+            // group's.
+            boolean hasMembers = !group.groupState().equals(Optional.of(GroupState.EMPTY));
+            if (hasMembers && !group.type().equals(Optional.of(GroupType.SHARE))) {
+                admin.removeMembersFromConsumerGroup(group.groupId(), new RemoveMembersFromConsumerGroupOptions())
+                        .all()
+                        .get();
+            }
+            admin.deleteConsumerGroups(List.of(group.groupId())).all().get();
+        }
+        return groups.stream().map(GroupListing::groupId).toList();
+    }
+
+    private static Set<String> named(Collection<String> names) {
+        return names.stream().filter(NAME.asMatchPredicate()).collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,58 @@
+package quorumbook.repl.workbook.command;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads the output of one step of {@code /try}, as it comes from the prompt's thread and from the jobs. Thread-safe. */
+final class StepOutput implements Consumer<String> {
+    /** Enough for a text that arrives in pieces. A job may print without end. */
+    private static final int KEPT_CHARACTERS = 1000;
+
+    private final List<String> promised;
+    private final Set<String> missing;
+    private final Pattern stackFrame;
+    private String latest = "";
+    private OptionalInt failingLine = OptionalInt.empty();
+
+    /** @param fileName of the program */
+    StepOutput(List<String> promised, String fileName) {
+        this.promised = promised;
+        this.missing = new LinkedHashSet<>(promised);
+        this.stackFrame = Pattern.compile("(?m)\\bat .*\\(" + Pattern.quote(fileName) + ":(\\d{1,9})\\)$");
+    }
+
+    @Override
+    public synchronized void accept(String text) {
+        latest = latest.substring(Math.max(0, latest.length() - KEPT_CHARACTERS)) + text;
+        missing.removeIf(this::hasAppeared);
+        Matcher frame = stackFrame.matcher(latest);
+        if (failingLine.isEmpty() && frame.find()) {
+            failingLine = OptionalInt.of(Integer.parseInt(frame.group(1)));
+        }
+    }
+
+    /** The promise of 42 is not kept by 1042, nor by a value whose variable is $42. */
+    private boolean hasAppeared(String text) {
+        return Pattern.compile("(?<![\\w$])" + Pattern.quote(text) + "(?!\\w)")
+                .matcher(latest)
+                .find();
+    }
+
+    List<String> promised() {
+        return promised;
+    }
+
+    synchronized List<String> missing() {
+        return List.copyOf(missing);
+    }
+
+    /** The innermost line of the program in the first stack trace. */
+    synchronized OptionalInt failingLine() {
+        return failingLine;
+    }
+}

@@ -1,0 +1,166 @@
+package quorumbook.repl.workbook.command;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import quorumbook.labs.Attempt;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.command.Reply;
+import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.MutedScreen;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.page.Tone;
+import quorumbook.repl.workbook.LinesToTry;
+import quorumbook.repl.workbook.LinesToTry.TryStep;
+import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.program.ProgramFile;
+
+/** One run of {@code /try}. It gives the prompt the lines of each step, and ends at the first step whose output lacks what the lesson promises. */
+final class TryRun implements Reply.Scripts {
+    private static final Duration WAIT_AT_PROMPT = Duration.ofSeconds(30);
+
+    /** Nobody waits for a script, and it cannot simply run the step again. */
+    private static final Duration WAIT_IN_SCRIPT = Duration.ofMinutes(2);
+
+    private final AttemptSession session;
+    private final MutedScreen screen;
+    private final ProgramFile file;
+    private final List<TryStep> english;
+    private final List<TryStep> translated;
+    private final Deque<Integer> remaining;
+    private Optional<StepOutput> output = Optional.empty();
+    private boolean hasFailed;
+
+    /** @param steps counted from 0 */
+    TryRun(Workbook workbook, List<Integer> steps) {
+        this.session = workbook.session();
+        this.screen = workbook.screen();
+        this.file = workbook.openProgram().orElseThrow().file();
+        this.english = workbook.lesson().reading().linesToTry().orElseThrow().steps();
+        this.translated = LinesToTry.of(workbook.lesson().content())
+                .map(LinesToTry::steps)
+                .orElse(english);
+        this.remaining = new ArrayDeque<>(steps);
+    }
+
+    static List<NodeId> serversNotRunning(Attempt attempt) {
+        return attempt.cluster().conditions().entrySet().stream()
+                .filter(each -> each.getValue() != Condition.RUNNING)
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+    }
+
+    @Override
+    public boolean triesProgram() {
+        return true;
+    }
+
+    @Override
+    public Optional<String> next() throws InterruptedException {
+        if (output.isPresent()) {
+            endStep(output.get());
+            // A stop in the middle of a restart must not leave servers down.
+            List<NodeId> down = serversNotRunning(session.attempt());
+            if (hasFailed && !down.isEmpty()) {
+                return Optional.of(down.stream().map(NodeId::toString).collect(Collectors.joining(" ", "/start ", "")));
+            }
+        }
+        if (hasFailed) {
+            throw new IllegalArgumentException("The run has ended at this step.");
+        }
+        if (remaining.isEmpty()) {
+            screen.show(ending());
+            return Optional.empty();
+        }
+        return Optional.of(beginStep(remaining.remove()));
+    }
+
+    private String beginStep(int step) {
+        screen.show(Page.writing()
+                .gap()
+                .line(Span.title(Message.of("Step {0} of {1}", step + 1, english.size())))
+                .markdown(translated.get(step).text())
+                .done());
+        output = Optional.of(new StepOutput(english.get(step).promised(), file.name()));
+        return english.get(step).lines();
+    }
+
+    @Override
+    public Turn around(String input, Supplier<Turn> run) {
+        if (hasFailed && output.isPresent()) {
+            return Turn.FAILED;
+        }
+        // The line itself may have the promised text.
+        screen.setReader(Optional.empty());
+        screen.show(Page.writing().verbatim(Tone.CODE, input).done());
+        screen.setReader(output.map(each -> each));
+        hasFailed |= run.get() == Turn.FAILED;
+        return hasFailed ? Turn.FAILED : Turn.DONE;
+    }
+
+    @Override
+    public void interrupted() {
+        hasFailed = true;
+    }
+
+    private void endStep(StepOutput step) throws InterruptedException {
+        output = Optional.empty();
+        try {
+            if (!hasFailed) {
+                awaitJobs(step);
+            }
+        } finally {
+            screen.setReader(Optional.empty());
+        }
+        if (step.failingLine().isPresent()) {
+            showException(step.failingLine().getAsInt());
+        } else if (!hasFailed && !step.missing().isEmpty()) {
+            screen.show(Page.of(
+                    Span.warning(Message.of("The lesson expects this, and it has not appeared: {0}", step.missing()))));
+        } else if (!hasFailed && !step.promised().isEmpty()) {
+            screen.show(Page.of(Span.good(Message.of("The output has what the lesson expects: {0}", step.promised()))));
+        }
+        hasFailed |= step.failingLine().isPresent() || !step.missing().isEmpty();
+    }
+
+    private void awaitJobs(StepOutput step) throws InterruptedException {
+        screen.busy(Texts.of("waiting for the reports of the jobs"));
+        try {
+            Eventually.holds(
+                    screen.isAttended() ? WAIT_AT_PROMPT : WAIT_IN_SCRIPT,
+                    () -> step.missing().isEmpty() || step.failingLine().isPresent() || !hasJobs());
+        } finally {
+            screen.idle();
+        }
+    }
+
+    private boolean hasJobs() {
+        return !session.interpreters().tools().jobs().running().isEmpty();
+    }
+
+    private void showException(int line) {
+        screen.show(Page.of(Span.warning(Message.of("Your program has thrown an exception in line {0}.", line))));
+        if (screen.isInPage()) {
+            screen.edit(file.path(), line, List.of());
+        }
+    }
+
+    private Page ending() {
+        return Page.of(Span.faint(
+                hasJobs()
+                        ? "This run is no verdict; the check tests more. Its data stays until the next run, and its jobs go on."
+                        : "This run is no verdict; the check tests more. Its data stays until the next run."));
+    }
+}
