@@ -61,7 +61,7 @@
         <div class="title">
             <h2>${Texts.of("The failing case")}</h2>
             <button type="button" class="link" data-view="failure">${Texts.of("Enlarge")}</button>
-            <button type="button" class="link" data-view="code">${Texts.of("Show the task")}</button>
+            <button type="button" class="link" data-view="code">${Texts.of("Return to the lesson")}</button>
         </div>
         <p id="earlier" class="banner" role="status" hidden>${Texts.of("This case belongs to the text before your last edit. Check again to test the new text.")}</p>
         <div id="failure"></div>

@@ -4,7 +4,7 @@
 !{var run = page.prompt().lastRun();}
 @if(page.sent().isUnchanged("run", run))<section id="run" data-unchanged></section>@else
 <section id="run" class="panel" aria-label="${Texts.of("Your last run")}" data-entry="${run.map(Transcript.Entry::id).map(String::valueOf).orElse(null)}">
-    <div class="title"><h2>${Texts.of("Your last run")}</h2><button type="button" class="link" data-view="code">${Texts.of("Show the task")}</button></div>
+    <div class="title"><h2>${Texts.of("Your last run")}</h2><button type="button" class="link" data-view="code">${Texts.of("Return to the lesson")}</button></div>
     <div id="run-output" class="content" role="log" tabindex="0">
         @if(run.isPresent())@template.web.output(run.get().lines())@template.web.jobLines(run.get())@endif
     </div>

@@ -30,11 +30,12 @@ public record CheckPanel(
                 .openProgram()
                 .filter(LearnerProgram::wasEditedSinceCheck)
                 .isPresent();
+        QuestionNames names = QuestionNames.of(monitor.workbook().lesson().content());
         long entry = last.map(ComparedReport::report).map(prompt::entryOf).orElse(-1L);
         boolean isLatestReport = session.latestReport().equals(last.map(ComparedReport::report));
         return new CheckPanel(
                 monitor.passedClaims(),
-                last.map(result -> CheckView.of(result, frames, monitor.lastCheckEnd(), withCase)),
+                last.map(result -> CheckView.of(result, frames, monitor.lastCheckEnd(), withCase, names)),
                 monitor.isChecking() || wasEdited || !isLatestReport || inputs.hasActionAfter(entry),
                 entry,
                 session.lab().extendedCheck().isPresent()

@@ -43,13 +43,12 @@ final class LessonHtml {
             Markdown markdown = markdown(lesson.id());
             lastHtml = new HashMap<>();
             UnaryOperator<String> adapter = WelcomeInPage.adapter(links.book().lesson(lesson.id()));
-            int taskLine = taskLine(lesson);
             for (Block block : lesson.blocks()) {
                 lastHtml.put(
                         block,
                         block instanceof Block.Prose prose
                                 ? proseHtml(
-                                        PageWording.of(adapter.apply(prose.markdown()), block.line() >= taskLine),
+                                        PageWording.of(adapter.apply(prose.markdown()), buttonsBeside(block, lesson)),
                                         markdown)
                                 : of(block, markdown));
             }
@@ -58,13 +57,15 @@ final class LessonHtml {
         return lastHtml;
     }
 
-    /** Where the part with the task begins. From there on, the page has Check, Hint and Reset. */
-    private static int taskLine(Lesson lesson) {
-        return Step.of(lesson).stream()
+    /** An exercise has its buttons from the part with the task on. */
+    private static Map<String, String> buttonsBeside(Block block, Lesson lesson) {
+        Optional<Step> task = Step.of(lesson).stream()
                 .filter(step -> step.blocks().stream().anyMatch(Block.CheckHints.class::isInstance))
-                .mapToInt(step -> step.blocks().get(0).line())
-                .findFirst()
-                .orElse(Integer.MAX_VALUE);
+                .findFirst();
+        if (task.isEmpty()) {
+            return PageWording.READING_BUTTONS;
+        }
+        return block.line() >= task.get().blocks().get(0).line() ? PageWording.TASK_BUTTONS : Map.of();
     }
 
     /** The main button leads to the end of the task, and not past the lines to try. */

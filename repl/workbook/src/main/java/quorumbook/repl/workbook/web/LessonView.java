@@ -40,7 +40,7 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
      * @param choices empty if the answer is typed
      * @param answer empty until one is locked in
      * @param result what the last check measured
-     * @param isNamed whether the lesson's text refers to it by its id
+     * @param isNamed whether the lesson's text or a verdict refers to it by its id
      * @param isWrong whether the last check has refuted this very answer
      */
     public record Field(
@@ -152,15 +152,14 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
                         .map(AnswerType::choices)
                         .orElse(List.of())
                 : List.of();
+        boolean hasLabel = QuestionNames.of(lesson.content()).labelsById().containsKey(question);
         return Optional.of(new Field(
                 question,
                 choices,
                 session.lab().exampleAnswer(session.given(), question).orElse(""),
                 session.answerThatCounts(question).orElse(""),
                 session.lastResult().flatMap(last -> Measurements.resultOf(session.lab(), question, last.report())),
-                lesson.content().blocks().stream()
-                        .anyMatch(block -> block instanceof Block.Prose prose
-                                && prose.markdown().contains("`" + question + "`")),
+                QuestionNames.isNamedInText(lesson.content(), question) || (!hasLabel && session.lastResult().isPresent()),
                 session.lastResult().stream()
                         .flatMap(last -> last.wrongAnswers().stream())
                         .anyMatch(wrong -> wrong.question().equals(question)

@@ -1,6 +1,6 @@
 package quorumbook.repl.workbook.web;
 
-import quorumbook.repl.attempt.AttemptSession;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.nio.file.Path;
 import java.util.List;
@@ -77,8 +77,10 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
 
     private Stream<OutputLine> lines(Part part) {
         if (part instanceof Part.Line line) {
+            QuestionNames names = questionNames();
             List<Piece> pieces = line.spans().stream()
                     .filter(span -> !isCheckId(span))
+                    .map(span -> new Span(span.tone(), names.in(span.text())))
                     .flatMap(span -> Piece.of(span).stream())
                     .toList();
             return Stream.of(new OutputLine.Text(
@@ -87,7 +89,7 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
         if (part instanceof Part.Markdown markdown) {
             String text = PageWording.of(
                     Translator.current().value(markdown.source()),
-                    workbook.session().hasExercise());
+                    workbook.session().hasExercise() ? PageWording.TASK_BUTTONS : Map.of());
             return Stream.of(new OutputLine.Prose(markdown().html(text)));
         }
         if (part instanceof Part.Options options) {
@@ -120,11 +122,18 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
                         .map(pieces -> new OutputLine.Text(pieces, 0, true, Optional.empty()));
     }
 
+    /** Other output keeps the ids, such as the list of questions for someone who types the answers. */
+    private QuestionNames questionNames() {
+        QuestionNames names = QuestionNames.of(workbook.lesson().content());
+        String input = commands.running().orElse("");
+        boolean isAnswer = names.labelsById().keySet().stream().anyMatch(id -> input.startsWith("/predict " + id + " "));
+        return isAnswer || Command.in(input).equals(Optional.of(Command.CHECK)) ? names : QuestionNames.NONE;
+    }
+
     /** A reader of the page never has to type one. */
     private boolean isCheckId(Span span) {
-        AttemptSession session = workbook.session();
         return span.tone() == Tone.FAINT
-                && session.latestReport().stream()
+                && workbook.session().latestReport().stream()
                         .flatMap(report -> report.judged().stream())
                         .anyMatch(judged -> judged.check().id().equals(span.text()));
     }

@@ -11,6 +11,12 @@ import quorumbook.repl.i18n.Translator;
  * and punctuation, so it works in any language.
  */
 final class PageWording {
+    /** The labels of the buttons beside a task, by their commands. */
+    static final Map<String, String> TASK_BUTTONS = Map.of(
+            "/try", Texts.of("▶ Run"), "/check", Texts.of("Check"), "/hint", Texts.of("Hint"), "/reset", Texts.of("Reset"));
+
+    static final Map<String, String> READING_BUTTONS = Map.of("/skip", Texts.of("Skip this lesson"));
+
     private static final String FULL_STOPS = ".\\u3002";
 
     /** A remark in parentheses that names the command for a field or the editor. */
@@ -21,18 +27,16 @@ final class PageWording {
     private static final Pattern SENTENCE =
             Pattern.compile("(?<=^|\\. |\\u3002)`/(?:edit|web)`[^" + FULL_STOPS + "]*[" + FULL_STOPS + "] ?");
 
-    private static final Map<String, String> BUTTONS =
-            Map.of("/check", Texts.of("Check"), "/hint", Texts.of("Hint"), "/reset", Texts.of("Reset"));
 
     private PageWording() {}
 
     /**
      * @param markdown in the current language
-     * @param hasButtons whether Check, Hint and Reset are beside that text
+     * @param buttons those that are beside that text
      */
-    static String of(String markdown, boolean hasButtons) {
+    static String of(String markdown, Map<String, String> buttons) {
         return Paragraphs.ofMarkdown(
-                markdown, paragraph -> withoutTerminalCommands(hasButtons ? withButtons(paragraph) : paragraph));
+                markdown, paragraph -> withoutTerminalCommands(withButtons(paragraph, buttons)));
     }
 
     private static String withoutTerminalCommands(String paragraph) {
@@ -42,10 +46,10 @@ final class PageWording {
     }
 
     /** Turns "type /check" into "click Check". */
-    private static String withButtons(String paragraph) {
+    private static String withButtons(String paragraph, Map<String, String> buttons) {
         Translator language = Translator.current();
         String text = paragraph;
-        for (Map.Entry<String, String> button : BUTTONS.entrySet()) {
+        for (Map.Entry<String, String> button : buttons.entrySet()) {
             String command = "`" + button.getKey() + "`";
             String name = button.getValue();
             text = text.replace(

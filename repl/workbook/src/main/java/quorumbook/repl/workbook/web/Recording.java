@@ -151,7 +151,7 @@ final class Recording {
             note(
                     predicted.at(),
                     Caption.Kind.CHECK,
-                    Texts.of("You predicted {0}: {1}", predicted.question(), predicted.answer()));
+                    Texts.of("Your prediction: {0}", predicted.answer()));
         } else if (event instanceof Event.Reported report) {
             String text = Texts.of("{0} reported {1} {2}", report.worker(), report.what(), report.value());
             // The reports of a search's case arrive after its clean-up.

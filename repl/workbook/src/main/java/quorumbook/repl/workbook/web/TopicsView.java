@@ -132,7 +132,7 @@ public record TopicsView(
         return new Bar(
                 Partitions.broker(only.broker()),
                 "",
-                only.answered() ? "leading" : "leading outdated",
+                "leading" + (only.answered() ? "" : " outdated"),
                 end,
                 end,
                 Texts.of("next offset {0}", offset(only.logEnd())));

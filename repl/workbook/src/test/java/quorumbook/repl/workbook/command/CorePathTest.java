@@ -69,7 +69,11 @@ class CorePathTest extends AtThePrompt {
                         "/goto containers-and-ttl");
         assertThat(dialogue.offered()).contains("/progress");
         dialogue.submit("/progress");
-        assertThat(lastPage()).contains("On the core path, you have solved 0 of 17");
+        assertThat(lastPage())
+                .contains("On the core path, you have solved 0 of 17", "zookeeper/tree")
+                .doesNotContain("zookeeper/acl");
+        dialogue.submit("/core");
+        assertThat(lastPage()).containsPattern("finished +what-next");
     }
 
     @Test

@@ -20,9 +20,14 @@ class FailingCaseInBrowserIT extends PageInBrowser {
         }
         showPage();
 
-        awaitText(".prediction[data-wrong]", "two-sets");
+        awaitText(".prediction[data-wrong]", "Question 1");
+        assertThat(text("#result")).contains("Your answer to Question 1 is wrong");
+        assertThat(text("main")).doesNotContain("two-sets", "/predict");
+        await(element("#result:not([data-older])"));
         type("/predict two-sets 1");
         await("!" + element(".prediction[data-wrong]"));
+        await(element("#result[data-older]"));
+        assertThat(text(".outcome")).isEqualTo("Earlier check: Not yet");
     }
 
     @Test
@@ -32,7 +37,7 @@ class FailingCaseInBrowserIT extends PageInBrowser {
 
         showPage();
 
-        await("document.body.dataset.view === 'code' && document.querySelector('.failure')");
+        await("document.body.dataset.view === 'case' && document.querySelector('.failure')");
     }
 
     @Test
@@ -42,11 +47,11 @@ class FailingCaseInBrowserIT extends PageInBrowser {
                 workbook.book().starter(LessonId.of("zookeeper/sessions")).orElseThrow() + "\n/check");
         showPage();
 
-        awaitText("#checks details[open]", "You have not answered");
+        awaitText("#result details[open]", "You have not answered");
         await(element(".failure .verdict") + "?.offsetParent");
         assertThat(text(".failure .verdict h2")).contains("keepRegistered");
 
-        clickOn("#checks [data-has-case] summary");
+        clickOn("#result [data-has-case] summary");
         await("!" + element(".failure .verdict") + ".offsetParent");
     }
 
@@ -66,7 +71,7 @@ class FailingCaseInBrowserIT extends PageInBrowser {
         dialogue.submit("/check");
 
         await(element(".failure"));
-        clickOn("nav [data-view='failure']");
+        clickOn("#case [data-view='failure']");
         clickOn(".controls button");
         assertThat(text(".step[aria-current] .request")).contains("create");
         assertThat(text(".source h4")).isEqualTo("lock.jsh");
@@ -84,7 +89,7 @@ class FailingCaseInBrowserIT extends PageInBrowser {
         workbook.screen().happened(Page.of(Span.plain("a later message")));
         await("transcript.innerText.includes('a later message')");
         type("/reset");
-        await("document.querySelector('nav [data-view=failure]').hidden && !document.querySelector('.failure')");
+        await("document.querySelector('nav [data-view=case]').hidden && !document.querySelector('.failure')");
         assertNoErrorsOrForeignRequests();
     }
 }

@@ -62,6 +62,7 @@ class SolvingInBrowserIT extends PageInBrowser {
         awaitText(".cm-lintRange-warning", "void");
         assertThat(text("#problems")).contains("Line 1", "declared again in line 2");
         picture("editor-warning", "light", 1366, 768);
+        String places = placesOfPanels();
 
         write(READS_THEN_WATCHES.replace("while (true)", "while (borrowed())"));
         press("Enter", CTRL);
@@ -70,11 +71,14 @@ class SolvingInBrowserIT extends PageInBrowser {
         clickOn(".controls button");
         awaitText(".step-line", "zk.getData");
         await("failure.textContent.includes('used by the program') && earlier.hidden");
+        assertThat(placesOfPanels()).isEqualTo(places);
+        assertThat(text("#result")).contains("The checks that passed").doesNotContain("✓");
         picture("editor-half", "dark", 960, 1080);
         picture("editor", "light", 1366, 768);
         clickOn("[data-line='/hint']");
         assertThat(runClick()).isEqualTo("/hint");
         awaitText("#transcript", "hint 1 of");
+        assertThat(text("#transcript")).containsPattern("hint 1 of \\d\n");
         awaitText("#changes", "Checks passed:");
         write(READS_THEN_WATCHES + "// an edit without a check");
         await(element("#result[data-older]"));

@@ -1,0 +1,45 @@
+package quorumbook.repl.workbook.web;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import quorumbook.lessons.Block;
+import quorumbook.lessons.Lesson;
+import quorumbook.repl.i18n.Translator;
+
+/** The page has a field for each prediction, so its messages say "Question 2" where the terminal's have the id to type. */
+record QuestionNames(Map<String, String> labelsById) {
+    static final QuestionNames NONE = new QuestionNames(Map.of());
+
+    private static final Pattern LABEL = Pattern.compile("\\*\\*([^*\\d]+\\d+)[^*]*\\*\\*");
+
+    /** An id without a hyphen, such as "lost", may be an ordinary word of the message. */
+    private static final Pattern ID = Pattern.compile("(?<![\\w/-]|/predict )\\w++(?:-\\w++)++");
+
+    /** @param lesson in the current language. A question keeps its id if it has no label, or if the text refers to it by its id. */
+    static QuestionNames of(Lesson lesson) {
+        Map<String, String> labels = new HashMap<>();
+        for (Block.Predict question : lesson.predictions()) {
+            Matcher label = LABEL.matcher(question.question());
+            if (label.lookingAt() && ID.matcher(question.id()).matches() && !isNamedInText(lesson, question.id())) {
+                labels.put(question.id(), label.group(1));
+            }
+        }
+        return new QuestionNames(labels);
+    }
+
+    static boolean isNamedInText(Lesson lesson, String id) {
+        return lesson.blocks().stream()
+                .anyMatch(block ->
+                        block instanceof Block.Prose prose && prose.markdown().contains("`" + id + "`"));
+    }
+
+    /** Returns the message itself if it names no question, and otherwise its translation with the labels. */
+    String in(String message) {
+        String translated = Translator.current().text(message);
+        String labelled = ID.matcher(translated)
+                .replaceAll(id -> Matcher.quoteReplacement(labelsById.getOrDefault(id.group(), id.group())));
+        return labelled.equals(translated) ? message : labelled;
+    }
+}

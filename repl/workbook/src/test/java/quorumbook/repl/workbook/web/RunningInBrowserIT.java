@@ -1,0 +1,83 @@
+package quorumbook.repl.workbook.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import quorumbook.lessons.LessonId;
+
+/** The button Run and the jobs, in the window of a small laptop. */
+class RunningInBrowserIT extends PageInBrowser {
+    private static final LessonId COUNTER = LessonId.of("zookeeper/compare-and-set");
+
+    @Test
+    void runShowsItsOutputBesideTheEditorAndAboveTheZnodes() throws Exception {
+        showTask();
+        String places = placesOfPanels();
+        write(workbook.book().answer(COUNTER).orElseThrow());
+
+        clickOn("#check [data-line='/try']");
+        assertThat(runClick()).isEqualTo("/try");
+
+        awaitText("#run", "This run is no verdict");
+        awaitText("#tree", "1042");
+        await("run.offsetParent && tree.offsetParent && editor.offsetParent && !('busy' in heading.dataset)");
+        assertThat(placesOfPanels()).isEqualTo(places);
+        assertThat(text(".outcome")).isEmpty();
+
+        clickOn("#run [data-view='code']");
+        clickOn(".to-try [data-line='/try 1']");
+        assertThat(runClick()).isEqualTo("/try 1");
+        await("transcript.innerText.includes('Step 1 of')");
+        assertNoErrorsOrForeignRequests();
+    }
+
+    @Test
+    void jobsThatPrintLeaveAnAnswerInViewAndCanBeStopped() throws Exception {
+        showTask();
+        String places = placesOfPanels();
+        type("zk create /answer forty-two");
+        String flood = "{ for (int n = 0; ; n++) { System.out.println(\"line \" + n); Thread.sleep(5); } } &";
+        type(flood);
+        type(flood);
+        awaitText("#jobs", "[2]");
+        awaitText(".job-lines", "line");
+
+        type("zk get /answer");
+
+        String entry = "progress.previousElementSibling";
+        await(entry + ".textContent.includes('forty-two') && " + entry + ".querySelector('.job-lines .line + .line')");
+        await(entry + ".offsetTop >= transcript.scrollTop - 1");
+        assertThat(placesOfPanels()).isEqualTo(places);
+        String lines = "transcript.clientHeight / parseFloat(getComputedStyle(" + element("#transcript .line") + ").lineHeight)";
+        assertThat(browser.value(lines).asDouble()).isGreaterThanOrEqualTo(6);
+
+        clickOn("#job-1 button");
+        assertThat(runClick()).isEqualTo("/jobs stop 1");
+        await("jobs.childElementCount === 1 && !('busy' in heading.dataset)");
+        clickOn("#input .cm-content");
+        press("c", CTRL);
+        assertThat(runClick()).isEqualTo("/jobs stop 2");
+        await("jobs.hidden");
+    }
+
+    @Test
+    void thePanelsKeepTheirPlacesFromLessonToLesson() throws Exception {
+        showTask();
+        String places = placesOfPanels();
+        for (String lesson : new String[] {"zookeeper/java-lambdas", "zookeeper/tree"}) {
+            type("/goto " + lesson);
+            await("heading.dataset.lesson === '" + lesson + "'");
+            assertThat(placesOfPanels()).as(lesson).isEqualTo(places);
+        }
+    }
+
+    private void showTask() throws InterruptedException {
+        workbook.navigator().open(COUNTER);
+        while (!workbook.lesson().reading().isAtTask()) {
+            type("/next");
+        }
+        showPage();
+        browser.ask("Emulation.setDeviceMetricsOverride", window(1366, 657));
+        awaitText("#editor", "is not written yet");
+    }
+}
