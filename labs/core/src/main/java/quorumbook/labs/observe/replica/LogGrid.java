@@ -1,12 +1,12 @@
 package quorumbook.labs.observe.replica;
 
-import java.util.function.Function;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.function.ToIntBiFunction;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.text.Texts;
@@ -78,7 +78,9 @@ public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWater
     /** With each record's key and value in place of the shortened value. */
     public LogGrid inFull() {
         return new LogGrid(
-                offsets, rows.stream().map(row -> row.showing(Cell::keyAndValue)).toList(), highWatermark);
+                offsets,
+                rows.stream().map(row -> row.showing(Cell::keyAndValue)).toList(),
+                highWatermark);
     }
 
     public boolean fits(int width, ToIntBiFunction<LogGrid, Long> widthAtOffset) {

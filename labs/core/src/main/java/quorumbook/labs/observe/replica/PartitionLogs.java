@@ -153,8 +153,10 @@ final class PartitionLogs {
     private static Map<Long, LogGrid.Cell> cells(
             Map<Long, LogRecord> records, Function<LogRecord, String> labels, Predicate<LogRecord> leaderLacks) {
         Map<Long, LogGrid.Cell> cells = new HashMap<>();
-        records.forEach((offset, record) ->
-                cells.put(offset, new LogGrid.Cell(labels.apply(record), record.keyAndValue(), record.epoch(), leaderLacks.test(record))));
+        records.forEach((offset, record) -> cells.put(
+                offset,
+                new LogGrid.Cell(
+                        labels.apply(record), record.keyAndValue(), record.epoch(), leaderLacks.test(record))));
         return cells;
     }
 }

@@ -42,7 +42,8 @@ record ReplicaLog(String topicId, NavigableMap<Long, LogRecord> records, long en
      * @param keyAndValue for a drawing that has room for both
      * @param checksum of the whole value
      */
-    record LogRecord(long offset, int epoch, long timestamp, String value, String label, String keyAndValue, long checksum) {}
+    record LogRecord(
+            long offset, int epoch, long timestamp, String value, String label, String keyAndValue, long checksum) {}
 
     /**
      * @param folder the first {@link #MAX_BYTES} of a file in the partition's folder
@@ -130,10 +131,11 @@ record ReplicaLog(String topicId, NavigableMap<Long, LogRecord> records, long en
     }
 
     private static String keyAndValue(RecordBatch batch, Record record) {
-        String value = batch.isControlBatch() || record.valueSize() <= 0
-                ? label(batch, record)
-                : printable(record.value());
-        return record.hasKey() && !batch.isControlBatch() ? Texts.of("{0}: {1}", printable(record.key()), value) : value;
+        String value =
+                batch.isControlBatch() || record.valueSize() <= 0 ? label(batch, record) : printable(record.value());
+        return record.hasKey() && !batch.isControlBatch()
+                ? Texts.of("{0}: {1}", printable(record.key()), value)
+                : value;
     }
 
     private static String printable(ByteBuffer data) {

@@ -1,8 +1,8 @@
 package quorumbook.repl.page.failure;
 
-import quorumbook.repl.page.timeline.ShortNames;
-import quorumbook.repl.page.look.Columns;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.page.look.Columns;
+import quorumbook.repl.page.timeline.ShortNames;
 
 /** An arrow between two lanes, or a note, which begins and ends in one. */
 public record Mark(Shape shape, Lane from, Lane to, String text) {

@@ -38,6 +38,16 @@ class FailurePageTest {
     }
 
     @Test
+    void aLongListOfValuesIsCut() {
+        String values = "first " + "value ".repeat(600) + "last-value";
+
+        String html = Cases.page(List.of(new Event.Reported(at(10), "consumer", "read", values)), List.of(), "")
+                .fragment();
+
+        assertThat(html).contains("first value").doesNotContain("value ".repeat(40));
+    }
+
+    @Test
     void aLostRequestHasNoReplyAndSetsNoWatch() {
         FailurePage page = Cases.page(
                 List.of(

@@ -22,7 +22,9 @@ final class ProgressCommand implements CommandHandler<Workbook> {
         List<List<Span>> rows = new ArrayList<>();
         int solved = 0;
         boolean followsCorePath = workbook.navigator().followsCorePath();
-        for (LessonId id : followsCorePath ? CoreCommand.exercises(workbook).toList() : workbook.book().exercises()) {
+        for (LessonId id : followsCorePath
+                ? CoreCommand.exercises(workbook).toList()
+                : workbook.book().exercises()) {
             Optional<Standing.Lesson> lesson = workbook.standing().lesson(id.toString());
             solved += workbook.standing().isSolved(id) ? 1 : 0;
             rows.add(List.of(

@@ -51,6 +51,7 @@ public final class Markdown {
 
     /** The number of the next block of the lines to try; 0 in other text. */
     private int nextStepToTry;
+
     private final HtmlRenderer renderer = HtmlRenderer.builder()
             .extensions(TABLES)
             .escapeHtml(true)

@@ -22,7 +22,8 @@ public record CheckPanel(
         long entry,
         boolean hasExtended,
         Optional<String> repairAdvice) {
-    static CheckPanel of(WorkbookMonitor monitor, AttemptSession session, PagePrompt prompt, PromptView inputs, List<Frame> frames) {
+    static CheckPanel of(
+            WorkbookMonitor monitor, AttemptSession session, PagePrompt prompt, PromptView inputs, List<Frame> frames) {
         Optional<FailedCheck> withCase =
                 monitor.failure().map(shown -> shown.page().check());
         Optional<ComparedReport> last = session.lastResult();

@@ -53,7 +53,11 @@ public record CheckView(String outcome, String summary, List<Span> progress, Lis
      * @param withCase the check whose failing case the page has
      */
     static CheckView of(
-            ComparedReport result, List<Frame> frames, Optional<Instant> ended, Optional<FailedCheck> withCase, QuestionNames names) {
+            ComparedReport result,
+            List<Frame> frames,
+            Optional<Instant> ended,
+            Optional<FailedCheck> withCase,
+            QuestionNames names) {
         Report report = result.report();
         String summary = switch (report.outcome()) {
             case PASS ->
@@ -65,7 +69,8 @@ public record CheckView(String outcome, String summary, List<Span> progress, Lis
                 .filter(each -> !(each.verdict() instanceof Verdict.Skipped))
                 // Failures first, because the panel is small.
                 .sorted(Comparator.comparing(each -> each.verdict().outcome() != report.outcome()))
-                .map(each -> claim(report, each, frameOf(report, each, frames, ended), withCase).with(names))
+                .map(each -> claim(report, each, frameOf(report, each, frames, ended), withCase)
+                        .with(names))
                 .toList();
         List<Span> progress = result.progress().parts().stream()
                 .flatMap(part -> part instanceof Part.Line line ? line.spans().stream() : Stream.<Span>empty())

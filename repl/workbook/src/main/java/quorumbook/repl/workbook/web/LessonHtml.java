@@ -1,6 +1,5 @@
 package quorumbook.repl.workbook.web;
 
-import quorumbook.repl.workbook.Step;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +12,7 @@ import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.net.http.Templates;
 import quorumbook.repl.page.figure.FigureView;
 import quorumbook.repl.workbook.LinesToTry;
+import quorumbook.repl.workbook.Step;
 import quorumbook.repl.workbook.html.LessonLinks;
 import quorumbook.repl.workbook.html.Markdown;
 import quorumbook.repl.workbook.html.ReferencePage;

@@ -159,7 +159,8 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
                 session.lab().exampleAnswer(session.given(), question).orElse(""),
                 session.answerThatCounts(question).orElse(""),
                 session.lastResult().flatMap(last -> Measurements.resultOf(session.lab(), question, last.report())),
-                QuestionNames.isNamedInText(lesson.content(), question) || (!hasLabel && session.lastResult().isPresent()),
+                QuestionNames.isNamedInText(lesson.content(), question)
+                        || (!hasLabel && session.lastResult().isPresent()),
                 session.lastResult().stream()
                         .flatMap(last -> last.wrongAnswers().stream())
                         .anyMatch(wrong -> wrong.question().equals(question)

@@ -1,10 +1,10 @@
 package quorumbook.repl.workbook.web;
 
-import java.util.Map;
-import java.util.regex.Pattern;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.i18n.Translator;
@@ -126,7 +126,8 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
     private QuestionNames questionNames() {
         QuestionNames names = QuestionNames.of(workbook.lesson().content());
         String input = commands.running().orElse("");
-        boolean isAnswer = names.labelsById().keySet().stream().anyMatch(id -> input.startsWith("/predict " + id + " "));
+        boolean isAnswer =
+                names.labelsById().keySet().stream().anyMatch(id -> input.startsWith("/predict " + id + " "));
         return isAnswer || Command.in(input).equals(Optional.of(Command.CHECK)) ? names : QuestionNames.NONE;
     }
 
@@ -151,7 +152,8 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
     public void streamed(Screen.Stream stream, String text) {
         transcript.print(
                 stream == Screen.Stream.ERR ? Ink.BAD : Ink.PLAIN,
-                Translator.current().value(text), isOfJob(text));
+                Translator.current().value(text),
+                isOfJob(text));
     }
 
     @Override

@@ -1,12 +1,12 @@
 package quorumbook.repl.workbook.web;
 
-import quorumbook.repl.workbook.LinesToTry;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.workbook.LinesToTry;
 import quorumbook.repl.workbook.OpenLesson;
 import quorumbook.repl.workbook.Workbook;
 
@@ -76,12 +76,15 @@ public record PageView(
                 editor,
                 session.hasLab(),
                 lesson.reading().hasReadTask(),
-                workbook.openProgram().isPresent() && LinesToTry.of(lesson.content()).isPresent(),
+                workbook.openProgram().isPresent()
+                        && LinesToTry.of(lesson.content()).isPresent(),
                 course,
                 LessonView.of(workbook, promptView.entries(), screen.html(), course.offered()),
                 promptView,
                 monitor.jobs(),
-                session.hasExercise() ? Optional.of(CheckPanel.of(monitor, session, prompt, promptView, frames)) : Optional.empty(),
+                session.hasExercise()
+                        ? Optional.of(CheckPanel.of(monitor, session, prompt, promptView, frames))
+                        : Optional.empty(),
                 monitor.failure().map(shown -> Long.toString(shown.id())).orElse(""),
                 attempt.map(AttemptMonitor::id).orElse(0L),
                 frames.stream().map(frame -> Long.toString(frame.id())).collect(Collectors.joining(",")),

@@ -1,9 +1,9 @@
 package quorumbook.repl.workbook.web;
 
-import quorumbook.repl.i18n.Paragraphs;
 import java.util.Map;
 import java.util.regex.Pattern;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.i18n.Paragraphs;
 import quorumbook.repl.i18n.Translator;
 
 /**
@@ -13,7 +13,14 @@ import quorumbook.repl.i18n.Translator;
 final class PageWording {
     /** The labels of the buttons beside a task, by their commands. */
     static final Map<String, String> TASK_BUTTONS = Map.of(
-            "/try", Texts.of("▶ Run"), "/check", Texts.of("Check"), "/hint", Texts.of("Hint"), "/reset", Texts.of("Reset"));
+            "/try",
+            Texts.of("▶ Run"),
+            "/check",
+            Texts.of("Check"),
+            "/hint",
+            Texts.of("Hint"),
+            "/reset",
+            Texts.of("Reset"));
 
     static final Map<String, String> READING_BUTTONS = Map.of("/skip", Texts.of("Skip this lesson"));
 
@@ -27,7 +34,6 @@ final class PageWording {
     private static final Pattern SENTENCE =
             Pattern.compile("(?<=^|\\. |\\u3002)`/(?:edit|web)`[^" + FULL_STOPS + "]*[" + FULL_STOPS + "] ?");
 
-
     private PageWording() {}
 
     /**
@@ -35,8 +41,7 @@ final class PageWording {
      * @param buttons those that are beside that text
      */
     static String of(String markdown, Map<String, String> buttons) {
-        return Paragraphs.ofMarkdown(
-                markdown, paragraph -> withoutTerminalCommands(withButtons(paragraph, buttons)));
+        return Paragraphs.ofMarkdown(markdown, paragraph -> withoutTerminalCommands(withButtons(paragraph, buttons)));
     }
 
     private static String withoutTerminalCommands(String paragraph) {
@@ -53,9 +58,11 @@ final class PageWording {
             String command = "`" + button.getKey() + "`";
             String name = button.getValue();
             text = text.replace(
-                            language.text(Texts.of("Type {0}", command)), language.text(Texts.of("Click **{0}**", name)))
+                            language.text(Texts.of("Type {0}", command)),
+                            language.text(Texts.of("Click **{0}**", name)))
                     .replace(
-                            language.text(Texts.of("type {0}", command)), language.text(Texts.of("click **{0}**", name)));
+                            language.text(Texts.of("type {0}", command)),
+                            language.text(Texts.of("click **{0}**", name)));
         }
         return text;
     }

@@ -44,8 +44,9 @@ public record PromptView(
     /** Moving through the course changes only the lesson's panel. */
     private Stream<Transcript.Entry> visibleEntries() {
         return entries.stream()
-                .filter(entry ->
-                        !entry.lines().isEmpty() || !entry.jobLines().isEmpty() || !entry.input().matches("|clear|/next|/back|/skip|/goto .*"));
+                .filter(entry -> !entry.lines().isEmpty()
+                        || !entry.jobLines().isEmpty()
+                        || !entry.input().matches("|clear|/next|/back|/skip|/goto .*"));
     }
 
     /** The last run of the lines to try, unless a check has followed it. */

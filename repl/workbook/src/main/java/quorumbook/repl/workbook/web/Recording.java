@@ -148,10 +148,7 @@ final class Recording {
         } else if (event instanceof Event.Phase phase) {
             note(phase.at(), Caption.Kind.CHECK, Texts.of("Check: {0}", phase.name()));
         } else if (event instanceof Event.Predicted predicted) {
-            note(
-                    predicted.at(),
-                    Caption.Kind.CHECK,
-                    Texts.of("Your prediction: {0}", predicted.answer()));
+            note(predicted.at(), Caption.Kind.CHECK, Texts.of("Your prediction: {0}", predicted.answer()));
         } else if (event instanceof Event.Reported report) {
             String text = Texts.of("{0} reported {1} {2}", report.worker(), report.what(), report.value());
             // The reports of a search's case arrive after its clean-up.

@@ -67,7 +67,8 @@ public record TopicsView(
         return blocks.size() == 1 || (block.name().equals(followed) && deservesRoom);
     }
 
-    private static Block block(Partitions.Partition partition, List<GroupOffset> groups, DrawnLogs logs, boolean hasReplication) {
+    private static Block block(
+            Partitions.Partition partition, List<GroupOffset> groups, DrawnLogs logs, boolean hasReplication) {
         long longest = partition.longest();
         Optional<LogGrid> grid = Optional.ofNullable(logs.grids().get(partition.name()))
                 .map(whole -> hasReplication ? fitted(whole) : whole.inFull());

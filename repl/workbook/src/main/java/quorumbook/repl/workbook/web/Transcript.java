@@ -1,6 +1,5 @@
 package quorumbook.repl.workbook.web;
 
-import quorumbook.repl.attempt.command.Command;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -8,6 +7,7 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.page.look.Ink;
 
 /** The latest inputs with their output, from the page and the terminal alike. Later output joins the last input. Thread-safe. */
@@ -192,7 +192,12 @@ public final class Transcript {
     synchronized List<Entry> entries() {
         return recorded.stream()
                 .map(each -> new Entry(
-                        each.id, each.input, each.slot, each.state, each.output.lines(each.state == State.RUNNING), each.jobOutput.lines(true)))
+                        each.id,
+                        each.input,
+                        each.slot,
+                        each.state,
+                        each.output.lines(each.state == State.RUNNING),
+                        each.jobOutput.lines(true)))
                 .toList();
     }
 }

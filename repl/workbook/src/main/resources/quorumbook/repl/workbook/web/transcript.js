@@ -44,11 +44,21 @@ function openEvidence() {
   byId('result')?.querySelector('.claims details')?.setAttribute('open', '');
 }
 
+/** The data of a run is called "try", and may stand below what a check has left. */
+function showEndOfRun() {
+  const output = byId('run-output');
+  if (!output.offsetParent) return;
+  if (hasChanged('output of the run', output.textContent)) output.scrollTop = output.scrollHeight;
+  const data = [...byId('stage').querySelectorAll('.name, #topics code')].find(name => /^try(-|$)/.test(name.textContent ?? ''));
+  if (hasChanged('data of the run', `${byId('run').dataset.entry} ${data?.textContent}`)) data?.scrollIntoView();
+}
+
 let entryThatAsked = '';
 
 onUpdate(() => {
   openEvidence();
-  if (hasChanged('output of the run', byId('run-output').textContent)) byId('run-output').scrollTop = byId('run-output').scrollHeight;
+  // By then, the page has changed to the run's view.
+  requestAnimationFrame(showEndOfRun);
   if (hasChanged('section', byId('earlier-inputs').lastElementChild?.id)) byId('earlier-inputs').removeAttribute('open');
   const entry = mainEntry();
   if (!entry) return;
@@ -59,7 +69,7 @@ onUpdate(() => {
   const hasNewState = hasChanged('state', `${entry.id} ${entry.dataset.state}`);
   const hasGrown = hasChanged('output', `${entry.textContent?.length} ${byId('progress').childElementCount}`);
   if (!isNewTurn && !((hasNewState || hasGrown) && isFollowing())) return;
-  const isText = /^\/(?!check|logs|try$).*$/.test(entry.querySelector('.typed')?.textContent ?? '') && entry.id !== entryThatAsked;
+  const isText = /^\/(?!check|logs|try).*$/.test(entry.querySelector('.typed')?.textContent ?? '') && entry.id !== entryThatAsked;
   showsBeginning = 'listed' in entry.dataset || (isText && entry.offsetParent !== null && hasNewState && entry.dataset.state !== 'RUNNING');
   scroll();
 });

@@ -70,13 +70,15 @@ public interface PageActions {
     /** The place and size of the lesson and the prompt, which leave the rest to the editor or the cluster. */
     default String placesOfPanels() {
         return browser()
-                .value("JSON.stringify([...document.querySelectorAll('#lesson, #console')].map(panel => panel.getBoundingClientRect()))")
+                .value(
+                        "JSON.stringify([...document.querySelectorAll('#lesson, #console')].map(panel => panel.getBoundingClientRect()))")
                 .asString();
     }
 
     /** Clicks with the mouse, so the element must be visible and on top. */
     default void clickOn(String selector) {
-        // The page scrolls in the frames after an update, so a position that is read at once may be outdated by the click.
+        // The page scrolls in the frames after an update, so a position that is read at once may be outdated by the
+        // click.
         var box = browser().value("""
                 (async () => {
                   for (let before, equalFrames = 0; ; await new Promise(requestAnimationFrame)) {

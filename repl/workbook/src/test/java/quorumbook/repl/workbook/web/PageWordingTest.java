@@ -16,7 +16,8 @@ class PageWordingTest {
 
     @Test
     void whatOnlyATerminalNeedsIsLeftOut() {
-        String text = "Answer question 1 (`/predict a-b 7`). `/edit` opens the\nfile. Use `/edit zoo.cfg` (a file). Type `/check`.";
+        String text =
+                "Answer question 1 (`/predict a-b 7`). `/edit` opens the\nfile. Use `/edit zoo.cfg` (a file). Type `/check`.";
 
         assertThat(PageWording.of(text, PageWording.TASK_BUTTONS))
                 .isEqualTo("Answer question 1. Use `/edit zoo.cfg` (a file). Click **Check**.");
@@ -26,7 +27,7 @@ class PageWordingTest {
     @ParameterizedTest
     @ValueSource(strings = {"en", "zh"})
     void noLessonNamesTheCommandForAFieldOrTheEditor(String language) {
-        Translator translator = book.languages().translator(language);
+        Translator translator = book.languages().load(language);
         LessonHtml renderer = new LessonHtml(book);
         try (var unused = translator.selectForThread()) {
             for (LessonId id : book.syllabus().lessons()) {

@@ -254,7 +254,7 @@ class RecordingTest {
                                 new ComparedReport(report, Page.empty(), List.of()),
                                 recording.frames(),
                                 Optional.of(at(1_000)),
-                                Optional.empty())
+                                Optional.empty(), QuestionNames.NONE)
                         .claims())
                 .extracting(CheckView.Claim::frame)
                 .containsExactly(OptionalLong.of(2), OptionalLong.of(3));
@@ -262,7 +262,7 @@ class RecordingTest {
                                 new ComparedReport(report, Page.empty(), List.of()),
                                 List.of(),
                                 Optional.empty(),
-                                Optional.empty())
+                                Optional.empty(), QuestionNames.NONE)
                         .claims())
                 .allMatch(claim -> claim.frame().isEmpty());
     }

@@ -19,6 +19,17 @@ import quorumbook.lessons.LessonId;
 /** Kafka on the page. It also takes the screenshot {@code docs/images/isr.png}. */
 class ReplicasInBrowserIT extends PageInBrowser {
     @Test
+    void aSingleBrokerShowsWholeRecordsAndNoTermOfReplication() throws Exception {
+        workbook.navigator().open(LessonId.of("kafka/introduction"));
+        showPage();
+        type("kafka-topics --create --topic orders");
+        type("producer().send(new ProducerRecord<>(\"orders\", \"ana\", \"2 books for Ana\")).get();");
+
+        awaitText("#topics", "ana: 2 books for Ana");
+        assertThat(text("#stage")).doesNotContain("ISR", "insync", "in sync", "epoch", "watermark", "leader");
+    }
+
+    @Test
     void aPausedFollowerFallsBehindAndLeavesTheIsr() throws Exception {
         workbook.navigator().open(LessonId.of("kafka/acks"));
         Admin admin = workbook.session().attempt().bench().admin();

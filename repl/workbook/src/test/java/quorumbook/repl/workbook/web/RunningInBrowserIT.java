@@ -48,7 +48,8 @@ class RunningInBrowserIT extends PageInBrowser {
         await(entry + ".textContent.includes('forty-two') && " + entry + ".querySelector('.job-lines .line + .line')");
         await(entry + ".offsetTop >= transcript.scrollTop - 1");
         assertThat(placesOfPanels()).isEqualTo(places);
-        String lines = "transcript.clientHeight / parseFloat(getComputedStyle(" + element("#transcript .line") + ").lineHeight)";
+        String lines = "transcript.clientHeight / parseFloat(getComputedStyle(" + element("#transcript .line")
+                + ").lineHeight)";
         assertThat(browser.value(lines).asDouble()).isGreaterThanOrEqualTo(6);
 
         clickOn("#job-1 button");
