@@ -37,7 +37,10 @@ public record CheckView(String outcome, String summary, List<Span> progress, Lis
             OptionalLong frame,
             boolean hasCase) {
         private Claim with(QuestionNames names) {
-            return new Claim(outcome, symbol, names.in(text), details, frame, hasCase);
+            List<Map.Entry<String, Span>> named = details.stream()
+                    .map(row -> Map.entry(row.getKey(), names.in(row.getValue())))
+                    .toList();
+            return new Claim(outcome, symbol, names.in(text), named, frame, hasCase);
         }
     }
 
@@ -123,7 +126,9 @@ public record CheckView(String outcome, String summary, List<Span> progress, Lis
         FailureDetails.of(report.history(), fail.events(), FailureDetails.Size.SCREEN)
                 .rows()
                 .forEach(row -> rows.add(Map.entry(row.label(), Span.plain(row.text()))));
-        if (!hasCase || !fail.see().equals("/timeline")) {
+        boolean isOnPage =
+                fail.see().startsWith("/predict ") || (hasCase && fail.see().equals("/timeline"));
+        if (!isOnPage) {
             rows.add(Map.entry("see", Span.command(fail.see())));
         }
         return rows;

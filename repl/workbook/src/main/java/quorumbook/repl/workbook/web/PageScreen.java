@@ -80,7 +80,7 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
             QuestionNames names = questionNames();
             List<Piece> pieces = line.spans().stream()
                     .filter(span -> !isCheckId(span))
-                    .map(span -> new Span(span.tone(), names.in(span.text())))
+                    .map(names::in)
                     .flatMap(span -> Piece.of(span).stream())
                     .toList();
             return Stream.of(new OutputLine.Text(

@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.page.Span;
 
 /** The page has a field for each prediction, so its messages say "Question 2" where the terminal's have the id to type. */
 record QuestionNames(Map<String, String> labelsById) {
@@ -16,6 +17,9 @@ record QuestionNames(Map<String, String> labelsById) {
 
     /** An id without a hyphen, such as "lost", may be an ordinary word of the message. */
     private static final Pattern ID = Pattern.compile("(?<![\\w/-]|/predict )\\w++(?:-\\w++)++");
+
+    /** The first half of "the question Question 1". */
+    private static final Pattern REPEATED_NOUN = Pattern.compile("(?i)(?:the )?(\\p{L}+) (?=\\1 \\d)");
 
     /** @param lesson in the current language. A question keeps its id if it has no label, or if the text refers to it by its id. */
     static QuestionNames of(Lesson lesson) {
@@ -35,11 +39,17 @@ record QuestionNames(Map<String, String> labelsById) {
                         block instanceof Block.Prose prose && prose.markdown().contains("`" + id + "`"));
     }
 
+    Span in(Span span) {
+        return new Span(span.tone(), in(span.text()));
+    }
+
     /** Returns the message itself if it names no question, and otherwise its translation with the labels. */
     String in(String message) {
         String translated = Translator.current().text(message);
         String labelled = ID.matcher(translated)
                 .replaceAll(id -> Matcher.quoteReplacement(labelsById.getOrDefault(id.group(), id.group())));
-        return labelled.equals(translated) ? message : labelled;
+        return labelled.equals(translated)
+                ? message
+                : REPEATED_NOUN.matcher(labelled).replaceAll("");
     }
 }

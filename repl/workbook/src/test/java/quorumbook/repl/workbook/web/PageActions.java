@@ -122,7 +122,8 @@ public interface PageActions {
 
     /** Replaces the editor's text, as a paste does. */
     default void write(String text) {
-        clickOn("#editor .cm-scroller");
+        // A tooltip may cover the middle of the editor.
+        clickOn("#editor .cm-line");
         press("a", CTRL);
         insert(text);
     }

@@ -46,5 +46,7 @@ class PageWordingTest {
 
         assertThat(names.in("left-after-close is wrong: /predict left-after-close x"))
                 .isEqualTo("Question 3 is wrong: /predict left-after-close x");
+        assertThat(names.in("You have not answered the question after-plain yet."))
+                .isEqualTo("You have not answered Question 2 yet.");
     }
 }

@@ -175,7 +175,10 @@ class RecordingTest {
     @Test
     void aReplicaThatLeavesTheIsrKeepsItsLastOffsetsAndAGroupHasItsLag() {
         recording.observed(new Observation(
-                START, List.of(new ServerSight(NodeId.kafka(1), Condition.RUNNING, Role.BROKER, Optional.empty()))));
+                START,
+                List.of(
+                        new ServerSight(NodeId.kafka(1), Condition.RUNNING, Role.BROKER, Optional.empty()),
+                        new ServerSight(NodeId.kafka(2), Condition.RUNNING, Role.BROKER, Optional.empty()))));
         recording.partitionsRead(partition(replica(1, 40, 40), replica(2, 40, 40)), at(0));
         recording.partitionsRead(
                 partition(replica(1, 100, 80), new ReplicaSight(2, false, OptionalLong.empty(), OptionalLong.empty())),
@@ -254,7 +257,8 @@ class RecordingTest {
                                 new ComparedReport(report, Page.empty(), List.of()),
                                 recording.frames(),
                                 Optional.of(at(1_000)),
-                                Optional.empty(), QuestionNames.NONE)
+                                Optional.empty(),
+                                QuestionNames.NONE)
                         .claims())
                 .extracting(CheckView.Claim::frame)
                 .containsExactly(OptionalLong.of(2), OptionalLong.of(3));
@@ -262,7 +266,8 @@ class RecordingTest {
                                 new ComparedReport(report, Page.empty(), List.of()),
                                 List.of(),
                                 Optional.empty(),
-                                Optional.empty(), QuestionNames.NONE)
+                                Optional.empty(),
+                                QuestionNames.NONE)
                         .claims())
                 .allMatch(claim -> claim.frame().isEmpty());
     }
