@@ -62,7 +62,7 @@ public final class Interpreters implements AutoCloseable {
     private final List<ProcessLauncher> outsideSandbox;
     private final ProgramCompiler.Factory compilers =
             new ProgramCompiler.Factory(() -> LearnerArchive.settings().spec().joinedClassPath());
-    private Optional<LearnerJava> java = Optional.empty();
+    private volatile Optional<LearnerJava> java = Optional.empty();
     private Optional<Attempt> connected = Optional.empty();
     private volatile boolean javaIsRunning;
 
@@ -337,6 +337,11 @@ public final class Interpreters implements AutoCloseable {
     /** Stops what is running; tells whether there was anything that stops in its own way. */
     public boolean interrupt() {
         return javaIsRunning ? java.map(LearnerJava::interrupt).orElse(false) : tools.interrupt();
+    }
+
+    /** Interrupts the thread that runs an input, but not while it is inside the compiler. */
+    public void interrupt(Thread thread) {
+        java.ifPresentOrElse(open -> open.interrupt(thread), thread::interrupt);
     }
 
     /** The ids of the ZooKeeper sessions that the learner has open. */

@@ -48,7 +48,7 @@ public final class MutedScreen implements Screen {
 
     @Override
     public void show(Page page) {
-        unlessMuted(() -> screen.show(page), page::plainText);
+        unlessMuted(() -> screen.show(page), () -> page.plainText() + "\n");
     }
 
     @Override
@@ -58,7 +58,7 @@ public final class MutedScreen implements Screen {
 
     @Override
     public void happened(Page page) {
-        unlessMuted(() -> screen.happened(page), page::plainText);
+        unlessMuted(() -> screen.happened(page), () -> page.plainText() + "\n");
     }
 
     @Override

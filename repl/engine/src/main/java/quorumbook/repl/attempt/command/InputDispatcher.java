@@ -151,7 +151,7 @@ public final class InputDispatcher implements InputRunner {
     public void interrupt() {
         interrupts.incrementAndGet();
         if (!commands.session().interpreters().interrupt()) {
-            busy.ifPresent(Thread::interrupt);
+            busy.ifPresent(commands.session().interpreters()::interrupt);
         }
     }
 

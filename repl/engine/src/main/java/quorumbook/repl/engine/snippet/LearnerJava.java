@@ -10,7 +10,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -54,7 +53,7 @@ public final class LearnerJava implements AutoCloseable {
     private final EvaluationStopper stopper;
 
     // JShell is not thread-safe. This lock guards the shell and everything that uses it.
-    private final ReentrantLock lock = new ReentrantLock(true);
+    private final ShellLock lock = new ShellLock();
     private final Shell shell;
     private final Preloader preloader;
     private final Optional<RunningCode> running;
@@ -138,6 +137,9 @@ public final class LearnerJava implements AutoCloseable {
         return locked(() -> {
             RunningEvaluation run = new RunningEvaluation();
             current = Optional.of(run);
+            if (lock.hasDeferredInterrupt()) {
+                stopper.requestStop(run, Result.Cause.INTERRUPTED);
+            }
             Optional<Future<?>> limit = timeLimit.map(each -> stopper.stopAfter(each, run));
             try {
                 return work.apply(run);
@@ -208,6 +210,11 @@ public final class LearnerJava implements AutoCloseable {
         Optional<RunningEvaluation> run = current;
         run.ifPresent(each -> stopper.requestStop(each, Result.Cause.INTERRUPTED));
         return run.isPresent();
+    }
+
+    /** Interrupts a thread that may be using this shell. See {@link ShellLock}. */
+    public void interrupt(Thread thread) {
+        lock.interrupt(thread);
     }
 
     /** Ends the program, and lets go of the cluster and of the values of all variables. */

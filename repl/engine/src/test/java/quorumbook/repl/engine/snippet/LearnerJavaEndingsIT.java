@@ -2,6 +2,7 @@ package quorumbook.repl.engine.snippet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -55,6 +56,27 @@ final class LearnerJavaEndingsIT {
     private Result.Ended ended(Evaluation evaluation) {
         assertThat(evaluation.results()).last().isInstanceOf(Result.Ended.class);
         return (Result.Ended) evaluation.results().get(evaluation.results().size() - 1);
+    }
+
+    @Test
+    void anInterruptThatIsPendingWhenJavacReadsAJarLeavesThatLibraryUsable() throws Exception {
+        Path jar = Path.of(org.apache.zookeeper.data.Stat.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
+        try (LearnerJava withJar = LearnerJava.open(LearnerSettings.of(List.of(jar)), heard)) {
+            assertThat(withJar.evaluate("org.apache.zookeeper.data.Id id = null;")
+                            .succeeded())
+                    .isTrue();
+
+            Thread.currentThread().interrupt();
+            withJar.evaluate("org.apache.zookeeper.data.ACL first = null;");
+
+            assertThat(Thread.interrupted()).isTrue();
+            Evaluation later = withJar.evaluate("org.apache.zookeeper.data.Stat second = null;");
+            assertThat(later.succeeded()).as("%s", later.shown()).isTrue();
+        }
     }
 
     private Result.Ended interrupted(String source, String printedFirst) throws Exception {
