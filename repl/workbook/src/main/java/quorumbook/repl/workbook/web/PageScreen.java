@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import quorumbook.repl.attempt.command.Command;
@@ -23,7 +24,13 @@ import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.html.Markdown;
 
 /** Puts what the workbook shows into the page's transcript, and opens files in the page's editor. */
-record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcript, PageFiles files, LessonHtml html)
+record PageScreen(
+        Workbook workbook,
+        RemoteCommands commands,
+        Transcript transcript,
+        PageFiles files,
+        LessonHtml html,
+        BooleanSupplier hasJobs)
         implements MirroredScreen.Listener {
     /** Each line of a job begins with its number. */
     private static final Pattern JOB_NUMBER = Pattern.compile("\\[\\d+] ");
@@ -62,8 +69,8 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
         transcript.add(lines(page.parts()), isOfJob(page.plainText()));
     }
 
-    private static boolean isOfJob(String text) {
-        return JOB_NUMBER.matcher(text).lookingAt();
+    private boolean isOfJob(String text) {
+        return hasJobs.getAsBoolean() && JOB_NUMBER.matcher(text).lookingAt();
     }
 
     @Override

@@ -37,13 +37,14 @@ byId('tabs').addEventListener('returned', event => {
   show(isGone ? workbook.suggested : view);
 });
 
-async function loadFailure() {
+/** @param {boolean} isNewPage the terminal opens one to show the case. Otherwise a case that needs the whole page waits for a click. */
+async function loadFailure(isNewPage) {
   const id = workbook.failure;
   const response = id ? await request('failure') : undefined;
   if (id !== workbook.failure) return;
   byId('failure').innerHTML = response?.ok ? response.text : '';
   if (response?.ok) {
-    document.body.dataset.view = workbook.program ? 'case' : 'failure';
+    if (workbook.program || isNewPage) document.body.dataset.view = workbook.program ? 'case' : 'failure';
     byId('failure').firstElementChild?.dispatchEvent(new Event('failure-added', { bubbles: true }));
     return;
   }
@@ -188,7 +189,8 @@ onUpdate(() => {
   if (hasOtherFile) synchronize();
   followRun();
   if (hasChanged('edit', workbook.editRequest) && workbook.editRequest !== '0') openEditor();
-  if (hasChanged('failure', workbook.failure)) loadFailure();
+  const isNewPage = hasChanged('page', true);
+  if (hasChanged('failure', workbook.failure)) loadFailure(isNewPage);
 });
 
 focusInput();
