@@ -10,12 +10,16 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.reset.TryData;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.Interpreters;
 import quorumbook.repl.attempt.command.Reply;
+import quorumbook.repl.engine.snippet.LearnerJava;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.page.MutedScreen;
 import quorumbook.repl.page.Page;
@@ -24,7 +28,7 @@ import quorumbook.repl.page.Tone;
 import quorumbook.repl.workbook.LinesToTry;
 import quorumbook.repl.workbook.LinesToTry.TryStep;
 import quorumbook.repl.workbook.Workbook;
-import quorumbook.repl.workbook.program.ProgramFile;
+import quorumbook.repl.workbook.program.LearnerProgram;
 
 /** One run of {@code /try}. It gives the prompt the lines of each step, and ends at the first step whose output lacks what the lesson promises. */
 final class TryRun implements Reply.Scripts {
@@ -35,18 +39,19 @@ final class TryRun implements Reply.Scripts {
 
     private final AttemptSession session;
     private final MutedScreen screen;
-    private final ProgramFile file;
+    private final LearnerProgram program;
     private final List<TryStep> english;
     private final List<TryStep> translated;
     private final Deque<Integer> remaining;
     private Optional<StepOutput> output = Optional.empty();
     private boolean hasFailed;
+    private boolean isStartingServers;
 
     /** @param steps counted from 0 */
     TryRun(Workbook workbook, List<Integer> steps) {
         this.session = workbook.session();
         this.screen = workbook.screen();
-        this.file = workbook.openProgram().orElseThrow().file();
+        this.program = workbook.openProgram().orElseThrow();
         this.english = workbook.lesson().reading().linesToTry().orElseThrow().steps();
         this.translated = LinesToTry.of(workbook.lesson().content())
                 .map(LinesToTry::steps)
@@ -71,11 +76,12 @@ final class TryRun implements Reply.Scripts {
     public Optional<String> next() throws InterruptedException {
         if (output.isPresent()) {
             endStep(output.get());
-            // A stop in the middle of a restart must not leave servers down.
-            List<NodeId> down = serversNotRunning(session.attempt());
-            if (hasFailed && !down.isEmpty()) {
-                return Optional.of(down.stream().map(NodeId::toString).collect(Collectors.joining(" ", "/start ", "")));
-            }
+        }
+        // A stop in the middle of a restart must not leave servers down.
+        List<NodeId> down = serversNotRunning(session.attempt());
+        isStartingServers = !isStartingServers && !down.isEmpty();
+        if (isStartingServers) {
+            return Optional.of(down.stream().map(NodeId::toString).collect(Collectors.joining(" ", "/start ", "")));
         }
         if (hasFailed) {
             throw new IllegalArgumentException("The run has ended at this step.");
@@ -87,19 +93,42 @@ final class TryRun implements Reply.Scripts {
         return Optional.of(beginStep(remaining.remove()));
     }
 
-    private String beginStep(int step) {
+    private String beginStep(int step) throws InterruptedException {
+        if (step == 0) {
+            cleanUp();
+        }
         screen.show(Page.writing()
                 .gap()
                 .line(Span.title(Message.of("Step {0} of {1}", step + 1, english.size())))
                 .markdown(translated.get(step).text())
                 .done());
-        output = Optional.of(new StepOutput(english.get(step).promised(), file.name()));
+        output = Optional.of(
+                new StepOutput(english.get(step).promised(), program.file().name()));
         return english.get(step).lines();
+    }
+
+    /** Muted, because the end of the last run's jobs and the events of its watches do not belong to this run. */
+    private void cleanUp() throws InterruptedException {
+        Interpreters interpreters = session.interpreters();
+        screen.mute(Texts.of("removing what the last run has left"));
+        try {
+            interpreters.tools().jobs().stopAll();
+            interpreters.javaWithThreads().ifPresent(LearnerJava::stopThreads);
+            program.resetFields();
+            TryData.delete(session.attempt().bench()).ifPresent(reason -> {
+                throw new ClusterException(Message.of(
+                        "The data of the last run cannot be deleted ({0}). /reset gives you a clean cluster, and keeps your program.",
+                        reason));
+            });
+        } finally {
+            screen.unmute();
+            screen.idle();
+        }
     }
 
     @Override
     public Turn around(String input, Supplier<Turn> run) {
-        if (hasFailed && output.isPresent()) {
+        if (hasFailed && !isStartingServers) {
             return Turn.FAILED;
         }
         // The line itself may have the promised text.
@@ -153,7 +182,7 @@ final class TryRun implements Reply.Scripts {
     private void showException(int line) {
         screen.show(Page.of(Span.warning(Message.of("Your program has thrown an exception in line {0}.", line))));
         if (screen.isInPage()) {
-            screen.edit(file.path(), line, List.of());
+            screen.edit(program.file().path(), line, List.of());
         }
     }
 
