@@ -1,5 +1,7 @@
 package quorumbook.agent.snippet;
 
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.apache.zookeeper.ZooKeeper;
 import quorumbook.agent.instrument.ProgramResources;
@@ -7,6 +9,9 @@ import quorumbook.agent.protocol.Notice;
 
 /** A snippet whose stop also ends the threads and clients that it has created. What earlier snippets have created stays. */
 final class ProgramTask extends SnippetTask {
+    /** An interrupted Curator recipe first deletes its znode. */
+    private static final Duration AFTER_INTERRUPT = Duration.ofMillis(500);
+
     private final Shutdown shutdown = Shutdown.ofSnippet(this);
 
     ProgramTask(Callable<String> snippet) {
@@ -19,14 +24,12 @@ final class ProgramTask extends SnippetTask {
         return super.work();
     }
 
+    /** The thread may hold a lock that an earlier snippet has taken, so it is kept if one interrupt is enough. */
     @Override
-    protected void requestStop(Thread running, int times) {
-        try {
-            shutdown.askToEnd();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        super.requestStop(running, times);
+    protected Optional<Duration> requestEnd(Thread running) throws InterruptedException {
+        shutdown.askToEnd();
+        running.interrupt();
+        return Optional.of(AFTER_INTERRUPT);
     }
 
     @Override

@@ -29,6 +29,7 @@ final class Shutdown {
     private static final Duration FOR_STOPPED_THREADS = Duration.ofSeconds(1);
     private static final Duration FOR_CLIENTS = Duration.ofMillis(1500);
     private static final int MAX_ROUNDS = 10;
+    private static final long POLL_MILLIS = 20;
 
     private final Predicate<Resource> ownsResource;
     private final Predicate<Thread> ownsThread;
@@ -78,7 +79,15 @@ final class Shutdown {
                 .filter(Shutdown::wakeUp)
                 .toList()
                 .isEmpty()) {
-            join(threads, AFTER_WAKEUP);
+            awaitReturn(AFTER_WAKEUP);
+        }
+    }
+
+    /** The shared thread does not end, but only leaves the learner's code. */
+    private void awaitReturn(Duration limit) throws InterruptedException {
+        long end = System.nanoTime() + limit.toNanos();
+        while (!threads().isEmpty() && System.nanoTime() < end) {
+            Thread.sleep(POLL_MILLIS);
         }
     }
 

@@ -1,6 +1,10 @@
 package quorumbook.agent.thread;
 
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import quorumbook.agent.protocol.Payload;
 import quorumbook.agent.protocol.ReplyType;
 
@@ -15,6 +19,11 @@ public abstract class StoppableTask {
     /** False if a stop came first. A later stop is ignored, because the thread may already run the next task. */
     private final CompletableFuture<Boolean> hasReturned = new CompletableFuture<>();
 
+    private final CountDownLatch bodyEnded = new CountDownLatch(1);
+
+    /** Whether a stopped task has ended without force. Once it is true, nothing interrupts the thread any more. */
+    private final CompletableFuture<Boolean> hasEndedOnRequest = new CompletableFuture<>();
+
     /** Computes the reply on the task's thread. */
     protected abstract byte[] work() throws Exception;
 
@@ -26,17 +35,22 @@ public abstract class StoppableTask {
         return Payload.of(ReplyType.STOPPED, "");
     }
 
+    /** Asks the task to end in a way that its thread survives, and returns how long to wait for that. Empty if there is no such way. */
+    protected Optional<Duration> requestEnd(Thread running) throws InterruptedException {
+        return Optional.empty();
+    }
+
     /** Asks the thread to end. It is called every 50 ms while the thread lives. */
     protected abstract void requestStop(Thread running, int times);
 
     /** Called when the thread has ended after a stop, before the reply is sent. */
     protected void afterStop() throws InterruptedException {}
 
-    /** Runs to its end and returns the reply. Only the shared thread outlives the task, and only if that was not stopped. */
+    /** Runs to its end and returns the reply. Only the shared thread outlives the task, and only if it was not stopped by force. */
     public final byte[] run(ClassLoader loader, TaskThread runner) throws InterruptedException {
         Thread running = runner.execute(() -> body(loader));
         thread.complete(running);
-        boolean keepsThread = runner.equals(TaskThread.SHARED) && hasReturned.join();
+        boolean keepsThread = runner.equals(TaskThread.SHARED) && (hasReturned.join() || hasEndedOnRequest.join());
         if (!keepsThread) {
             runner.end();
             running.join();
@@ -51,7 +65,7 @@ public abstract class StoppableTask {
         return !hasReturned.getNow(true);
     }
 
-    /** Returns at once, and calls {@link #requestStop} until the thread ends. */
+    /** Returns at once. If {@link #requestEnd} is not enough, it calls {@link #requestStop} until the thread ends. */
     public final void stop() {
         if (hasReturned.complete(false)) {
             Daemons.start("quorumbook-stop", () -> requestStopUntilEnded(thread.join()));
@@ -60,12 +74,20 @@ public abstract class StoppableTask {
 
     private void requestStopUntilEnded(Thread running) {
         try {
+            Optional<Duration> patience = requestEnd(running);
+            if (patience.isPresent() && bodyEnded.await(patience.get().toMillis(), TimeUnit.MILLISECONDS)) {
+                hasEndedOnRequest.complete(true);
+                return;
+            }
+            hasEndedOnRequest.complete(false);
             for (int times = 0; running.isAlive(); times++) {
                 requestStop(running, times);
                 running.join(STOP_INTERVAL_MILLIS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } finally {
+            hasEndedOnRequest.complete(false);
         }
     }
 
@@ -77,6 +99,7 @@ public abstract class StoppableTask {
             reply = failed(thrown);
         } finally {
             hasReturned.complete(true);
+            bodyEnded.countDown();
         }
     }
 }

@@ -45,9 +45,9 @@ public final class TaskThread {
                 if (task.equals(END)) {
                     return;
                 }
-                task.run();
-                // An interrupt that one statement leaves behind must not fail the next.
+                // An interrupt that one statement or its stop leaves behind must not fail the next.
                 var unused = Thread.interrupted();
+                task.run();
             } catch (InterruptedException ignored) {
                 // There is no task to interrupt.
             }

@@ -77,6 +77,14 @@ final class LearnerJavaEndingsIT {
     }
 
     @Test
+    void aLockOutlastsTheStopOfAStatementThatEndsOnItsInterrupt() throws Exception {
+        java.stopEndsProgram(true);
+        java.evaluate("var lock = new java.util.concurrent.locks.ReentrantLock(); lock.lock();");
+        interrupted("{ System.out.println(\"on\"); Thread.sleep(Long.MAX_VALUE); }", "on");
+        assertThat(java.evaluate("Thread.sleep(1); lock.unlock();").succeeded()).isTrue();
+    }
+
+    @Test
     void stopsAnEndlessLoop() throws Exception {
         assertThat(interrupted("System.out.println(\"on\"); while (true);", "on")
                         .restarted())
