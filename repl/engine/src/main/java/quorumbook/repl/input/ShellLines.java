@@ -124,6 +124,12 @@ public final class ShellLines {
                             Optional.of("/jobs stop " + line.group(1)))),
             rule("kill\\s+(?:-\\w+\\s+)?%(\\d+)", line -> run("/jobs stop " + line.group(1))),
             rule(
+                    "kill(?:\\s+-\\w+)?(?:\\s+%?\\d+|\\s+%[%+]?|\\s+\\$!)++",
+                    line -> explain("Type /jobs stop 1 to end job 1, or /kill and a server's name. /jobs lists jobs.")),
+            rule("jobs\\s+-[lprs]+", line -> run("/jobs")),
+            rule("(?:fg|bg|disown)\\s+%?\\d+", line -> explainJobs()),
+            rule("nohup\\s+(" + SCRIPT + "(?:kafka-|zookeeper-|zkServer).*)", line -> run(line.group(1))),
+            rule(
                     "(?:kcat|kafkacat)" + NOT_JAVA + ".+",
                     line -> explain("There is no kcat here. Use kafka-console-producer or kafka-console-consumer.")),
             rule(
@@ -242,6 +248,9 @@ public final class ShellLines {
         if (text.equals("jobs")) {
             return Optional.of(run("/jobs"));
         }
+        if (text.matches("fg|bg|disown")) {
+            return Optional.of(explainJobs());
+        }
         return ZK_COMMAND_OR_JAVA.matcher(text).matches() ? Optional.of(run("zk " + text)) : Optional.empty();
     }
 
@@ -297,6 +306,10 @@ public final class ShellLines {
 
     private static Translation successor(String command) {
         return explain(Message.of("Here that tool is {0}", command));
+    }
+
+    private static Translation explainJobs() {
+        return explain("A job stays in the background. /jobs lists the jobs, and /jobs stop ends them.");
     }
 
     private static Translation explainZk() {

@@ -23,6 +23,8 @@ class ShellLinesTest {
             addauth digest keeper:sesame             ~ zk addauth digest keeper:sesame
             printwatches off                         ~ zk printwatches off
             kill %2                                  ~ /jobs stop 2
+            jobs -l                                  ~ /jobs
+            nohup bin/kafka-x.sh > a.txt &           ~ bin/kafka-x.sh > a.txt &
             kill -9 %2                               ~ /jobs stop 2
             docker exec -it kafka-a kafka-x.sh --b   ~ kafka-x.sh --b
             docker compose exec -u me b /bin/kafka-x ~ /bin/kafka-x
@@ -62,6 +64,9 @@ class ShellLinesTest {
             docker restart kafka3                    ~ /restart kafka3
             docker compose -f a.yml restart kafka2   ~ /restart kafka2
             docker unpause broker                    ~ /resume kafka1
+            kill 1                                   ~ /jobs stop 1
+            kill %1 %2                               ~ /jobs stop 1
+            fg %1                                    ~ /jobs
             sleep 30                                 ~ /await
             watch -n 2 kafka-topics.sh --describe    ~ /await
             until [ -z "$(kafka-x)" ]; do sleep 5; done ~ /await

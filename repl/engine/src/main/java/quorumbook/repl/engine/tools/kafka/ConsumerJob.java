@@ -17,7 +17,7 @@ public record ConsumerJob(Pipeline line, Pipes pipes, KafkaTools tools) implemen
                 .filter(KafkaTool::isConsumer)
                 .isEmpty()) {
             throw new IllegalArgumentException(
-                    "Only a consumer can run in the background. Type this line without the &.");
+                    "Only a consumer can run in the background. Type this line without the &. To keep writing while you type, put a Java producer in a file, and type /open FILE &");
         }
         Pipes pipes = new Pipes(output, new ToolFiles.OfThisMachine());
         KafkaTools tools = foreground.inAnotherJvm(pipes);
