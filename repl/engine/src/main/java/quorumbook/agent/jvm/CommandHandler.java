@@ -59,6 +59,7 @@ final class CommandHandler {
                 case INVOKE -> perform(snippets.snippet(Wire.readText(in), Wire.readText(in)));
                 case INVOKE_PROGRAM -> perform(snippets.program(Wire.readText(in), Wire.readText(in)));
                 case VALUE -> perform(snippets.value(Wire.readText(in), Wire.readText(in)));
+                case COPY -> snippets.copy(Wire.readText(in), Wire.readText(in));
                 case RUN ->
                     perform(
                             ToolRunner.task(Wire.readText(in), Wire.readList(in, Wire::readText), stdin),

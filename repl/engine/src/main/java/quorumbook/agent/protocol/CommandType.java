@@ -44,5 +44,7 @@ public enum CommandType {
     /** End those threads, and the clients of their snippets. */
     STOP_THREADS,
     /** Tell whether the last {@link #INVOKE_PROGRAM} has left a ZooKeeper client open. */
-    LEFT_SESSION
+    LEFT_SESSION,
+    /** Serialize the value of a static field: class, field. The reply is empty if that is not possible. */
+    COPY
 }

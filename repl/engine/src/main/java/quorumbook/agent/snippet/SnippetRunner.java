@@ -154,9 +154,19 @@ public final class SnippetRunner {
     }
 
     public StoppableTask value(String className, String fieldName) throws ReflectiveOperationException {
-        Field field = loader.loadClass(className).getDeclaredField(fieldName);
-        field.setAccessible(true);
+        Field field = field(className, fieldName);
         return new SnippetTask(() -> ValueText.of(field.get(null)));
+    }
+
+    public byte[] copy(String className, String fieldName) throws ReflectiveOperationException {
+        return Payload.of(
+                ReplyType.VALUE, ValueCopy.write(field(className, fieldName).get(null)));
+    }
+
+    private Field field(String className, String name) throws ReflectiveOperationException {
+        Field field = loader.loadClass(className).getDeclaredField(name);
+        field.setAccessible(true);
+        return field;
     }
 
     private Callable<String> call(String className, String methodName) throws ReflectiveOperationException {

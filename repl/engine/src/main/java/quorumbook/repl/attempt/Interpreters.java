@@ -320,6 +320,12 @@ public final class Interpreters implements AutoCloseable {
         }
     }
 
+    /** What an earlier input or a job has printed is not this input's error, and the jobs get room to print again. */
+    public void beginInput() {
+        output.takeErrors();
+        output.countInput();
+    }
+
     /** The exceptions and error messages that Java and the tools have shown since the last call. */
     public String takeErrors() {
         return output.takeErrors();
@@ -353,6 +359,11 @@ public final class Interpreters implements AutoCloseable {
     /** See {@link LearnerJava#initializedVariables}. */
     public List<String> initializedVariables() {
         return java.map(LearnerJava::initializedVariables).orElse(List.of());
+    }
+
+    /** See {@link LearnerJava#copyOf}. */
+    public Optional<String> copyOf(String variable) {
+        return java.flatMap(open -> open.copyOf(variable));
     }
 
     /** Empty unless threads of the learner's Java still run. */

@@ -2,6 +2,7 @@ package quorumbook.repl.attempt;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Output;
 import quorumbook.repl.page.Page;
@@ -14,6 +15,7 @@ final class ScreenOutput implements Output {
     private static final int MAX_ERROR_TEXT = 16 << 10;
 
     private final Screen screen;
+    private final AtomicInteger inputs = new AtomicInteger();
 
     // Guarded by this.
     private final StringBuilder errors = new StringBuilder();
@@ -71,7 +73,18 @@ final class ScreenOutput implements Output {
 
     @Override
     public Optional<String> line(String prompt) {
-        return screen.ask(prompt);
+        Optional<String> line = screen.ask(prompt);
+        countInput();
+        return line;
+    }
+
+    void countInput() {
+        inputs.incrementAndGet();
+    }
+
+    @Override
+    public int inputCount() {
+        return inputs.get();
     }
 
     @Override

@@ -25,6 +25,11 @@ public interface Output {
         return false;
     }
 
+    /** How many inputs the learner has entered, at the prompt or for a program. */
+    default int inputCount() {
+        return 0;
+    }
+
     /** An asynchronous event, such as a watch that fired. It may come at any time. */
     void event(String sentence);
 

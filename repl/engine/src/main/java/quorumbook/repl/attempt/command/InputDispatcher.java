@@ -51,15 +51,16 @@ public final class InputDispatcher implements InputRunner {
 
     /** In a file, a final {@code &} continues an expression. */
     private Optional<String> backgroundCall(String java) {
-        return BackgroundCall.of(java).filter(any -> isTypedForProgram());
+        return BackgroundCall.of(java).filter(any -> isTyped());
+    }
+
+    private boolean isTyped() {
+        return !commands.isSubmission() && runningScripts == 0;
     }
 
     private boolean isTypedForProgram() {
         AttemptSession session = commands.session();
-        return !commands.isSubmission()
-                && runningScripts == 0
-                && session.hasLab()
-                && session.lab().programs() > 0;
+        return isTyped() && session.hasLab() && session.lab().programs() > 0;
     }
 
     public static InputDispatcher forSubmission(AttemptSession session) {
@@ -156,8 +157,7 @@ public final class InputDispatcher implements InputRunner {
     }
 
     private Turn dispatch(AttemptSession session, String input) throws Exception {
-        // What an earlier input or a background job has printed is not this input's error.
-        session.interpreters().takeErrors();
+        session.interpreters().beginInput();
         if (guardsPredictions(session) && Language.of(input) != Language.COMMAND) {
             predictions.confirm(session, session.lab().questionsDueBefore(session.given(), input));
         }
@@ -294,9 +294,7 @@ public final class InputDispatcher implements InputRunner {
     private Turn javaOrShell(AttemptSession session, String input) throws Exception {
         Optional<String> job = backgroundCall(input);
         if (job.isPresent()) {
-            Reply reply = commands.startJob(job.get());
-            session.screen().show(reply.page());
-            return reply.scripts().isPresent() ? runAll(reply.scripts().get()) : reply.turn();
+            return startJob(session, job.get());
         }
         Optional<ShellAssignment> assignment =
                 ShellAssignment.of(input).filter(each -> !Predefined.NAMES.contains(each.name()));
@@ -313,6 +311,20 @@ public final class InputDispatcher implements InputRunner {
         return translation.isPresent() && !Variables.types(session).containsKey(new Words(input).first())
                 ? shell(session, translation.get())
                 : runClient(session, () -> java(session, input));
+    }
+
+    /** Nothing runs in the foreground instead, because it might never end. */
+    private Turn startJob(AttemptSession session, String java) throws InterruptedException {
+        if (!isTypedForProgram()) {
+            return failed(Span.bad("To run Java in the background here, put it in a file and type /open FILE &"));
+        }
+        // The compiler explains a syntax error.
+        if (!BackgroundCall.isPossibleFor(java) && BackgroundCall.isWellFormed(java)) {
+            return failed(Span.bad("Only a call, a loop or a block can end with &, so nothing was run."));
+        }
+        Reply reply = commands.startJob(java);
+        session.screen().show(reply.page());
+        return reply.turn();
     }
 
     private Turn shell(AttemptSession session, ShellLines.Translation translation) throws Exception {

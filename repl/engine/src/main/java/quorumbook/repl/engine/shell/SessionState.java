@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import jdk.jshell.ImportSnippet;
@@ -193,6 +194,23 @@ public final class SessionState {
                 .filter(each -> !LocalShell.isPreloaded(each)
                         && shell.status(each) == Snippet.Status.VALID
                         && !ofEarlierAttempts.contains(each));
+    }
+
+    /**
+     * A declaration that gives the variable its present value in another JVM. Empty if there is no such variable, or no way to copy it.
+     *
+     * @param serialize takes the variable's class, and returns the reply to {@code CommandType.COPY}
+     */
+    public Optional<String> copyOf(String name, UnaryOperator<String> serialize) {
+        return variables()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .flatMap(variable -> control.inJvm(classesOf(variable::equals)).stream()
+                        .map(serialize)
+                        .filter(value -> !value.isEmpty())
+                        .map(value -> "%s %s = quorumbook.agent.snippet.ValueCopy.read(\"%s\");"
+                                .formatted(variable.typeName(), name, value))
+                        .findFirst());
     }
 
     public List<String> sourcesOfVariables() {

@@ -13,9 +13,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import quorumbook.agent.protocol.CommandType;
 import quorumbook.agent.protocol.Payload;
+import quorumbook.agent.protocol.Wire;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.Output;
@@ -320,6 +322,15 @@ public final class LearnerJava implements AutoCloseable {
     /** The declarations of the learner's variables that have run in this attempt. */
     public List<String> initializedVariables() {
         return locked(() -> shell.state().map(SessionState::sourcesOfVariables).orElse(List.of()));
+    }
+
+    /** See {@link SessionState#copyOf}. */
+    public Optional<String> copyOf(String variable) {
+        UnaryOperator<String> serialize = className -> jvm.ask(Payload.of(CommandType.COPY, out -> {
+            Wire.writeText(out, className);
+            Wire.writeText(out, variable);
+        }));
+        return locked(() -> shell.state().flatMap(state -> state.copyOf(variable, serialize)));
     }
 
     /** Ends the learner's JVM. A snippet that runs is not waited for. */

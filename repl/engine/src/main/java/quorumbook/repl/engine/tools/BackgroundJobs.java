@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.kit.Message;
@@ -18,7 +19,9 @@ public final class BackgroundJobs implements AutoCloseable {
 
     private final Output screen;
 
-    private final Map<Integer, BackgroundJob> jobs = new TreeMap<>();
+    /** It is changed under the lock, and read without. A job that has ended stays while it has hidden lines. */
+    private final Map<Integer, BackgroundJob> jobs = new ConcurrentSkipListMap<>();
+
     private int lastNumber;
 
     public BackgroundJobs(Output screen) {
@@ -35,6 +38,7 @@ public final class BackgroundJobs implements AutoCloseable {
             throw new IllegalArgumentException(
                     Message.of("At most {0} jobs can run at once. /jobs lists them, and /jobs stop ends them.", MOST));
         }
+        jobs.values().removeIf(job -> !job.isRunning() && !job.output().hasHiddenLines());
         BackgroundJob job = new BackgroundJob(lastNumber + 1, command, screen, opening);
         jobs.put(++lastNumber, job);
         job.start();
@@ -48,17 +52,25 @@ public final class BackgroundJobs implements AutoCloseable {
         }
     }
 
-    /** The command of each job, in the order of their numbers. */
-    public synchronized Map<Integer, String> running() {
-        jobs.values().removeIf(job -> !job.isRunning());
+    /** The command of each job, in the order of their numbers. Any thread may call it, and it never blocks. */
+    public Map<Integer, String> running() {
         Map<Integer, String> commands = new TreeMap<>();
-        jobs.forEach((number, job) -> commands.put(number, job.command()));
+        jobs.forEach((number, job) -> {
+            if (job.isRunning()) {
+                commands.put(number, job.command());
+            }
+        });
         return commands;
+    }
+
+    /** Shows the latest lines of each job that has printed more than there was room for. */
+    public void showHiddenLines() {
+        jobs.values().forEach(job -> job.output().showHiddenLines());
     }
 
     /** Tells whether that job was running. */
     public synchronized boolean stop(int number) {
-        Optional<BackgroundJob> job = Optional.ofNullable(jobs.remove(number)).filter(BackgroundJob::isRunning);
+        Optional<BackgroundJob> job = Optional.ofNullable(jobs.get(number)).filter(BackgroundJob::isRunning);
         job.ifPresent(BackgroundJob::stop);
         return job.isPresent();
     }

@@ -30,6 +30,9 @@ final class JobsCommand implements CommandHandler<AttemptSession> {
                     ? Reply.done(Page.empty())
                     : Reply.refused(Message.of("Job {0} is not running. /jobs lists those that are.", words.rest()));
         }
+        if (words.isEmpty()) {
+            jobs.showHiddenLines();
+        }
         Optional<LearnerJava> java = session.interpreters().javaWithThreads();
         if (jobs.running().isEmpty() && java.isEmpty()) {
             return Reply.done(

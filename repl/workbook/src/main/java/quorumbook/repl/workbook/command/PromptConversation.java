@@ -166,7 +166,13 @@ public final class PromptConversation implements Conversation, AutoCloseable {
             workbook.screen().show(Page.of(Span.bad(refusal.get())));
             return Turn.FAILED;
         }
-        return dispatcher.submit(Shorthand.writtenOut(command, line, workbook.session()));
+        String writtenOut = Shorthand.writtenOut(command, line, workbook.session());
+        Optional<String> meant = JobOrServer.choose(command, words, writtenOut, workbook.session());
+        if (meant.isEmpty()) {
+            workbook.screen().show(Page.of(Span.plain("Nothing was stopped.")));
+            return Turn.FAILED;
+        }
+        return meant.get().equals(writtenOut) ? dispatcher.submit(writtenOut) : dispatcher.submitAll(meant.get());
     }
 
     private Turn runAndAdvanceOffer(String text, Function<String, Turn> run) {

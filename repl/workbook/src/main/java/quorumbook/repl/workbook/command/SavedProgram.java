@@ -20,6 +20,7 @@ import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.LinesToTry;
 import quorumbook.repl.workbook.OpenLesson;
 import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.program.JobVariables;
 import quorumbook.repl.workbook.program.LearnerProgram;
 import quorumbook.repl.workbook.program.ProgramEdits;
 
@@ -143,14 +144,22 @@ final class SavedProgram {
         if (!errors.isEmpty()) {
             return Reply.failed(CompileErrors.page(errors));
         }
-        // As a member, a block would be an initializer, which must not loop forever.
-        String asMethod = "void backgroundCall() throws Throwable {"
-                + ParsedInput.of(call).terminated() + "\n}";
-        if (!program.errorsOfOtherFile("", asMethod).isEmpty()) {
-            // Without the &, the prompt explains the error as usual.
-            return Reply.run(call);
+        JobVariables variables = new JobVariables(program, source, call, session.interpreters());
+        if (!variables.missingResults().isEmpty()) {
+            return Reply.refused(Texts.of(
+                    "A job cannot get the value of {0}. Declare a variable with the expression that made it.",
+                    String.join(", ", variables.missingResults())));
         }
-        return Reply.done(JobStarted.page(session.interpreters().tools().startJob(program.asJob(source, call))));
+        // As a member, a block would be an initializer, which must not loop forever.
+        String asMethod = "void backgroundCall() throws Throwable {\n"
+                + ParsedInput.of(call).terminated() + "\n}";
+        List<CompileProblem> errorsOfCall = program.errorsOfOtherFile("", variables.declarations() + asMethod);
+        if (!errorsOfCall.isEmpty()) {
+            return Reply.failed(CompileErrors.page(errorsOfCall.subList(0, 1)));
+        }
+        Page note = variables.note();
+        int number = session.interpreters().tools().startJob(program.asJob(source, call, variables));
+        return Reply.done(JobStarted.page(number).then(note));
     }
 
     /** Loads the program and names it. Returns false if it has shown why it cannot. */

@@ -11,12 +11,17 @@ import quorumbook.repl.attempt.command.Sights;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Status;
 
-/** The lesson and, for each server, its name and role. */
+/** The lesson, the number of running jobs and, for each server, its name and role. */
 final class StatusLine {
     private StatusLine() {}
 
     static Status of(String name, AttemptSession session) {
         List<Span> servers = new ArrayList<>();
+        // Before the servers, because a narrow terminal cuts the end.
+        int jobs = session.interpreters().tools().jobs().running().size();
+        if (jobs > 0) {
+            servers.add(Span.strong(jobs == 1 ? Texts.of("1 job") : Texts.of("{0} jobs", jobs)));
+        }
         Optional<String> preparing = session.preparing();
         preparing.ifPresent(phase -> servers.add(Span.warning(phase)));
         if (session.hasLab() && preparing.isEmpty()) {

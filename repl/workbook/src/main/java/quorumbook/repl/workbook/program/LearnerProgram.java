@@ -238,11 +238,9 @@ public final class LearnerProgram {
     }
 
     /** A job gets what a worker gets, and the helpers of the call. */
-    public ProgramCall asJob(ProgramSource program, String call) {
+    public ProgramCall asJob(ProgramSource program, String call, JobVariables variables) {
         ProgramLayout layout = layout(program);
-        List<String> used =
-                ParsedInput.texts(helpersOf(Stream.concat(program.inputs().stream(), Stream.of(ParsedInput.of(call)))
-                        .toList()));
+        List<String> used = ParsedInput.texts(variables.helpers());
         List<ParsedInput> members = layout.declarations().stream()
                 .filter(each -> !each.isVariable() || layout.hasMember(each))
                 .toList();

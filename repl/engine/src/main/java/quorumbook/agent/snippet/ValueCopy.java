@@ -1,0 +1,48 @@
+package quorumbook.agent.snippet;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.NotSerializableException;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.util.Base64;
+import org.jspecify.annotations.Nullable;
+
+/** Takes a variable's value from the prompt's JVM to a job's, as a string literal. */
+public final class ValueCopy {
+    /** Of a string literal (JVMS 4.4.7). */
+    private static final int MAX_LENGTH = 65_534;
+
+    private ValueCopy() {}
+
+    /** Empty if the value is not serializable or too large, or has an object of the learner's classes, whose names differ between JVMs. */
+    static String write(@Nullable Object value) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ObjectOutputStream out = new ObjectOutputStream(bytes) {
+            @Override
+            protected void annotateClass(Class<?> type) throws IOException {
+                if (type.getClassLoader() instanceof SnippetLoader) {
+                    throw new NotSerializableException(type.getName());
+                }
+            }
+        }) {
+            out.writeObject(value);
+        } catch (IOException | RuntimeException e) {
+            return "";
+        }
+        String text = Base64.getEncoder().encodeToString(bytes.toByteArray());
+        return text.length() <= MAX_LENGTH ? text : "";
+    }
+
+    /** Called by the variable's declaration in the job. */
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
+    public static <T> T read(String text) {
+        try (ObjectInputStream in = new ObjectInputStream(
+                new ByteArrayInputStream(Base64.getDecoder().decode(text)))) {
+            return (T) in.readObject();
+        } catch (IOException | ClassNotFoundException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

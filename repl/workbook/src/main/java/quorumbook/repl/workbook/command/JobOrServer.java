@@ -1,0 +1,55 @@
+package quorumbook.repl.workbook.command;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.command.Command;
+import quorumbook.repl.attempt.command.Words;
+import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+
+/** Finds out whether a person means a job or a server by {@code /kill 1} or {@code /stop 1}. In a script it is always the server. */
+final class JobOrServer {
+    private JobOrServer() {}
+
+    /**
+     * The lines to run. Empty if the learner has chosen neither.
+     *
+     * @param forServers the line as {@link Shorthand} has written it out
+     */
+    static Optional<String> choose(Command command, Words words, String forServers, AttemptSession session) {
+        boolean mayEndJob = (command == Command.KILL || command == Command.STOP)
+                && session.screen().isAttended();
+        List<String> numbers = new Words(words.text().replaceAll("[%,，、]", " ")).all();
+        if (!mayEndJob || numbers.stream().noneMatch(number -> isJob(number, session))) {
+            return Optional.of(forServers);
+        }
+        String forJobs = numbers.stream().map(number -> "/jobs stop " + number).collect(Collectors.joining("\n"));
+        boolean mayBeServers = !words.text().contains("%")
+                && numbers.stream()
+                        .allMatch(number -> Shorthand.server(session, number).isPresent());
+        if (!mayBeServers) {
+            return Optional.of(numbers.stream().allMatch(number -> isJob(number, session)) ? forJobs : forServers);
+        }
+        session.screen()
+                .show(Page.of(Span.warning(Message.of(
+                        "That can mean a job or a server. Yes runs {0}, and no runs {1}.",
+                        forJobs.replace("\n", ", "), forServers))));
+        String answer = session.screen()
+                .askYesOrNo(Translator.current().text("Do you mean the job? [y/n] "))
+                .orElse("")
+                .strip();
+        if (answer.matches("(?i)y|yes")) {
+            return Optional.of(forJobs);
+        }
+        return Optional.of(forServers).filter(any -> answer.matches("(?i)no?"));
+    }
+
+    private static boolean isJob(String word, AttemptSession session) {
+        return word.matches("\\d{1,9}")
+                && session.interpreters().tools().jobs().running().containsKey(Integer.parseInt(word));
+    }
+}

@@ -1,0 +1,111 @@
+package quorumbook.repl.workbook.program;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.attempt.Interpreters;
+import quorumbook.repl.input.InputReader;
+import quorumbook.repl.input.ParsedInput;
+import quorumbook.repl.input.ProgramSource;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+
+/**
+ * What a job takes along from the prompt. The variables of its call get copies of their present values. Those of the program are
+ * initialized again, as in a worker, so that two jobs are two instances.
+ */
+public final class JobVariables {
+    private final ParsedInput call;
+    private final Interpreters java;
+    private final List<ParsedInput> ofProgram = new ArrayList<>();
+    private final List<ParsedInput> copies = new ArrayList<>();
+    private final List<ParsedInput> helpers;
+
+    public JobVariables(LearnerProgram program, ProgramSource source, String typed, Interpreters java) {
+        this.call = ParsedInput.of(typed);
+        this.java = java;
+        ProgramLayout layout = program.layout(source);
+        layout.declarations().stream().filter(layout::hasMember).forEach(ofProgram::add);
+        ofProgram.addAll(program.helpersOf(source.inputs()));
+        List<ParsedInput> users = new ArrayList<>(source.inputs());
+        users.add(call);
+        copyVariables(program.helpersOf(users));
+        // A copy may need other imports than its declaration, and needs none of its variables.
+        List<ParsedInput> declared =
+                program.helpersOf(Stream.concat(users.stream(), copies.stream()).toList());
+        this.helpers = ParsedInput.neededBy(users, withCopies(declared));
+    }
+
+    /** Also those of the file's trial lines, and results such as {@code $7}, which are no helpers. */
+    private void copyVariables(List<ParsedInput> declared) {
+        Set<String> wanted = variablesIn(declared);
+        wanted.addAll(call.uses());
+        declared.forEach(each -> wanted.addAll(each.uses()));
+        wanted.removeAll(variablesIn(ofProgram));
+        wanted.forEach(name -> java.copyOf(name).map(ParsedInput::of).ifPresent(copies::add));
+    }
+
+    /** The copies come after the imports and types, and before the variables whose initializers may use them. */
+    private List<ParsedInput> withCopies(List<ParsedInput> declared) {
+        Set<String> copied = variablesIn(copies);
+        return Stream.of(
+                        declared.stream().filter(each -> !each.isVariable()),
+                        copies.stream(),
+                        declared.stream().filter(each -> each.isVariable() && !copied.containsAll(each.names())))
+                .flatMap(each -> each)
+                .toList();
+    }
+
+    private static Set<String> variablesIn(List<ParsedInput> inputs) {
+        return inputs.stream()
+                .filter(ParsedInput::isVariable)
+                .flatMap(each -> each.names().stream())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The definitions from outside the file that the program and the call use. */
+    List<ParsedInput> helpers() {
+        return helpers;
+    }
+
+    /** The declarations of the copies. Only they make a result such as {@code $7} known outside the prompt. */
+    public String declarations() {
+        return InputReader.write(ParsedInput.texts(copies));
+    }
+
+    /** The results of expressions that the call uses, and that were not copied. They have no declaration that could run again. */
+    public List<String> missingResults() {
+        return call.uses().stream()
+                .filter(name -> name.matches("\\$\\d+") && !variablesIn(copies).contains(name))
+                .sorted()
+                .toList();
+    }
+
+    /** Names the variables of the call that may have another value in the job. */
+    public Page note() {
+        Set<String> names = variablesIn(helpers.stream()
+                .filter(each -> !copies.contains(each) && !ofProgram.contains(each))
+                .toList());
+        variablesIn(ofProgram).stream()
+                .filter(name -> call.uses().contains(name) && mayHaveChanged(name))
+                .forEach(names::add);
+        return names.isEmpty()
+                ? Page.empty()
+                : Page.of(Span.warning(Texts.of(
+                        "The job initializes these variables again, and does not get their present values: {0}.",
+                        String.join(", ", names))));
+    }
+
+    /** It has not if it was never initialized, or still equals the literal in its declaration. */
+    private boolean mayHaveChanged(String name) {
+        return java.variables().stream()
+                .filter(variable -> variable.name().equals(name))
+                .map(variable -> name + " = " + variable.value() + ";")
+                .anyMatch(present ->
+                        ofProgram.stream().noneMatch(each -> each.terminated().endsWith(present)));
+    }
+}
