@@ -76,7 +76,7 @@ final class JavaJob implements JobProcess {
                 .filter(each -> !(each instanceof Result.Ended ended
                         && List.of(Result.Cause.INTERRUPTED, Result.Cause.EXIT).contains(ended.cause())))
                 .flatMap(each -> each.shown().stream())
-                .forEach(line -> output.err(Texts.of("{0}\n", line)));
+                .forEach(line -> output.failure(Texts.of("{0}\n", line)));
         evaluation.results().stream()
                 .filter(each -> showsValue && each instanceof Result.Value)
                 .flatMap(each -> each.shown().stream())

@@ -14,6 +14,11 @@ public interface Output {
     /** Printed on standard error. */
     void err(String text);
 
+    /** Whole lines that say why a job has failed. */
+    default void failure(String text) {
+        err(text);
+    }
+
     /** The stack trace of a tool's error, whose cause has been printed. */
     default void stackTrace(List<String> lines) {}
 

@@ -80,7 +80,7 @@ final class BackgroundJob {
         try {
             process.run();
         } catch (IllegalArgumentException | UncheckedIOException | InterruptedException e) {
-            output.err(Texts.of("{0}\n", e.getMessage()));
+            output.failure(Texts.of("{0}\n", e.getMessage()));
         } finally {
             synchronized (this) {
                 process.close();

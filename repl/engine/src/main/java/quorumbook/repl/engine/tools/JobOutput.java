@@ -65,9 +65,17 @@ final class JobOutput implements Output {
 
     @Override
     public synchronized void err(String text) {
-        if (Texts.sourceOf(text).isEmpty()) {
+        if (text.matches(".*\n") && partialErr.isEmpty()) {
+            print(text.substring(0, text.length() - 1), any -> failure(text));
+        } else {
             printWholeLines(partialErr.append(text), screen::err);
-        } else if (text.matches(".*\n")) {
+        }
+    }
+
+    /** It is shown also when there is no room. */
+    @Override
+    public void failure(String text) {
+        if (text.matches(".*\n")) {
             // Splitting a message of ours into lines would lose its template.
             screen.err(Texts.of("[{0}] {1}", number, text));
         } else {

@@ -98,7 +98,8 @@ class JobOutputTest {
     void aNewReportAndTheJobsErrorAreShownWhenThereIsNoRoom() {
         printNumbers(0, 500);
         job.event("done A");
-        job.err(Texts.of("{0}\n", "Exception"));
+        job.err(Texts.of("{0}\n", "WARN"));
+        job.failure("Exception\n");
         assertThat(shown).endsWith(HIDDEN, "[1] done A", "[1] Exception");
     }
 
