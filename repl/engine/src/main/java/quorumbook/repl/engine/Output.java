@@ -14,6 +14,11 @@ public interface Output {
     /** Printed on standard error. */
     void err(String text);
 
+    /** Whole lines that say why a job has failed. */
+    default void failure(String text) {
+        err(text);
+    }
+
     /** The stack trace of a tool's error, whose cause has been printed. */
     default void stackTrace(List<String> lines) {}
 
@@ -23,6 +28,11 @@ public interface Output {
     /** Whether a person is present who can stop a program that never ends. */
     default boolean isAttended() {
         return false;
+    }
+
+    /** How many inputs the learner has entered, at the prompt or for a program. */
+    default int inputCount() {
+        return 0;
     }
 
     /** An asynchronous event, such as a watch that fired. It may come at any time. */
