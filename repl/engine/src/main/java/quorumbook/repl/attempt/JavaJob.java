@@ -77,10 +77,11 @@ final class JavaJob implements JobProcess {
                         && List.of(Result.Cause.INTERRUPTED, Result.Cause.EXIT).contains(ended.cause())))
                 .flatMap(each -> each.shown().stream())
                 .forEach(line -> output.failure(Texts.of("{0}\n", line)));
+        // As an event, the value is shown however much the job has printed.
         evaluation.results().stream()
                 .filter(each -> showsValue && each instanceof Result.Value)
                 .flatMap(each -> each.shown().stream())
-                .forEach(line -> output.out(line.replaceFirst("^\\$\\d+ ", "") + "\n"));
+                .forEach(line -> output.event(line.replaceFirst("^\\$\\d+ ", "")));
         return evaluation.succeeded();
     }
 
