@@ -46,13 +46,7 @@ public final class LivePage implements AutoCloseable {
 
     private LivePage(Workbook workbook, RemoteCommands commands, Conversation conversation, int port) {
         monitor = new WorkbookMonitor(workbook, updates::signal);
-        screen = new PageScreen(
-                workbook,
-                commands,
-                new Transcript(),
-                new PageFiles(),
-                new LessonHtml(workbook.book()),
-                () -> !monitor.jobs().isEmpty());
+        screen = new PageScreen(workbook, commands, new Transcript(), new PageFiles(), new LessonHtml(workbook.book()));
         prompt = new PagePrompt(
                 workbook, conversation, screen.transcript(), screen.html().links());
         try {

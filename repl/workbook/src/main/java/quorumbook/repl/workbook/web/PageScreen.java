@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import quorumbook.repl.attempt.command.Command;
@@ -24,13 +23,7 @@ import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.html.Markdown;
 
 /** Puts what the workbook shows into the page's transcript, and opens files in the page's editor. */
-record PageScreen(
-        Workbook workbook,
-        RemoteCommands commands,
-        Transcript transcript,
-        PageFiles files,
-        LessonHtml html,
-        BooleanSupplier hasJobs)
+record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcript, PageFiles files, LessonHtml html)
         implements MirroredScreen.Listener {
     /** Each line of a job begins with its number. */
     private static final Pattern JOB_NUMBER = Pattern.compile("\\[\\d+] ");
@@ -70,7 +63,12 @@ record PageScreen(
     }
 
     private boolean isOfJob(String text) {
-        return hasJobs.getAsBoolean() && JOB_NUMBER.matcher(text).lookingAt();
+        return JOB_NUMBER.matcher(text).lookingAt() && !jobs().isEmpty();
+    }
+
+    /** The command of each running job, by its number. */
+    Map<Integer, String> jobs() {
+        return workbook.session().interpreters().tools().jobs().running();
     }
 
     @Override

@@ -81,7 +81,7 @@ public record PageView(
                 course,
                 LessonView.of(workbook, promptView.entries(), screen.html(), course.offered()),
                 promptView,
-                monitor.jobs(),
+                screen.jobs(),
                 session.hasExercise()
                         ? Optional.of(CheckPanel.of(monitor, session, prompt, promptView, frames))
                         : Optional.empty(),

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -38,8 +37,6 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
     private final List<String> passedClaims = new CopyOnWriteArrayList<>();
     private volatile Optional<AttemptMonitor> current = Optional.empty();
     private volatile Optional<Instant> lastCheckEnd = Optional.empty();
-    private volatile Map<Integer, String> jobs = Map.of();
-
     /** Kept during a visit to the playground or another lesson. */
     private Optional<AttemptMonitor> ofLesson = Optional.empty();
 
@@ -62,7 +59,6 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
         lastFailure.update(session);
         workbook.host().onCheck(this);
         repeat("workbook", WORKBOOK_GAP, this::follow);
-        repeat("jobs", REQUESTS_GAP, this::pollJobs);
         repeat("files", FILES_GAP, this::pollFiles);
         repeat("watches", REQUESTS_GAP, gated(AttemptMonitor::pollWatches));
         repeat("partitions", REQUESTS_GAP, MAX_PARTITIONS_GAP, gated(AttemptMonitor::pollPartitions));
@@ -81,16 +77,6 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
     /** Empty unless the last check of the open lesson has failed, and has a page. */
     Optional<LastFailure.Shown> failure() {
         return lastFailure.of(workbook.session());
-    }
-
-    /** The command of each running job, by its number. */
-    Map<Integer, String> jobs() {
-        return jobs;
-    }
-
-    /** It has a thread of its own, because the answer has to wait while a job stops. */
-    private void pollJobs() {
-        jobs = workbook.session().interpreters().tools().jobs().running();
     }
 
     boolean isChecking() {
