@@ -94,7 +94,8 @@ class SolvingInBrowserIT extends PageInBrowser {
         press("Escape");
         press("Tab");
         assertThat(browser.value("document.activeElement.dataset.line").asString())
-                .isEqualTo("/check");
+                .isEqualTo("/try");
+        press("Tab");
         press("Enter");
         assertThat(runClick()).isEqualTo("/check");
         awaitText(".outcome", "Solved");
