@@ -29,7 +29,7 @@ final class Shutdown {
     private static final Duration FOR_STOPPED_THREADS = Duration.ofSeconds(1);
     private static final Duration FOR_CLIENTS = Duration.ofMillis(1500);
     private static final int MAX_ROUNDS = 10;
-    private static final long POLL_MILLIS = 20;
+    private static final Duration BETWEEN_POLLS = Duration.ofMillis(20);
 
     private final Predicate<Resource> ownsResource;
     private final Predicate<Thread> ownsThread;
@@ -86,8 +86,8 @@ final class Shutdown {
     /** The shared thread does not end, but only leaves the learner's code. */
     private void awaitReturn(Duration limit) throws InterruptedException {
         long end = System.nanoTime() + limit.toNanos();
-        while (!threads().isEmpty() && System.nanoTime() < end) {
-            Thread.sleep(POLL_MILLIS);
+        for (List<Thread> left = threads(); !left.isEmpty() && System.nanoTime() < end; left = threads()) {
+            join(left, BETWEEN_POLLS);
         }
     }
 

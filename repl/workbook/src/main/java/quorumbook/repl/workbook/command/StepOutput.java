@@ -7,11 +7,15 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads the output of one step of {@code /try}, as it comes from the prompt's thread and from the jobs. Thread-safe. */
 final class StepOutput implements Consumer<String> {
     /** Enough for a text that arrives in pieces. A job may print without end. */
     private static final int KEPT_CHARACTERS = 1000;
+
+    private static final Pattern ELEMENTS = Pattern.compile("(?<=[\\[{])[^\\[\\]{}\\n]+(?=[\\]}])");
 
     private final List<String> promised;
     private final Set<String> missing;
@@ -38,9 +42,16 @@ final class StepOutput implements Consumer<String> {
 
     /** The promise of 42 is not kept by 1042, nor by a value whose variable is $42. */
     private boolean hasAppeared(String text) {
-        return Pattern.compile("(?<![\\w$])" + Pattern.quote(text) + "(?!\\w)")
-                .matcher(latest)
+        return Pattern.compile("(?<![\\w$])" + Pattern.quote(withSortedElements(text)) + "(?!\\w)")
+                .matcher(withSortedElements(latest))
                 .find();
+    }
+
+    /** A right program may report a set or a map in any order. */
+    private static String withSortedElements(String text) {
+        return ELEMENTS.matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        Stream.of(found.group().split(", ", -1)).sorted().collect(Collectors.joining(", "))));
     }
 
     List<String> promised() {

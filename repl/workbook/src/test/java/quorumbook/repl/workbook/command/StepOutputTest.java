@@ -18,6 +18,15 @@ class StepOutputTest {
     }
 
     @Test
+    void theOrderWithinASetOrMapDoesNotCount() {
+        StepOutput output = new StepOutput(List.of("owns [0, 1]", "{pears=4, plums=8}", "owns [0]"), "a.jsh");
+
+        output.accept("[1] reported: owns [1, 0]\n[1] reported: stock {plums=8, pears=4}\n");
+
+        assertThat(output.missing()).containsExactly("owns [0]");
+    }
+
+    @Test
     void theFailingLineIsTheInnermostOfTheProgram() {
         StepOutput output = new StepOutput(List.of(), "a.jsh");
 
