@@ -10,7 +10,8 @@ import quorumbook.labs.kit.WorkerGroup;
 
 /** The first producer and consumer: a send is asynchronous, and a poll returns only some of the records. */
 public final class FirstClient extends Exercise {
-    static final Claim SENT = Claim.of("records-are-sent", "sendAll writes each key and value to the topic")
+    static final Claim SENT = Claim.of(
+                    "records-are-sent", "on a fast network, sendAll writes each key and value to the topic")
             .calling("void sendAll(String topic, Map<String, String> records) and "
                     + "List<String> readAll(String topic, String group, int count)");
     private static final Claim WAITS = Claim.of(
@@ -31,6 +32,9 @@ public final class FirstClient extends Exercise {
                         SENT.holdsWhen("records are sent", SendAllScenarios::twice),
                         WAITS.holdsWhen("the network is slow", SendAllScenarios::slowly)
                                 .budget(6),
+                        WAITS.holdsWhen("the topic has two partitions", TwoPartitionsScenario::run)
+                                .startedEarly()
+                                .addedLater(),
                         ALL_READ.holdsWhen(
                                         "the topic was filled earlier",
                                         ReadAllScenarios::manyRecords,
@@ -38,7 +42,13 @@ public final class FirstClient extends Exercise {
                                         ReadAllScenarios::severalCalls)
                                 .startedEarly(),
                         ALL_READ.holdsWhen("joining the group is slow", ReadAllScenarios::afterASlowJoin)
-                                .startedEarly())
+                                .startedEarly(),
+                        ALL_READ.holdsWhen(
+                                        "the network is slow after the first records", ReadAllScenarios::withASlowFetch)
+                                .startedEarly()
+                                .addedLater())
+                .onFailure(TwoPartitionsScenario.ALL_STORED, "sendAll returned before the broker had all the records.")
+                .onFailure(ReadAllScenarios.KEEPS_POLLING, "readAll returned fewer values than the topic has.")
                 .onFailure(
                         "after sendAll the topic has {0}",
                         "When sendAll returned, the topic did not have exactly the given records.")

@@ -2,10 +2,13 @@ package quorumbook.labs.kafka.firstclient;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.fault.ClientLink;
+import quorumbook.labs.fault.ConsumerLag;
 import quorumbook.labs.fault.Fault;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
@@ -14,12 +17,14 @@ import quorumbook.labs.kit.Worker;
 
 /** The scenarios for {@code readAll}, each on a topic that the lab has filled. An instance stands for one call. */
 final class ReadAllScenarios {
+    static final String KEEPS_POLLING = "readAll polls until it has all {0} values";
+
     /** More than the default of max.poll.records, so one poll cannot return them all. */
     private static final int MANY = 600;
 
     private static final int FEW = 7;
     private static final Duration LATE_AFTER = Duration.ofSeconds(4);
-    private static final Duration SLOW_JOIN = Duration.ofMillis(5500);
+    private static final Duration SLOW_REPLY = Duration.ofMillis(5500);
 
     private final Case run;
     private final String topic;
@@ -90,12 +95,20 @@ final class ReadAllScenarios {
     static void afterASlowJoin(Case run) throws Exception {
         ReadAllScenarios reading = filled(run, FEW);
         run.step("the broker does not answer for 5.5 s, so the first polls are empty", reading::startWhileHeld);
-        // A program may throw after a time limit of its own. It must not return too few values.
-        if (reading.consumer.failure().isPresent()) {
-            reading.consumer.awaitReturnOrThrow();
-        } else {
-            reading.expectAllValues();
-        }
+        reading.expectAllValuesOrException();
+    }
+
+    /** A fetch reads from one segment, whatever the consumer's settings, so these records need two fetches. */
+    static void withASlowFetch(Case run) throws Exception {
+        String topic = Topics.fresh(run, "segments", 1, Map.of("segment.ms", "1"));
+        List<String> values = values("order" + run.random().nextInt(1000), FEW);
+        Topics.append(run.bench(), topic, 1, values.subList(0, FEW / 2));
+        Eventually.pause(Duration.ofMillis(5), "a record begins a new segment only if it is later by segment.ms");
+        Topics.append(run.bench(), topic, 1, values.subList(FEW / 2, FEW));
+        ReadAllScenarios reading =
+                new ReadAllScenarios(run, topic, values, run.worker("consumer").prepare(), topic + "-readers");
+        run.step("after the first records, the broker does not answer for 5.5 s", reading::startAndHoldSecondFetch);
+        reading.expectAllValuesOrException();
     }
 
     /** In sorted order. */
@@ -114,8 +127,18 @@ final class ReadAllScenarios {
         run.during(new Fault.ClientsHeld(link), () -> {
             start();
             run.bench().patience().holds(Worker.CALL_TIMEOUT, () -> link.requests() > 0 || hasEnded());
-            run.bench().patience().staysQuiet(SLOW_JOIN, this::hasEnded);
+            run.bench().patience().staysQuiet(SLOW_REPLY, this::hasEnded);
         });
+    }
+
+    private void startAndHoldSecondFetch() throws Exception {
+        ConsumerLag lag = consumer.link(NodeId.kafka(1)).lag();
+        lag.begin();
+        start();
+        run.bench().patience().holds(Worker.CALL_TIMEOUT, () -> lag.heldReplies() > 0 || hasEnded());
+        lag.advance();
+        run.bench().patience().staysQuiet(SLOW_REPLY, this::hasEnded);
+        lag.end();
     }
 
     private boolean hasEnded() {
@@ -152,8 +175,24 @@ final class ReadAllScenarios {
                 values.size() - right);
     }
 
+    /** A program may throw after a time limit of its own. It must not return too few values. */
+    private void expectAllValuesOrException() throws Exception {
+        if (consumer.failure().isPresent()) {
+            consumer.awaitReturnOrThrow();
+        } else {
+            expectAllValues();
+        }
+    }
+
     private void expectAllValues() throws Exception {
         List<String> values = awaitValues();
+        // A failure that named the values would mark the commit as its cause.
+        run.expect(
+                values.size() >= expected.size(),
+                KEEPS_POLLING,
+                "it returned {1} values",
+                expected.size(),
+                values.size());
         List<String> old = sortedWithoutLate(values);
         run.expect(
                 old.equals(expected),

@@ -22,7 +22,7 @@ final class SendAllScenarios {
     private static final int COUNT = 4;
 
     /** Over half of the default batch.size, so that each record needs a request of its own. */
-    private static final String PADDING = " ".repeat(9_000);
+    static final String PADDING = " ".repeat(9_000);
 
     /** A request is delayed for this much longer than a whole call took, which outlasts any sleep in it. */
     private static final Duration EXTRA_DELAY = Duration.ofSeconds(3);
