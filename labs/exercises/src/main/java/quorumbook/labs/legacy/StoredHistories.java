@@ -29,6 +29,7 @@ public final class StoredHistories {
             Map.entry("zookeeper/missed-events", List.of(MissedEventsJudges.judges())),
             Map.entry("zookeeper/multi", List.of(MultiJudges.judges())),
             Map.entry("zookeeper/naming", List.of(NamingJudges.judges())),
+            Map.entry("zookeeper/node-kinds", List.of(NodeKindsJudges.judges())),
             Map.entry("zookeeper/one-shot-watches", List.of(OneShotWatchesJudges.judges())),
             Map.entry("zookeeper/persistent-watches", List.of(PersistentWatchesJudges.judges())),
             Map.entry("zookeeper/sessions", List.of(SessionsJudges.judges())),

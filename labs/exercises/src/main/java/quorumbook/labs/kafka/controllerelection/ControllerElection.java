@@ -155,7 +155,10 @@ public final class ControllerElection extends Exercise {
         String deleted = "deleted-by-hand";
         return List.of(
                 check(killed, "the broker that was the controller was killed", ControllerChecks::wasKilled)
-                        .onFailure("The controller's broker was not killed as the task describes."),
+                        .onFailure("The controller's broker was not killed as the task describes.")
+                        .onFailure(
+                                "nothing was done to any server",
+                                "Kill the controller's broker next, once you have answered the questions."),
                 check(
                                 took,
                                 "another broker took over when the dead one's session had ended, one epoch higher",

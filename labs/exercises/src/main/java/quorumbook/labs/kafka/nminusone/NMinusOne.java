@@ -109,7 +109,7 @@ public final class NMinusOne extends Exercise {
 
     private static final Check ALL_RUN = safety(
                     "every-broker-runs", "every broker runs when the check begins", SetUpChecks::everyBrokerRuns)
-            .onFailure("Not all brokers are running.");
+            .onFailure("Some brokers are down. Start them once you have answered in-sync-1 and in-sync-2.");
     private static final Check REPLICAS = check(
                     "a-replica-on-each-broker",
                     "both topics have one partition, with a replica on each broker",

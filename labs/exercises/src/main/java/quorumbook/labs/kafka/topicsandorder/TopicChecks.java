@@ -16,6 +16,8 @@ import quorumbook.labs.kit.Prediction;
 
 /** The topic's shape, and where each key's first event went. */
 final class TopicChecks {
+    static final String NOT_ADDED_YET = "the topic still has its first {0}";
+
     private TopicChecks() {}
 
     private static Failure described(Evidence evidence, String expected, Object... arguments) {
@@ -45,12 +47,13 @@ final class TopicChecks {
             }
         }
         int wanted = evidence.given().number("more");
+        boolean hasFirstCount = found == evidence.given().number("partitions");
         return found == wanted
                 ? pass("{0} partitions, {1} replicas each", found, TopicsAndOrder.REPLICAS)
                 : described(evidence, "{0} partitions in the end", wanted)
                         .at(topic)
                         .needsResetIf(found > wanted)
-                        .actual("the topic has {0}", found);
+                        .actual(hasFirstCount ? NOT_ADDED_YET : "the topic has {0}", found);
     }
 
     static Verdict everyEventHasAKey(Evidence evidence) {

@@ -259,6 +259,9 @@ public final class TopicsAndOrder extends Exercise {
                         .onFailure("The topic has the wrong number of partitions or replicas.")
                         .onFailure("there is no topic of that name", "The topic does not exist.")
                         .onFailure("partition {0} of {1} has {2}", "The topic's replication factor is {2}.")
+                        .onFailure(
+                                TopicChecks.NOT_ADDED_YET,
+                                "Partitions have not been added yet. Add them after you have answered moving-keys.")
                         .onFailure("the topic has {0}", "The topic's number of partitions is {0}."),
                 check(keyed, "every record has a key, and each key has records", TopicChecks::everyEventHasAKey)
                         .onFailure("Some records have no key.")

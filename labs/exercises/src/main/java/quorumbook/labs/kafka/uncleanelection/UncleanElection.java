@@ -98,7 +98,7 @@ public final class UncleanElection extends Exercise {
         String clicks = "clicks-did-not-wait";
         return List.of(
                 check(done, "you finished the steps, and all brokers run", UncleanElection::complete)
-                        .onFailure("The steps of the task are not finished, or were done in another order."),
+                        .onFailure("Not all brokers are running yet. Start kafka1 after the election."),
                 check(clicks, "the clicks topic got a leader without kafka1", UncleanElection::clicks)
                         .onFailure("The clicks topic got no leader while kafka1 was down.")
                         .after(done),

@@ -127,6 +127,9 @@ public final class EpochBeatsZxid extends Exercise {
         return List.of(
                 check(elected, "zk1 and zk3 elected a leader without zk2", EpochBeatsZxid::firstAndThirdElected)
                         .onFailure("zk1 and zk3 have not held their election as the task describes.")
+                        .onFailure(
+                                "no server was started",
+                                "Start zk1 and zk3 next, once you have answered the three questions.")
                         .onFailure("zk3 serves clients, so that its tree can be read", "zk3 is not serving clients."),
                 check(
                                 inTime,

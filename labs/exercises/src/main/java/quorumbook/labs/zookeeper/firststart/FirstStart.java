@@ -101,6 +101,7 @@ public final class FirstStart extends Exercise {
     public List<Check> checks() {
         String order = "servers-started-in-order";
         String inTime = "answers-were-sealed-in-time";
+        String startNext = "Start zk{0} next, so that the check can judge your answer.";
         return List.of(
                 check(
                                 order,
@@ -123,6 +124,7 @@ public final class FirstStart extends Exercise {
                                 inTime,
                                 "each answer was locked in before its server was started",
                                 e -> StartChecks.of(e).answeredInTime())
+                        .onFailure(StartChecks.NOT_STARTED, startNext)
                         .after(order),
                 check(
                                 "two-are-no-majority",
@@ -144,6 +146,7 @@ public final class FirstStart extends Exercise {
                                 "zk3 leads all five servers",
                                 e -> StartChecks.of(e).thirdLeadsAll())
                         .onFailure("The ensemble does not have zk3 as its leader with four followers.")
+                        .onFailure(StartChecks.NOT_STARTED, startNext)
                         .after(inTime));
     }
 }

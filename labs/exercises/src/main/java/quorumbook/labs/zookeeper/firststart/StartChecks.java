@@ -29,6 +29,8 @@ import quorumbook.labs.probe.EnsembleProbe;
 
 /** @param actions what the learner did since no server ran, so that a first start can be tried again with wiped disks */
 record StartChecks(Evidence evidence, Elections elections, Actions actions) {
+    static final String NOT_STARTED = "zk{0} has not been started yet";
+
     private static final int SERVERS = 5;
     private static final int MAJORITY = 3;
 
@@ -141,10 +143,24 @@ record StartChecks(Evidence evidence, Elections elections, Actions actions) {
 
     Verdict answeredInTime() {
         return IntStream.rangeClosed(1, SERVERS)
-                .mapToObj(server -> deadline(server).metBy(evidence, FirstStart.QUESTIONS.get(server - 1)))
+                .mapToObj(this::answeredInTime)
                 .filter(Verdict.Fail.class::isInstance)
                 .findFirst()
                 .orElse(pass("five answers, each before its start"));
+    }
+
+    private Verdict answeredInTime(int server) {
+        return unlessStartIsDue(server - 1, deadline(server).metBy(evidence, FirstStart.QUESTIONS.get(server - 1)));
+    }
+
+    /** While fewer than so many servers have been started, the next start is what is missing. */
+    private Verdict unlessStartIsDue(int servers, Verdict verdict) {
+        int next = starts().all().size() + 1;
+        return verdict instanceof Verdict.Fail && next <= servers
+                ? evidence.expected("you start zk{0} next", next)
+                        .see("/start zk{0}", next)
+                        .actual(NOT_STARTED, next)
+                : verdict;
     }
 
     Verdict predicted(int first, int last) {
@@ -204,8 +220,9 @@ record StartChecks(Evidence evidence, Elections elections, Actions actions) {
     }
 
     Verdict thirdLeadsAll() {
-        return unlessDisturbed(elections.haveStates(
-                servers(SERVERS), "zk1 follower, zk2 follower, zk3 leader, zk4 follower, zk5 follower"));
+        Verdict states = elections.haveStates(
+                servers(SERVERS), "zk1 follower, zk2 follower, zk3 leader, zk4 follower, zk5 follower");
+        return unlessStartIsDue(SERVERS, unlessDisturbed(states));
     }
 
     private Verdict unlessDisturbed(Verdict verdict) {

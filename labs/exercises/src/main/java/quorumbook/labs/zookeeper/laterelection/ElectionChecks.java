@@ -31,6 +31,9 @@ import quorumbook.labs.zookeeper.laterelection.LaterElection.Decider;
 
 /** What each server came with, who won, and whether the learner predicted that for the right reason. */
 record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standing> standings) {
+    static final String NOT_JOINED_YET = "these servers have not joined yet: {0}";
+    static final String NONE_MISSED_YET = "zk3 leads, and zk4 and zk5 have not missed a write yet";
+    static final String NO_ELECTION_YET = "that election has not begun";
 
     private static final List<Long> DUE_LAGS = List.of(0L, 0L, 0L, 1L, 1L);
 
@@ -78,23 +81,29 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
                         server);
             }
         }
+        Observation now = evidence.last(Event.Observed.class).observation();
+        // While zk3 leads, the others can catch up and be stopped again.
+        boolean thirdLeads = EnsembleProbe.hasRole(now, THIRD, Role.LEADER);
         Failure failure = evidence.expected(
                         "zk1, zk2 and zk3 with the same last zxid, zk4 and zk5 with the one before it, all in one epoch")
                 .see("/cluster")
                 .at(Event.Observed.class)
-                // While zk3 leads, the others can catch up and be stopped again.
-                .needsResetIf(!EnsembleProbe.hasRole(
-                        evidence.last(Event.Observed.class).observation(), THIRD, Role.LEADER));
+                .needsResetIf(!thirdLeads);
         List<NodeId> neverJoined = IntStream.rangeClosed(1, 5)
                 .mapToObj(NodeId::zk)
                 .filter(server -> !standings.containsKey(server)
                         || standing(server.number()).epoch() == 0)
                 .toList();
         if (!neverJoined.isEmpty()) {
-            return failure.actual("these servers have no data from any leader: {0}", neverJoined);
+            return failure.actual(
+                    thirdLeads ? NOT_JOINED_YET : "these servers have no data from any leader: {0}", neverJoined);
         }
         if (standings.values().stream().map(Standing::epoch).distinct().count() > 1) {
             return failure.actual("(epoch, zxid, server) {0}: {1}", described(), elections.describeLeaders());
+        }
+        boolean noneIsBehind = lags.stream().allMatch(lag -> lag <= 0);
+        if (thirdLeads && noneIsBehind) {
+            return failure.actual(NONE_MISSED_YET);
         }
         return lags.equals(Collections.nCopies(5, 0L))
                 ? failure.actual("(epoch, zxid, server) {0}: no server has missed anything", described())
@@ -154,6 +163,12 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
         long due = require(Standing.thirdEpoch(evidence.history()), "the epoch of zk3 is not known") + 1;
         Verdict states = elections.haveStates(
                 List.of(NodeId.zk(1), NodeId.zk(2), NodeId.zk(4)), "zk1 follower, zk2 leader, zk4 follower");
+        if (states instanceof Verdict.Fail && !new Steps(evidence).hasBegunElection()) {
+            // The usual message names the new leader, which the learner may still have to predict.
+            return evidence.expected("zk3 fails, and you start zk4 for the election")
+                    .see("/cluster")
+                    .actual(NO_ELECTION_YET);
+        }
         if (!(states instanceof Verdict.Pass)) {
             return states;
         }

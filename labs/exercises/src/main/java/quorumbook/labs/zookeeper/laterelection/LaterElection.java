@@ -194,6 +194,10 @@ public final class LaterElection extends Exercise {
                                 "zk4 and zk5 missed one transaction, zk1, zk2 and zk3 have it",
                                 ElectionChecks::twoMissedOneTransaction)
                         .onFailure("The servers came to the election with different epochs.")
+                        .onFailure(ElectionChecks.NOT_JOINED_YET, "Start {0} next, while zk3 leads.")
+                        .onFailure(
+                                ElectionChecks.NONE_MISSED_YET,
+                                "zk4 and zk5 have not missed a write yet. Go on with steps 2 and 3.")
                         .onFailure(
                                 "these servers have no data from any leader: {0}",
                                 "{0} never joined the ensemble while zk3 led.")
@@ -207,6 +211,9 @@ public final class LaterElection extends Exercise {
                         .after(behind),
                 undisturbed(leads, "zk2 leads in the next epoch, zk1 and zk4 follow", ElectionChecks::secondLeads)
                         .onFailure("zk2 is not leading zk1 and zk4 in the next epoch.")
+                        .onFailure(
+                                ElectionChecks.NO_ELECTION_YET,
+                                "The election has not happened yet. Go on with steps 4 and 5.")
                         .after(behind),
                 undisturbed(
                                 "last-write-survived",

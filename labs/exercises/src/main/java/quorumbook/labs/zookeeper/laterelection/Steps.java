@@ -31,6 +31,10 @@ record Steps(Evidence evidence) {
                         && LaterElection.LATEST_EPOCH.in(answer).orElse(0L) <= epoch);
     }
 
+    boolean hasBegunElection() {
+        return electionStart().isPresent();
+    }
+
     /** The first start after zk3 left for the last time. */
     private Optional<Event.Done> electionStart() {
         return evidence.actions()

@@ -26,8 +26,6 @@ import quorumbook.labs.zookeeper.nodekinds.Siblings.Kind;
 record KindChecks(Evidence evidence, Siblings siblings, List<Child> children) {
     static final Set<Kind> STAYING = Set.of(Kind.PERSISTENT, Kind.PERSISTENT_SEQUENTIAL);
 
-    private static final String BEING_REMOVED = "the session has ended, and its znodes are still being removed";
-
     static KindChecks of(Evidence evidence) {
         Siblings siblings = Siblings.of(evidence);
         return new KindChecks(evidence, siblings, siblings.at(answer(evidence, siblings)));
@@ -116,7 +114,8 @@ record KindChecks(Evidence evidence, Siblings siblings, List<Child> children) {
         List<String> left =
                 ephemerals().stream().filter(this::isThere).map(Child::name).toList();
         if (!left.isEmpty()) {
-            require(isAlive(owner), BEING_REMOVED);
+            // The tree is read before the sessions, and a session may end between the two reads.
+            require(isAlive(owner), "the session has ended, and its znodes are still being removed");
             return expected("session {0} has ended", session)
                     .at(Event.SessionsSeen.class)
                     .actual(
@@ -167,12 +166,12 @@ record KindChecks(Evidence evidence, Siblings siblings, List<Child> children) {
                         .actual("deleted since your answer: {0}", gone);
     }
 
+    /** What is left tests the prediction only if the end of the session, and nothing else, has removed znodes. */
     Verdict prediction() {
         Prediction<Set<Kind>> prediction = NodeKinds.LEFT_AFTER_CLOSE.read(evidence, answer(evidence, siblings));
-        // The tree is read before the sessions, and a session may end between the two reads.
-        require(
-                children.stream().noneMatch(child -> child.isEphemeral() && isThere(child) && !isAlive(child.owner())),
-                BEING_REMOVED);
+        if (Verdicts.firstFailure(this::leftWithTheirSession, this::persistentOnesStayed) instanceof Verdict.Fail) {
+            return Verdicts.skipped("the session must end first, and no child may be deleted by hand");
+        }
         Set<Kind> left = kinds(children.stream().filter(this::isThere).toList());
         return prediction.compare(left, "left: {0}", left);
     }

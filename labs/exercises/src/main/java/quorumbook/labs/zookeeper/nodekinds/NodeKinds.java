@@ -61,6 +61,7 @@ public final class NodeKinds extends Exercise {
 
     public NodeKinds() {
         super(named("zookeeper/node-kinds")
+                .revision(2)
                 .given(draw -> draw.word("parent", "/kinds-")
                         .word("play", "/play-")
                         .number("created", 4, 12)
@@ -180,6 +181,7 @@ public final class NodeKinds extends Exercise {
     public List<Check> checks() {
         String kept = "parent-was-kept";
         String four = "four-kinds-at-once";
+        String tryIt = "Create a sequential child next, so that the check can judge your answer.";
         String oneSession = "ephemerals-had-one-session";
         return List.of(
                 safety(
@@ -192,6 +194,7 @@ public final class NodeKinds extends Exercise {
                                 "you predicted the number that follows a deleted one",
                                 SuffixChecks::afterDelete)
                         .onFailure("The steps before or after your answer differ from the task.")
+                        .onFailure(SuffixChecks.NOT_TRIED, tryIt)
                         .onFailure(SuffixChecks.NUMBERED_BY_HAND, "You numbered a znode by hand.")
                         .onFailure("{0} was still there then", "You answered before you had deleted the newest znode.")
                         .onFailure(
@@ -203,6 +206,7 @@ public final class NodeKinds extends Exercise {
                                 "you predicted the number that follows a plain znode",
                                 SuffixChecks::afterPlain)
                         .onFailure("The steps before or after your answer differ from the task.")
+                        .onFailure(SuffixChecks.NOT_TRIED, tryIt)
                         .onFailure(
                                 "the last one then was {0}, a sequential one",
                                 "The last znode before your answer was sequential.")
@@ -225,7 +229,9 @@ public final class NodeKinds extends Exercise {
                                 "the ephemeral znodes left with their session, not before it",
                                 e -> KindChecks.of(e).leftWithTheirSession())
                         .onFailure("The ephemeral znodes were deleted while their session was alive.")
-                        .onFailure("session {0} has ended", "The session that owns the ephemeral znodes is still open.")
+                        .onFailure(
+                                "session {0} has ended",
+                                "The session of the ephemeral znodes is still open. Close it next.")
                         .after(oneSession),
                 check(
                                 "persistent-ones-stayed",

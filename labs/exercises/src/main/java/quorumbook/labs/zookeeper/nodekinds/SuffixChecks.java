@@ -9,6 +9,7 @@ import quorumbook.labs.kit.Prediction;
 /** The predictions of sequence numbers. Each must be locked in at the right point, and be followed by its experiment. */
 final class SuffixChecks {
     static final String NUMBERED_BY_HAND = "{0} was numbered by hand: the server would have given out {1}";
+    static final String NOT_TRIED = "nothing has been created since";
 
     private SuffixChecks() {}
 
@@ -51,7 +52,7 @@ final class SuffixChecks {
         Failure failure = failure(prediction, "you create a sequential znode next, after your answer");
         Optional<String> name = siblings.created(next);
         if (name.isEmpty()) {
-            return failure.actual("nothing has been created since");
+            return failure.actual(NOT_TRIED);
         }
         if (siblings.isNumberedByHand(next)) {
             return failure.actual(NUMBERED_BY_HAND, name.get(), Siblings.suffix(next));

@@ -172,7 +172,8 @@ public final class RollingRestart extends Exercise {
                                 restarted,
                                 "each server was stopped cleanly and started again, once",
                                 RollingRestart::eachWasRestarted)
-                        .onFailure("A server was not restarted cleanly exactly once."),
+                        .onFailure("A server was not restarted cleanly exactly once.")
+                        .onFailure("{0} was not restarted", "{0} has not been restarted yet."),
                 check(single, "you stopped one server at a time", RollingRestart::oneDownAtATime)
                         .onFailure("More than one server was out of service at the same time.")
                         .after(restarted),

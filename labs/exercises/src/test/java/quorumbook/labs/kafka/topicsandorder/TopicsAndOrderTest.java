@@ -103,7 +103,7 @@ class TopicsAndOrderTest {
     @Test
     void refusesPartitionsThatWereNotAdded() {
         assertThat(fail(judged("topic-has-its-shape", new Story().seen())).actual())
-                .isEqualTo("the topic has " + before);
+                .isEqualTo("the topic still has its first " + before);
     }
 
     @Test
