@@ -12,7 +12,7 @@ import quorumbook.labs.text.Texts;
  */
 public final class ExtendedCheck {
     public static final String ID = "extended";
-    public static final String CLAIM = Texts.of("your program survives the faults of the extended check");
+    public static final String CLAIM = Texts.of("at each fault of the extended check, your program recovers or throws");
 
     public static final Note<Boolean> BEGUN = Note.flag("extended check begun");
 

@@ -18,8 +18,8 @@ import quorumbook.labs.ExtendedCheck;
  */
 public final class Claim {
     /** What the searches of {@link Exercise.Builder#extended} prove. Do not list it in {@code program(…)}. */
-    public static final Claim EXTENDED = of(ExtendedCheck.ID, ExtendedCheck.CLAIM)
-            .onFailure("Your program did not survive a fault of the extended check.");
+    public static final Claim EXTENDED =
+            of(ExtendedCheck.ID, ExtendedCheck.CLAIM).onFailure("Your program failed a case of the extended check.");
 
     private final String id;
     private final String text;

@@ -64,7 +64,12 @@ public final class CheckProgress {
         } else if (lastCase == LastCase.UNKNOWN && sameChecksFail) {
             page.line(Span.plain("Each check that fails now has failed before."));
         }
-        return page.line(Span.strong(counts(report.ordinary(), lastCase))).done();
+        String counts = counts(report.ordinary(), lastCase);
+        return page.line(Span.strong(
+                        report.extended().isPresent()
+                                ? Message.of("{0} That does not count the extended check.", counts)
+                                : counts))
+                .done();
     }
 
     private boolean failedBefore(Check check) {

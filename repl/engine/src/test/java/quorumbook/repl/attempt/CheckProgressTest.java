@@ -2,11 +2,14 @@ package quorumbook.repl.attempt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.Check;
+import quorumbook.labs.ExtendedCheck;
 import quorumbook.labs.LabId;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
@@ -50,6 +53,19 @@ class CheckProgressTest {
                 .containsExactly("Checks passed: 0 of 1.");
         seed++;
         assertThat(check(LastCase.UNKNOWN, FAIL)).containsExactly("Checks passed: 0 of 1.");
+    }
+
+    @Test
+    void theCountSaysThatItLeavesOutTheExtendedCheck() {
+        List<Report.Judged> judged = Stream.of("ordinary", ExtendedCheck.ID)
+                .map(id -> new Report.Judged(Check.check(id, id, history -> PASS), PASS))
+                .toList();
+        History history =
+                new History(new Given(seed, Map.of()), List.of(ExtendedCheck.BEGUN.event(Instant.EPOCH, true)));
+
+        assertThat(progress.next(new Report(LabId.of("zookeeper/tree"), seed, judged, history), LastCase.UNKNOWN)
+                        .plainText())
+                .contains("Checks passed: 1 of 1. That does not count the extended check.");
     }
 
     private List<String> check(LastCase lastCase, Verdict... verdicts) {

@@ -38,7 +38,7 @@ public final class Acks extends Exercise {
             .onFailure("The topic is missing, or is not set up as the task requires.");
     private static final Claim ACKNOWLEDGED = Claim.of(
                     "records-are-acknowledged",
-                    Message.of("send reports each of {0} records as acknowledged", AcksScript.MANY),
+                    Message.of("while nothing fails, send reports {0} records as acknowledged", AcksScript.MANY),
                     e -> AcksChecks.allAreAcknowledged(e.lastTrial()))
             .onFailure("send did not report all 1000 records as acknowledged.")
             .calling("send(String topic, String stem, int count)")

@@ -11,7 +11,8 @@ import quorumbook.labs.kit.WorkerGroup;
 
 /** A consumer adds each record to a total in an SQL database exactly once, across crashes and despite a zombie. */
 public final class DatabaseOffsets extends Exercise {
-    private static final Claim ADDED = Claim.of("payments-are-added", "addPayments adds each payment to its account")
+    private static final Claim ADDED = Claim.of(
+                    "payments-are-added", "while nothing fails, addPayments adds each payment to its account")
             .calling("void addPayments(String topic, String group, DataSource database)");
     private static final Claim CRASH = Claim.of("crash-changes-no-total", "a crash neither loses nor repeats a payment")
             .after(ADDED);

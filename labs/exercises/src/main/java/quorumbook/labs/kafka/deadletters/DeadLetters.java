@@ -16,7 +16,7 @@ public final class DeadLetters extends Exercise {
 
     static final Claim PARKED = Claim.of(
                     "invalid-records-are-parked",
-                    "valid records are processed, and invalid ones are parked with their origin")
+                    "while nothing fails, valid records are processed, and invalid ones are parked with their origin")
             .calling(
                     "void consume(String topic, String deadLetters, String group, java.util.function.Consumer<String> handler)");
     private static final Claim RETRIED = Claim.of(

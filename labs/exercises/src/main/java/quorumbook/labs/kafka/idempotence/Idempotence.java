@@ -10,7 +10,8 @@ import quorumbook.labs.kit.Topics;
 
 /** An idempotent producer's own retries create no duplicates. A second send by the application does. */
 public final class Idempotence extends Exercise {
-    private static final Claim WRITTEN = Claim.of("values-are-written", "publish writes each value once, in order")
+    private static final Claim WRITTEN = Claim.of(
+                    "values-are-written", "while nothing fails, publish writes each value once, in order")
             .calling("void publish(String topic, List<String> values)");
     static final Claim WAITS = Claim.of(
                     "waits-for-a-late-reply",

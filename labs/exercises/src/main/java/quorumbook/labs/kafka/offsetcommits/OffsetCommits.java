@@ -16,17 +16,17 @@ import quorumbook.labs.search.Causes;
 /** Whether a consumer commits before or after processing decides whether a crash loses records or repeats them. */
 public final class OffsetCommits extends Exercise {
     private static final Claim PROCESSED = Claim.of(
-                    "records-are-processed", "atLeastOnce processes the records of a topic")
+                    "records-are-processed", "without a crash, atLeastOnce processes the records of a topic")
             .calling("void atLeastOnce(String topic, String group) and "
                     + "void atMostOnce(String topic, String group)");
     private static final Claim COMMITTED = Claim.of(
-                    "next-offset-is-committed", "atLeastOnce commits the offset of the next record to read")
+                    "next-offset-is-committed", "in the end, atLeastOnce has committed the offset of the next record")
             .after(PROCESSED);
     private static final Claim NONE_LOST = Claim.of(
                     "at-least-once-loses-nothing", "atLeastOnce loses no record in a crash")
             .after(COMMITTED);
     private static final Claim NONE_REPEATED = Claim.of(
-                    "at-most-once-repeats-nothing", "atMostOnce processes no record twice, even after a crash")
+                    "at-most-once-repeats-nothing", "atMostOnce repeats no record after a crash")
             .after(COMMITTED);
 
     public OffsetCommits() {

@@ -13,7 +13,7 @@ import quorumbook.labs.kit.WorkerGroup;
 /** A service that reads one topic and writes another produces each result exactly once, across crashes and despite a zombie. */
 public final class Transactions extends Exercise {
     static final Claim CONVERTED = Claim.of(
-                    "records-are-converted", "convert writes the results and commits the offsets")
+                    "records-are-converted", "while nothing fails, convert writes the results and commits the offsets")
             .calling("void convert(String input, String output, String group, String instance)");
     private static final Claim IGNORES_ABORTED = Claim.of("aborted-input-is-ignored", "an aborted record has no result")
             .after(CONVERTED);

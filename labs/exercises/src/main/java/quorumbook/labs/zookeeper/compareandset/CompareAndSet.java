@@ -28,13 +28,13 @@ public final class CompareAndSet extends Exercise {
                     "increment-is-there", "increment(String) is defined and can be called", CompareAndSet::wasCalled)
             .calling("increment(String path)");
     private static final Claim RETURNS = Claim.of(
-                    "increment-comes-back", "every increment returns, whatever the others do")
+                    "increment-comes-back", "increment returns although other clients write first")
             .after(DEFINED);
     static final Claim BUILDS = Claim.of(
                     "every-write-builds-on-the-last", "no write overwrites another that it has not seen")
             .after(RETURNS);
     private static final Claim COUNTED = Claim.of(
-                    "what-came-back-is-counted", "every increment that returned is in the counter, once")
+                    "what-came-back-is-counted", "while the connection holds, each increment that returns adds 1")
             .after(BUILDS);
     private static final Claim NOT_TWICE = Claim.of(
                     "no-lost-reply-is-counted-twice", "a write whose reply was lost is not made again")

@@ -9,7 +9,8 @@ import quorumbook.labs.search.Causes;
 
 /** Configuration that is pushed to all instances, and is never a mix of two revisions or out of date. */
 public final class Configuration extends Exercise {
-    static final Claim REACHES_ALL = Claim.of("changes-reach-all-workers", "every subscriber gets each new revision")
+    static final Claim REACHES_ALL = Claim.of(
+                    "changes-reach-all-workers", "a subscriber that stays connected gets each new revision")
             .calling(
                     "boolean publish(String path, int revision, Map<String, String> settings) and followConfig(String path)");
     static final Claim ONLY_PUBLISHED = Claim.of(
@@ -19,7 +20,7 @@ public final class Configuration extends Exercise {
                     "stale-publisher-is-refused", "a revision is published once, and only after the one before it")
             .after(REACHES_ALL);
     private static final Claim CATCHES_UP = Claim.of(
-                    "current-after-a-reconnect", "a subscriber catches up after it has lost its connection")
+                    "current-after-a-reconnect", "a subscriber catches up after a short loss of its connection")
             .after(REACHES_ALL);
     static final Claim NO_POLLING = Claim.of(
                     "followers-do-not-poll", "the subscribers wait for watches and do not poll")

@@ -8,12 +8,15 @@ import quorumbook.labs.kit.ZooKeeperFaults;
 
 /** A caller that follows instances going online and offline, and keeps working while ZooKeeper is unreachable. */
 public final class Discovery extends Exercise {
-    static final Claim ALL_USED = Claim.of("all-servers-are-used", "pick() uses all instances that are online")
+    static final Claim ALL_USED = Claim.of(
+                    "all-servers-are-used", "pick() uses all instances that are online at its start")
             .calling("discover(String path) and String pick()");
-    static final Claim NEW_INSTANCES = Claim.of("new-servers-are-used", "an instance that comes online gets payments")
+    static final Claim NEW_INSTANCES = Claim.of(
+                    "new-servers-are-used", "while nothing fails, an instance that comes online gets payments")
             .after(ALL_USED);
     private static final Claim OFFLINE_DROPPED = Claim.of(
-                    "offline-servers-are-dropped", "an instance that goes offline gets no more payments")
+                    "offline-servers-are-dropped",
+                    "while nothing fails, an instance that goes offline gets no more payments")
             .after(ALL_USED);
     private static final Claim LIST_SURVIVES = Claim.of(
                     "list-survives-an-outage", "while ZooKeeper is unreachable, the last known instances are used")

@@ -20,7 +20,7 @@ public final class Lock extends Exercise {
                     "first-come-first-served", "the instances get the lock in the order in which they came")
             .onFailure("An instance of your program waited for one that came after it.");
     static final Claim FOLLOWS =
-            Claim.of("the-next-one-follows", "each instance does its work, and the next one follows");
+            Claim.of("the-next-one-follows", "while no reply is lost, each instance works, and the next one follows");
     static final Claim ONE_WOKEN = Claim.of(
                     "one-is-woken-at-a-time", "when a znode of the queue goes, only one instance is notified")
             .onFailure("A waiting instance watched something other than its predecessor.");

@@ -10,9 +10,11 @@ import quorumbook.labs.kit.ZooKeeperFaults;
 public final class Membership extends Exercise {
     private static final String STATUS = "a member changes its status";
 
-    static final Claim LISTED = Claim.of("members-are-listed", "the monitor lists each member that joins")
+    static final Claim LISTED = Claim.of(
+                    "members-are-listed", "while nothing fails, the monitor lists each member that joins")
             .calling("join(String group, String name), setStatus(String status), leave() and watchGroup(String group)");
-    static final Claim STATUS_IS_SEEN = Claim.of("status-changes-are-seen", "the monitor sees each change of status")
+    static final Claim STATUS_IS_SEEN = Claim.of(
+                    "status-changes-are-seen", "while nothing fails, the monitor sees each change of status")
             .after(LISTED);
     static final Claim LEAVING_IS_SEEN = Claim.of("leaving-is-seen", "a member that leaves is no longer listed")
             .after(LISTED);

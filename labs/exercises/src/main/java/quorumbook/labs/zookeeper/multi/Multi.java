@@ -22,7 +22,8 @@ public final class Multi extends Exercise {
     private static final int AMOUNT = 20;
     private static final int CONFLICTS = 25;
 
-    static final Claim WORKS = Claim.of("transfer-works", "a transfer moves the money, or is refused")
+    static final Claim WORKS = Claim.of(
+                    "transfer-works", "without other clients, a transfer moves the money, or is refused")
             .calling("boolean transfer(String bank, String from, String to, int amount)");
     private static final Claim ONE_TRANSACTION = Claim.of(
                     "transfer-is-one-transaction", "both balances and the journal change in one transaction")

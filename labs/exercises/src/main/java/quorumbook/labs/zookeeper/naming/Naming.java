@@ -21,7 +21,7 @@ public final class Naming extends Exercise {
     private static final int LOSSES = 3;
 
     private static final Claim WORKS = Claim.of(
-                    "register-and-lookup-work", "lookup finds an instance that has registered")
+                    "register-and-lookup-work", "while nothing fails, lookup finds an instance that has registered")
             .calling("String register(String service, String address) and List<String> lookup(String service)");
     static final Claim UNIQUE =
             Claim.of("ids-are-unique", "no id is ever given out twice").after(WORKS);

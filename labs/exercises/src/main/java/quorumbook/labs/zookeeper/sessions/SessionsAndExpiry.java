@@ -18,7 +18,7 @@ public final class SessionsAndExpiry extends Exercise {
     private static final Claim END_PREDICTED =
             Claim.of("you-foretold-the-end", "you predicted when the znode goes", KilledClient::endWasPredicted);
     static final Claim REGISTERED = Claim.of(
-                    "one-ephemeral-is-registered", "keepRegistered(folder) registers one ephemeral znode")
+                    "one-ephemeral-is-registered", "at its start, keepRegistered(folder) registers one ephemeral znode")
             .calling("keepRegistered(String folder)");
     static final Claim SAME_SESSION = Claim.of(
                     "same-session-after-a-cut", "after a short disconnect the session and its znode are the same")

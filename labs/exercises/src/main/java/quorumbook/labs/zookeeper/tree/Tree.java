@@ -89,7 +89,7 @@ public final class Tree extends Exercise {
                         .after(kept),
                 check(
                                 shape,
-                                "the tree has the znodes of the table and no others",
+                                "apart from the old branch, the tree has exactly the znodes of the table",
                                 TreeChecks.exactly(List.of("$root", STOCK, APPLES, PEARS), OLD))
                         .onFailure("The znodes in the tree differ from the table.")
                         .onFailure("missing: {0}", "A znode from the table is missing.")

@@ -80,6 +80,7 @@ public final class Verdicts {
         Set<FailureDetails> shown = new HashSet<>();
         for (int index = 0; index < all.size(); index++) {
             Judged judged = all.get(index);
+            page.page(scopeOfTicks(report, judged));
             claim(page, report, judged);
             // Checks with the same reason give it once, below the last of them.
             if (index + 1 == all.size()
@@ -93,6 +94,13 @@ public final class Verdicts {
         return page.page(skipped(report.judged().size() - all.size()))
                 .page(caseCount(report))
                 .done();
+    }
+
+    /** Empty except before a failed extended check, whose case would otherwise seem to disprove the ticks above it. */
+    static Page scopeOfTicks(Report report, Judged next) {
+        return next.verdict() instanceof Verdict.Fail && report.extended().equals(Optional.of(next))
+                ? Page.of(Span.faint("The checks above had only the task's faults. The extended check adds more:"))
+                : Page.empty();
     }
 
     /** Adds the moment of the failure and the worker's log to the commands that show it. */
