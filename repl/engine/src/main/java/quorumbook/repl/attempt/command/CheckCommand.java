@@ -18,11 +18,12 @@ public final class CheckCommand implements CommandHandler<AttemptSession> {
 
     @Override
     public Reply run(AttemptSession session, Words words) throws Exception {
-        return check(session, words, Page.empty());
+        return check(session, words, report -> Page.empty());
     }
 
-    /** @param warnings what the verdict begins with */
-    public static Reply check(AttemptSession session, Words words, Page warnings) throws Exception {
+    /** @param warningsFor what the verdict begins with */
+    public static Reply check(AttemptSession session, Words words, Function<Report, Page> warningsFor)
+            throws Exception {
         boolean details = words.first().equals("details");
         if (repeatsLastReport(session, words)) {
             Report latest = session.latestReport().orElseThrow();
@@ -41,6 +42,7 @@ public final class CheckCommand implements CommandHandler<AttemptSession> {
         boolean isAttended = session.screen().isAttended();
         session.attempt().runner().setSearchListener(isAttended ? feedback : SearchListener.NONE);
         Report report = session.check();
+        Page warnings = warningsFor.apply(report);
         Page progress = session.compare(report, feedback.lastCase(), warnings.then(news.done()));
         Page above = warnings.then(isAttended ? progress : Page.empty()).then(Measurements.of(session.lab(), report));
         Function<Report.Judged, List<Integer>> moments = moments(session, report);

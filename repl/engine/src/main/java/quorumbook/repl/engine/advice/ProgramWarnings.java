@@ -6,7 +6,9 @@ import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -25,6 +27,7 @@ import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.JavaSources;
 import quorumbook.repl.input.ParsedMembers;
 import quorumbook.repl.input.ProgramSource;
+import quorumbook.repl.input.SubmittedProgram;
 
 /** Finds a method that compiles, but that a check does not run although its author probably expects that. It only parses. */
 public final class ProgramWarnings {
@@ -88,6 +91,11 @@ public final class ProgramWarnings {
                 && submission.contains("main")
                 && !find(firstFile(submission), RequiredMethods.of(lab), ProgramWarnings::setUpInMain)
                         .isEmpty();
+    }
+
+    /** For each variable of the file that has the name of an earlier one, a sentence at its line. */
+    public static List<CompileProblem> variablesDeclaredTwice(String submission) {
+        return find(SubmittedProgram.of(submission).program(), List.of(), ProgramWarnings::variablesDeclaredTwice);
     }
 
     private static String firstFile(String submission) {
@@ -155,6 +163,23 @@ public final class ProgramWarnings {
 
     private Stream<CompileProblem> replacedMethods() {
         return members.stream().filter(Code::isMethod).flatMap(each -> declaredAgain(each).stream());
+    }
+
+    private Stream<CompileProblem> variablesDeclaredTwice() {
+        Map<String, Integer> lines = new HashMap<>();
+        List<CompileProblem> found = new ArrayList<>();
+        for (Code each : members) {
+            int line = each.lineOf.applyAsInt(each.tree) + 1;
+            boolean isVariableOfFile = each.owner.isEmpty() && each.tree instanceof VariableTree;
+            Integer earlier = isVariableOfFile ? lines.put(each.name(), line) : null;
+            if (earlier != null) {
+                String message = Texts.of(
+                        "{0} is declared twice, in lines {1} and {2}, so your methods do not get the first one.",
+                        each.name(), earlier, line);
+                found.add(CompileProblem.warningAtLine(text, line - 1, message));
+            }
+        }
+        return found.stream();
     }
 
     private Set<Code> reachedFrom(Predicate<Code> isRoot) {

@@ -8,6 +8,7 @@ import quorumbook.agent.protocol.Wire;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.program.DeclaredProgram;
 import quorumbook.repl.engine.program.ProgramDraft;
+import quorumbook.repl.engine.program.SkipReason;
 import quorumbook.repl.engine.program.TrialLine;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.result.ExceptionInfo;
@@ -48,6 +49,9 @@ final class ShellCodec {
             Wire.writeList(to, each.variables(), Wire::writeText);
             to.writeBoolean(each.runsWithStatements());
             to.writeBoolean(each.changesProgram());
+            to.writeBoolean(each.isAboveTask());
+            Wire.writeText(to, each.reason().kind().name());
+            Wire.writeText(to, each.reason().name());
         });
     }
 
@@ -60,7 +64,9 @@ final class ShellCodec {
                                 from.readInt(),
                                 Wire.readList(from, Wire::readText),
                                 from.readBoolean(),
-                                from.readBoolean())));
+                                from.readBoolean(),
+                                from.readBoolean(),
+                                new SkipReason(SkipReason.Kind.valueOf(Wire.readText(from)), Wire.readText(from)))));
     }
 
     static void snippetLine(DataOutput out, SnippetLine line) throws IOException {

@@ -45,6 +45,7 @@ final class ClassSource extends SimpleJavaFileObject {
      * @param setUp the lines after whose exceptions the program goes on, as it does in JShell
      * @param earlyReferences the names that must be qualified, each with the field that it means
      * @param initializersMayThrow whether the initializers of instance fields may throw checked exceptions
+     * @param alwaysHasInstance whether those initializers run even if only static methods are called
      */
     record Layout(
             String simpleName,
@@ -54,7 +55,8 @@ final class ClassSource extends SimpleJavaFileObject {
             Set<Part> madeStatic,
             Set<Part> setUp,
             Map<Origin, Part> earlyReferences,
-            boolean initializersMayThrow) {}
+            boolean initializersMayThrow,
+            boolean alwaysHasInstance) {}
 
     private ClassSource(Layout layout, Map<String, String> inferredTypes) {
         super(URI.create("memory:///Program.java"), Kind.SOURCE);
@@ -92,6 +94,9 @@ final class ClassSource extends SimpleJavaFileObject {
                     edits.put(name.offset(), new Edit(0, layout.simpleName() + (isStatic ? "." : ".this.")));
                 }
             });
+            if (part.input().isVariable() && layout.setUp().stream().anyMatch(each -> each.needs(part))) {
+                Recreation.finalIn(part).ifPresent(at -> edits.merge(at, new Edit("final".length(), ""), Edit::then));
+            }
             part.variables()
                     .filter(part::isDeclaredWithVar)
                     .forEach(field -> edits.merge(
@@ -106,6 +111,10 @@ final class ClassSource extends SimpleJavaFileObject {
             } else {
                 source.addPart(part, edits);
             }
+        }
+        if (layout.alwaysHasInstance()) {
+            source.generate(
+                    "static { %s.of(%s.class); }".formatted(ProgramInstances.class.getName(), layout.simpleName()));
         }
         source.generate("}");
         return source;

@@ -41,6 +41,7 @@ import quorumbook.repl.engine.Predefined;
 import quorumbook.repl.engine.advice.Effects;
 import quorumbook.repl.engine.program.ResolvedCode.Effect;
 import quorumbook.repl.input.Assignments;
+import quorumbook.repl.input.JavaFile;
 
 /** Finds the {@link LineEffects} of a member of the program's class. */
 final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
@@ -51,7 +52,7 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
     private static final Pattern CLIENT_LIBRARY =
             Pattern.compile("(?:org\\.apache\\.(?:zookeeper|curator)|java\\.sql)\\..*");
     private static final Pattern UNDOES = Pattern.compile("take\\w*|acquire\\w*|interrupt|cancel");
-    private static final Pattern CLOSES = Pattern.compile("close\\w*|shutdown\\w*|stop|wakeup");
+    private static final Pattern CLOSES = Pattern.compile("close(?:\\p{Lu}\\w*)?|shutdown\\w*|stop|wakeup");
 
     /** Any other method without a result is called for what it changes. */
     private static final Pattern ONLY_READS = Pattern.compile(
@@ -107,10 +108,18 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
 
     private void noteAssignment(TreePath target) {
         Element variable = trees.getElement(target);
+        notePredefined(target);
         if (variable != null && isFieldOfProgram(variable)) {
             ResolvedCode.memberAround(variable).ifPresent(effects.changed::add);
         } else if (!isLocalVariable(variable)) {
             effects.changed.addAll(fieldsBehind(target));
+        }
+    }
+
+    private void notePredefined(TreePath changed) {
+        if (trees.getElement(changed) instanceof VariableElement variable
+                && owner(variable).toString().equals(JavaFile.WORKBOOK)) {
+            effects.changedPredefined.add(variable.getSimpleName().toString());
         }
     }
 
@@ -142,11 +151,13 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
             effects.callsTask = true;
         } else if (is(method, CLOSES)) {
             // Set-up may close a stream that it has opened itself.
-            effects.closes |= isOwn || !receiver.isEmpty();
+            if (isOwn || !receiver.isEmpty()) {
+                effects.endings.add(method.getSimpleName().toString());
+            }
         } else if (isOwn) {
             follow(method, receiver, passed);
         } else {
-            noteLibraryCall(method, receiver, passed);
+            noteLibraryCall(call, method, receiver, passed);
         }
     }
 
@@ -175,11 +186,18 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
         }
     }
 
-    private void noteLibraryCall(ExecutableElement method, Set<String> receiver, List<Set<String>> passed) {
+    private void noteLibraryCall(
+            TreePath call, ExecutableElement method, Set<String> receiver, List<Set<String>> passed) {
+        if (is(method, PREPARES_CLIENT)) {
+            inner(call).flatMap(EffectScanner::inner).ifPresent(this::notePredefined);
+        }
         if (isRequest(method)) {
-            effects.sendsRequest = true;
+            effects.requests.add(
+                    methodOfClient(call).orElse(method).getSimpleName().toString());
         } else if (is(method, UNDOES)) {
-            effects.undone.addAll(receiver);
+            if (effects.undone.addAll(receiver)) {
+                effects.endings.add(method.getSimpleName().toString());
+            }
         } else if (Effect.STARTS_THREAD.isCausedBy(method, types)) {
             effects.startsWork = true;
             effects.started.addAll(receiver);
@@ -193,11 +211,21 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
         }
     }
 
+    /** In {@code curator.getChildren().forPath(path)}, the first call says what the request is. */
+    private Optional<Element> methodOfClient(TreePath call) {
+        return trees.getElement(call) instanceof ExecutableElement method && isOfClient(method)
+                ? Optional.of(method)
+                : inner(call).flatMap(this::methodOfClient);
+    }
+
+    private boolean isOfClient(ExecutableElement method) {
+        return ResolvedCode.isAmong(owner(method).asType(), Predefined.CLIENT_TYPES, types);
+    }
+
     private boolean isRequest(ExecutableElement method) {
         String owner = owner(method).toString();
-        boolean isOfClient = ResolvedCode.isAmong(owner(method).asType(), Predefined.CLIENT_TYPES, types);
         // Kafka's requests declare no exception, and neither do ZooKeeper's asynchronous ones.
-        boolean reachesServer = (isOfClient && (owner.startsWith("org.apache.kafka.") || isVoid(method)))
+        boolean reachesServer = (isOfClient(method) && (owner.startsWith("org.apache.kafka.") || isVoid(method)))
                 || (CLIENT_LIBRARY.matcher(owner).matches()
                         && !method.getThrownTypes().isEmpty());
         return (reachesServer && !isStatic(method) && !is(method, PREPARES_CLIENT))

@@ -1,58 +1,104 @@
 package quorumbook.repl.engine.program;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import quorumbook.labs.Report;
+import quorumbook.labs.Verdict;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.engine.advice.ProgramWarnings;
 import quorumbook.repl.engine.result.CompileProblem;
+import quorumbook.repl.input.JavaWords;
 import quorumbook.repl.page.look.ForeignText;
 
-/** What a verdict says first if the check has not run code that changes a variable of the program. */
+/** What a verdict says first about the code of a program that the check has not run. */
 public final class LeftOutCode {
-    /** A hand-in has such a statement as a comment that begins like this. */
+    /** A hand-in has a statement that changes a variable of the program as a comment that begins like this. */
     public static final String MARK = "// left out: ";
 
     private static final String HEADING = "The check does not run this code, which changes a variable of your program:";
-    private static final String REMEDY =
+    private static final String HEADING_OF_OTHERS = "The check does not run this code above your methods:";
+
+    /** Results up to 1.11.0 have this in place of a reason. */
+    private static final String STORED_REMEDY =
             "If your methods need it, put it directly below that variable's declaration in your file, and move any request into a method.";
-    private static final int MAX_QUOTED = 3;
+
+    /** For one reason. */
+    private static final int MAX_QUOTED = 5;
+
     private static final int MAX_LENGTH = 66;
+
+    private record Quote(String text, SkipReason reason) {}
 
     private LeftOutCode() {}
 
     /**
-     * None if nothing is left out.
+     * The code that changes a variable of the program. After a failure, also the variables that are declared twice, and the other code
+     * above the task's methods, because the check cannot know what those methods need.
+     *
+     * @param typed see {@link #changes}
+     */
+    public static List<String> before(Report report, String text, List<TrialLine> trialLines, List<String> typed) {
+        if (report.outcome() != Verdict.Outcome.FAIL) {
+            return changes(text, trialLines, typed);
+        }
+        List<String> lines = text.lines().toList();
+        // A learner who tries the methods may well use a name twice.
+        List<String> fields = ProgramWarnings.variablesDeclaredTwice(text).stream()
+                .filter(later -> trialLines.stream().noneMatch(each -> each.line() == later.line()))
+                .map(LeftOutCode::withRemedy)
+                .toList();
+        List<Quote> others = trialLines.stream()
+                .filter(each -> each.isAboveTask() && !each.changesProgram())
+                .map(each -> new Quote(quote(lines, each.line()), each.reason()))
+                .toList();
+        return Stream.of(fields, changes(text, trialLines, typed), section(HEADING_OF_OTHERS, others))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /**
+     * The code that changes a variable of the program. Empty if there is none.
      *
      * @param typed further statements, which are not in the text
      */
-    public static List<String> notes(String text, List<TrialLine> trialLines, List<String> typed) {
+    public static List<String> changes(String text, List<TrialLine> trialLines, List<String> typed) {
         List<String> lines = text.lines().toList();
-        Set<Integer> found = trialLines.stream()
-                .filter(TrialLine::changesProgram)
-                .map(TrialLine::line)
-                .collect(Collectors.toSet());
-        List<String> quoted = Stream.concat(
-                        IntStream.rangeClosed(1, lines.size())
-                                .filter(line -> found.contains(line)
-                                        || lines.get(line - 1).startsWith(MARK))
-                                .mapToObj(line -> quote(lines, line)),
-                        typed.stream().map(each -> Texts.of("At the prompt: {0}", shortened(each))))
-                .toList();
-        List<String> notes = new ArrayList<>();
-        if (!quoted.isEmpty()) {
-            notes.add(Texts.of(HEADING));
+        Map<Integer, SkipReason> reasons = new TreeMap<>();
+        IntStream.rangeClosed(1, lines.size())
+                .filter(line -> lines.get(line - 1).startsWith(MARK))
+                .forEach(line -> reasons.put(line, SkipReason.NOT_IN_PLACE));
+        trialLines.stream()
+                .filter(each -> each.changesProgram() && each.line() <= lines.size())
+                .forEach(each -> reasons.put(each.line(), each.reason()));
+        List<Quote> quotes = new ArrayList<>();
+        reasons.forEach((line, reason) -> quotes.add(new Quote(quote(lines, line), reason)));
+        typed.forEach(each ->
+                quotes.add(new Quote(Texts.of("At the prompt: {0}", shortened(each)), SkipReason.NOT_IN_PLACE)));
+        return section(HEADING, quotes);
+    }
+
+    /** The lines with the same reason come together, and that reason follows them. */
+    private static List<String> section(String heading, List<Quote> quotes) {
+        Map<SkipReason, List<String>> byReason = new LinkedHashMap<>();
+        quotes.forEach(each -> byReason.computeIfAbsent(each.reason(), any -> new ArrayList<>())
+                .add(each.text()));
+        List<String> notes = new ArrayList<>(quotes.isEmpty() ? List.of() : List.of(Texts.of(heading)));
+        byReason.forEach((reason, quoted) -> {
             quoted.stream().limit(MAX_QUOTED).forEach(notes::add);
             if (quoted.size() > MAX_QUOTED) {
                 notes.add(total(quoted.size()));
             }
-            notes.add(Texts.of(REMEDY));
-        }
+            notes.add(reason.explanation());
+        });
         return notes;
     }
 
+    /** Whether the notes name code that changes a variable of the program. */
     public static boolean isAmong(List<String> storedNotes) {
         return storedNotes.contains(HEADING);
     }
@@ -60,24 +106,32 @@ public final class LeftOutCode {
     /** Every note that a grader could have stored for this text, in translatable form. */
     public static Stream<String> possibleNotes(String submission) {
         List<String> lines = submission.lines().toList();
-        return Stream.concat(
-                Stream.of(Texts.of(HEADING), Texts.of(REMEDY)),
-                IntStream.rangeClosed(1, lines.size())
-                        .boxed()
-                        .flatMap(each -> Stream.of(quote(lines, each), total(each))));
+        return Stream.of(
+                        Stream.of(Texts.of(HEADING), Texts.of(HEADING_OF_OTHERS), Texts.of(STORED_REMEDY)),
+                        IntStream.rangeClosed(1, lines.size())
+                                .boxed()
+                                .flatMap(each -> Stream.of(quote(lines, each), total(each))),
+                        ProgramWarnings.variablesDeclaredTwice(submission).stream()
+                                .map(LeftOutCode::withRemedy),
+                        new JavaWords(submission)
+                                .names()
+                                .distinct()
+                                .flatMap(SkipReason::allAbout)
+                                .map(SkipReason::explanation))
+                .flatMap(notes -> notes);
     }
 
-    /** @param line counted from 1 */
-    static CompileProblem mark(String text, int line) {
-        return CompileProblem.warningAtLine(
-                        text,
-                        line - 1,
-                        Texts.of("the check does not run this code, which changes a variable of your program"))
-                .withAdvice(Texts.of(REMEDY));
+    private static String withRemedy(CompileProblem declaredTwice) {
+        return Texts.of("{0} {1}", declaredTwice.message(), SkipReason.Remedy.RENAME.text());
     }
 
+    /** A line such as <code>try {</code> says nothing without the next one. */
     private static String quote(List<String> lines, int line) {
-        return Texts.of("Line {0}: {1}", line, shortened(lines.get(line - 1).replace(MARK, "")));
+        String code = lines.get(line - 1).replace(MARK, "").strip();
+        boolean opensBlock = code.endsWith("{") && line < lines.size();
+        String next =
+                opensBlock ? " " + lines.get(line).replaceFirst("^// ", "").strip() + " …" : "";
+        return Texts.of("Line {0}: {1}", line, shortened(code + next));
     }
 
     private static String total(int count) {

@@ -1,6 +1,8 @@
 package quorumbook.repl.engine.program;
 
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -20,8 +22,15 @@ final class LineEffects {
     /** The threads, executors and clients to which it gives work that goes on in the background. */
     final Set<String> started = new HashSet<>();
 
+    /** The predefined variables, such as {@code zk}, that it assigns or whose client it prepares. */
+    final Set<String> changedPredefined = new HashSet<>();
+
+    /** The methods that it calls to send a request or a report, by name and in their order. */
+    final List<String> requests = new ArrayList<>();
+
+    /** The same for the methods that close something, or cause {@link #undone}. */
+    final List<String> endings = new ArrayList<>();
+
     boolean startsWork;
     boolean callsTask;
-    boolean sendsRequest;
-    boolean closes;
 }

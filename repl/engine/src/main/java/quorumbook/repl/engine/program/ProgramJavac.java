@@ -267,6 +267,10 @@ public final class ProgramJavac {
         Set<Part> madeStatic = included.stream()
                 .filter(each -> isAllStatic || needsNoInstance(each, included))
                 .collect(Collectors.toSet());
+        boolean taskMayBeStatic = parts.taskParts()
+                .anyMatch(each -> each.isStatic() || !each.input().isMethod());
+        boolean hasInstanceSetUp =
+                included.stream().anyMatch(each -> !madeStatic.contains(each) && runsInEveryWorker(each));
         return new ClassSource.Layout(
                 simpleName,
                 List.copyOf(imports),
@@ -275,7 +279,16 @@ public final class ProgramJavac {
                 madeStatic,
                 decision.setUp().keySet(),
                 Map.copyOf(earlyReferences),
-                initializersMayThrow);
+                initializersMayThrow,
+                taskMayBeStatic && hasInstanceSetUp);
+    }
+
+    /** Static methods of the task do not use the instance, but a private field and the set-up of {@code zk} must run before them too. */
+    private boolean runsInEveryWorker(Part part) {
+        boolean isOwnField = part.input().isVariable() && !part.isHelper() && TrialLines.isAlwaysAMember(part.input());
+        return !part.isStatic()
+                && (isOwnField
+                        || !Collections.disjoint(decision.setUp().getOrDefault(part, Set.of()), Predefined.NAMES));
     }
 
     /** Static code may call a helper, and a serialized object should hold nothing but its own fields. */

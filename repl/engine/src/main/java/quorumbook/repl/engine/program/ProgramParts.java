@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
@@ -235,15 +236,52 @@ public final class ProgramParts {
     List<TrialLine> describe(TrialLines.Decision decision) {
         Set<Part> loaded = Dependencies.reachedFrom(
                 declarations.stream().filter(each -> !each.isInitializer()).toList(), declarations, Part::needs);
+        int lastTaskLine =
+                taskParts().mapToInt(each -> each.line().getAsInt()).max().orElse(0);
         return Stream.concat(decision.trialLines().stream(), statements.stream())
                 .filter(each -> !each.isHelper() && !decision.setUp().containsKey(each))
                 .map(each -> new TrialLine(
                         each.line().getAsInt() + 1,
                         each.input().isVariable() ? List.copyOf(each.input().names()) : List.of(),
                         !each.input().isDeclaration() || (isBelowAStatement(each) && !loaded.contains(each)),
-                        decision.leftOut().contains(each)))
+                        decision.leftOut().contains(each),
+                        each.line().getAsInt() < lastTaskLine,
+                        whySkipped(each, decision)))
                 .sorted(Comparator.comparingInt(TrialLine::line))
                 .toList();
+    }
+
+    /** The methods of the file that a check may call, or the classes that have them. */
+    Stream<Part> taskParts() {
+        return declarations.stream().filter(this::declaresTask);
+    }
+
+    boolean declaresTask(Part part) {
+        return part.input().isDeclaration()
+                && !part.input().isVariable()
+                && !part.isHelper()
+                && part.input().methods().stream().anyMatch(draft::mayBeChecked);
+    }
+
+    /** The class has only the last variable of a name, so javac cannot see what a line does to an earlier one. */
+    private SkipReason whySkipped(Part line, TrialLines.Decision decision) {
+        SkipReason inClass = decision.whySkipped().apply(line);
+        return replacedVariableOf(line)
+                .filter(any -> !inClass.isExperiment())
+                .map(name -> new SkipReason(SkipReason.Kind.EARLIER_VARIABLE, name))
+                .orElse(inClass);
+    }
+
+    /** The variable that this line declares or uses, if a later declaration replaces that. */
+    private Optional<String> replacedVariableOf(Part line) {
+        int index = inOrder.indexOf(line);
+        return inOrder.subList(0, index + 1).stream()
+                .filter(each -> each.input().isVariable() && (each.equals(line) || line.needs(each)))
+                .filter(earlier -> declarations.stream()
+                        .anyMatch(later ->
+                                inOrder.indexOf(later) > index && later.input().redefines(earlier.input())))
+                .findFirst()
+                .map(SetUp::firstName);
     }
 
     /** For a program without members. */

@@ -4,6 +4,7 @@ import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.VariableTree;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import javax.lang.model.element.Modifier;
 import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ParsedMembers;
@@ -26,18 +27,36 @@ public final class Recreation {
                 .flatMap(each -> earlier.stream().skip(earlier.lastIndexOf(each)))
                 .filter(each -> each.needs(variable))
                 .toList();
-        boolean wasSetUp = !users.stream().allMatch(ParsedInput::isDeclaration);
+        boolean hasDoubleBraces = previous.flatMap(Recreation::onlyVariable)
+                .flatMap(Recreation::creation)
+                .map(NewClassTree::getClassBody)
+                .isPresent();
+        boolean wasSetUp = hasDoubleBraces || !users.stream().allMatch(ParsedInput::isDeclaration);
         return wasSetUp && users.stream().anyMatch(ParsedInput::isVariable);
     }
 
     private static Optional<String> createdClass(ParsedInput input) {
+        return onlyVariable(input)
+                .flatMap(each -> creation(each).map(created -> each.getType() + " " + created.getIdentifier()));
+    }
+
+    private static Optional<VariableTree> onlyVariable(ParsedInput input) {
         return ParsedMembers.ofSnippets(input.text())
                 .first(VariableTree.class)
-                .filter(each -> input.declarations().size() == 1
-                        && !Part.modifiers(each).contains(Modifier.FINAL))
-                .map(each -> each.getInitializer() instanceof NewClassTree created
-                        ? each.getType() + " " + created.getIdentifier()
-                        : null);
+                .filter(any -> input.declarations().size() == 1);
+    }
+
+    private static Optional<NewClassTree> creation(VariableTree variable) {
+        return variable.getInitializer() instanceof NewClassTree created ? Optional.of(created) : Optional.empty();
+    }
+
+    /** The offset of {@code final} in a declaration that could be created again, which that modifier would forbid. */
+    static OptionalInt finalIn(Part declaration) {
+        return onlyVariable(declaration.input())
+                .filter(each ->
+                        creation(each).isPresent() && Part.modifiers(each).contains(Modifier.FINAL))
+                .map(each -> OptionalInt.of(declaration.code().indexOf(Modifier.FINAL.toString())))
+                .orElse(OptionalInt.empty());
     }
 
     /** The offset at which the assignment begins in such a declaration. */

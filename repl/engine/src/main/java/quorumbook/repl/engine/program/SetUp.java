@@ -4,14 +4,17 @@ import com.sun.source.tree.PrimitiveTypeTree;
 import com.sun.source.tree.VariableTree;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import quorumbook.repl.engine.program.ResolvedCode.Effect;
+import quorumbook.repl.engine.program.SkipReason.Kind;
 import quorumbook.repl.input.Dependencies;
 
 /**
@@ -56,13 +59,19 @@ final class SetUp {
         return found;
     }
 
-    /** The other lines that change what the task's methods use. */
-    List<Part> leftOut(Map<Part, Set<String>> setUp) {
+    /** The members of the task, with what their set-up uses. */
+    Set<Part> neededByTask() {
         Set<Part> needed = new HashSet<>(ofTask);
         needed.addAll(reachedFrom(of(ofTask).keySet()));
+        return needed;
+    }
+
+    /** The other lines that change what the task's methods use. */
+    List<Part> leftOut(Map<Part, Set<String>> setUp, Set<Part> needed) {
         return candidates.stream()
                 .filter(line -> !setUp.containsKey(line) && !triesHelper(line))
                 .filter(line -> !changedBy(line, needed).isEmpty()
+                        || changesPredefined(line, needed)
                         || !sharedBy(line).isEmpty()
                         || setUp.values().stream()
                                 .anyMatch(names -> !Collections.disjoint(names, code.effects(line).undone)))
@@ -70,21 +79,72 @@ final class SetUp {
     }
 
     private boolean isSetUp(Part line, Set<Part> needed) {
+        return isInPlace(line, needed) && objection(line, needed).isEmpty();
+    }
+
+    /** For a line that is no set-up. Its place is the reason only if nothing else is, so that moving it helps. */
+    SkipReason whySkipped(Part line, Set<Part> needed) {
+        boolean prepares = !changedBy(line, needed).isEmpty()
+                || changesPredefined(line, needed)
+                || !sharedBy(line).isEmpty();
+        if (!prepares && line.input().isVariable()) {
+            return new SkipReason(Kind.NO_FIELD, firstName(line));
+        }
+        Optional<SkipReason> objection = candidates.contains(line) ? objection(line, needed) : Optional.empty();
+        if (objection.isPresent()) {
+            boolean isMixed = objection.get().kind() == Kind.REQUEST && isInPlace(line, needed);
+            return isMixed
+                    ? new SkipReason(Kind.SET_UP_WITH_REQUEST, objection.get().name())
+                    : objection.get();
+        }
+        if (!prepares) {
+            return new SkipReason(Kind.NO_CHANGE, "");
+        }
+        boolean canMoveUp = reachedFrom(List.of(line)).stream()
+                .filter(each -> each.input().isVariable() && !each.equals(line))
+                .allMatch(each ->
+                        inOrder.subList(0, inOrder.indexOf(each) + 1).stream().noneMatch(this::declaresOrCallsTask));
+        return canMoveUp ? new SkipReason(Kind.TEST_DATA, "") : SkipReason.NOT_IN_PLACE;
+    }
+
+    private boolean isInPlace(Part line, Set<Part> needed) {
         List<Part> changed = changedBy(line, needed);
         LineEffects effects = code.effects(line);
         boolean onlyStartsWork = !sharedBy(line).isEmpty() && effects.started.containsAll(effects.changed);
-        boolean isInPlace = changed.isEmpty() || onlyStartsWork
-                ? startsWorkInPlace(line)
+        // A predefined variable is declared above the whole file, so nothing below the task is directly below it.
+        return changed.isEmpty() || onlyStartsWork
+                ? startsWorkInPlace(line) || (changesPredefined(line, needed) && isAboveTask(line))
                 : changed.stream().allMatch(variable -> isAboveTask(line) || isDirectlyBelow(line, variable));
-        boolean onlyAsksHelper =
-                !changed.isEmpty() && effects.changedAsSideEffect.containsAll(effects.changed) && !givesOnlyValue(line);
-        return isInPlace
-                && !onlyAsksHelper
-                && compilesInClass(line)
-                && !isUndoneAboveTask(line)
-                && reachedFrom(List.of(line)).stream()
-                        .filter(candidates::contains)
-                        .noneMatch(this::isExperiment);
+    }
+
+    /** What keeps the line from being set-up in any place. */
+    private Optional<SkipReason> objection(Part line, Set<Part> needed) {
+        LineEffects effects = code.effects(line);
+        boolean onlyAsksHelper = !changedBy(line, needed).isEmpty()
+                && effects.changedAsSideEffect.containsAll(effects.changed)
+                && !givesOnlyValue(line);
+        return experimentIn(line)
+                .or(() -> reachedFrom(List.of(line)).stream()
+                        .filter(each ->
+                                candidates.contains(each) && experimentIn(each).isPresent())
+                        .min(Comparator.comparingInt(inOrder::indexOf))
+                        .map(used -> new SkipReason(Kind.USES_EXPERIMENT, firstName(used))))
+                .or(() -> reasonIf(onlyAsksHelper, Kind.ASKS_FOR_RESULT))
+                .or(() -> reasonIf(isUndoneAboveTask(line), Kind.UNDONE))
+                .or(() -> reasonIf(!compilesInClass(line), Kind.NOT_IN_PLACE));
+    }
+
+    private static Optional<SkipReason> reasonIf(boolean applies, Kind kind) {
+        return applies ? Optional.of(new SkipReason(kind, "")) : Optional.empty();
+    }
+
+    static String firstName(Part variable) {
+        return variable.input().declarations().get(0).name();
+    }
+
+    private boolean changesPredefined(Part line, Set<Part> needed) {
+        return needed.stream()
+                .anyMatch(each -> !Collections.disjoint(each.input().uses(), code.effects(line).changedPredefined));
     }
 
     /** Below the methods, a thread without a loop only feeds or stops a call that the learner tries. */
@@ -121,6 +181,7 @@ final class SetUp {
         if (names.isEmpty()) {
             sharedBy(line).forEach(each -> names.addAll(each.input().names()));
         }
+        names.addAll(code.effects(line).changedPredefined);
         return names;
     }
 
@@ -154,11 +215,7 @@ final class SetUp {
     }
 
     private boolean declaresOrCallsTask(Part part) {
-        return code.effects(part).callsTask
-                || (part.input().isDeclaration()
-                        && !part.input().isVariable()
-                        && !part.isHelper()
-                        && part.input().methods().stream().anyMatch(parts.draft()::mayBeChecked));
+        return code.effects(part).callsTask || parts.declaresTask(part);
     }
 
     /** With both of them. */
@@ -182,16 +239,17 @@ final class SetUp {
                 .anyMatch(each -> !Collections.disjoint(code.effects(each).undone, names) && isAboveTask(each));
     }
 
-    private boolean isExperiment(Part line) {
+    private Optional<SkipReason> experimentIn(Part line) {
         LineEffects effects = code.effects(line);
         boolean triesTaskInBackground = effects.startsWork
                 && sharedBy(line).isEmpty()
                 && reachedFrom(List.of(line)).stream().anyMatch(this::declaresOrCallsTask);
-        return effects.callsTask
-                || triesTaskInBackground
-                || effects.closes
-                || !effects.undone.isEmpty()
-                || (effects.sendsRequest && !givesOnlyValue(line));
+        return reasonIf(effects.callsTask || triesTaskInBackground, Kind.CALLS_TASK)
+                .or(() -> effects.endings.stream().findFirst().map(name -> new SkipReason(Kind.ENDS_SOMETHING, name)))
+                .or(() -> effects.requests.stream()
+                        .findFirst()
+                        .filter(any -> !givesOnlyValue(line))
+                        .map(name -> new SkipReason(Kind.REQUEST, name)));
     }
 
     /** Without this line, a field of the task would have no value at all. */
@@ -217,7 +275,7 @@ final class SetUp {
 
     /** The task's methods call that helper too, so the workers make the same change by themselves. */
     private boolean triesHelper(Part line) {
-        return code.effects(line).sendsRequest
+        return !code.effects(line).requests.isEmpty()
                 && ofTask.stream()
                         .anyMatch(each ->
                                 each.input().isMethod() && code.immediate(line).uses(each));

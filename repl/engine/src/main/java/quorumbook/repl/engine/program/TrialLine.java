@@ -14,8 +14,15 @@ import quorumbook.repl.input.ProgramSource;
  * @param variables the names of those that it declares
  * @param runsWithStatements whether it runs in its place among the file's statements, and not when the program is loaded
  * @param changesProgram whether it changes a variable that the task's methods use
+ * @param isAboveTask whether one of those methods stands below it, so that the learner may take it for set-up
  */
-public record TrialLine(int line, List<String> variables, boolean runsWithStatements, boolean changesProgram) {
+public record TrialLine(
+        int line,
+        List<String> variables,
+        boolean runsWithStatements,
+        boolean changesProgram,
+        boolean isAboveTask,
+        SkipReason reason) {
     private static final int MAX_NAMED = 3;
 
     public TrialLine {
@@ -24,25 +31,28 @@ public record TrialLine(int line, List<String> variables, boolean runsWithStatem
 
     /** A warning that marks this line of the program's text. */
     public CompileProblem markIn(String text) {
-        if (changesProgram) {
-            return LeftOutCode.mark(text, line);
+        if (isPlainVariable()) {
+            return markOfVariables(text, line, variables);
         }
-        if (variables.isEmpty()) {
-            return CompileProblem.warningAtLine(
-                    text, line - 1, Texts.of("this code runs only at the prompt, and not in the check"));
-        }
-        String names = String.join(", ", variables);
-        return CompileProblem.warningAtLine(
-                        text, line - 1, Texts.of("{0} is not a field, so the check does not run this line", names))
-                .withAdvice(Texts.of("If your methods rely on it, write private before it to make it a field."));
+        CompileProblem mark = CompileProblem.warningAtLine(
+                text,
+                line - 1,
+                changesProgram
+                        ? Texts.of("the check does not run this code, which changes a variable of your program")
+                        : Texts.of("this code runs only at the prompt, and not in the check"));
+        return changesProgram || isAboveTask ? mark.withAdvice(reason.explanation()) : mark;
     }
 
-    /** What a failed check says about the first variables among these lines. */
+    private boolean isPlainVariable() {
+        return reason.kind() == SkipReason.Kind.NO_FIELD && !changesProgram;
+    }
+
+    /** What a failed check says last, about the first variables among the lines that {@link LeftOutCode} has not named. */
     public static List<String> notes(List<TrialLine> lines) {
         return lines.stream()
-                .filter(each -> !each.variables.isEmpty() && !each.changesProgram)
+                .filter(each -> each.isPlainVariable() && !each.isAboveTask)
                 .limit(MAX_NAMED)
-                .map(TrialLine::note)
+                .map(each -> note(each.line, each.variables))
                 .toList();
     }
 
@@ -51,15 +61,19 @@ public record TrialLine(int line, List<String> variables, boolean runsWithStatem
         return new ProgramSource(submission, InputReader.WITHOUT_JSHELL)
                 .placed().stream()
                         .filter(each -> each.input().isVariable())
-                        .map(each -> new TrialLine(
-                                        each.start() + 1,
-                                        List.copyOf(each.input().names()),
-                                        false,
-                                        false)
-                                .note());
+                        .map(each -> note(
+                                each.start() + 1,
+                                each.input().names().stream().sorted().toList()));
     }
 
-    private String note() {
-        return markIn("").in("", line).withLineAndAdvice();
+    private static String note(int line, List<String> variables) {
+        return markOfVariables("", line, variables).in("", line).withLineAndAdvice();
+    }
+
+    private static CompileProblem markOfVariables(String text, int line, List<String> variables) {
+        String names = String.join(", ", variables);
+        return CompileProblem.warningAtLine(
+                        text, line - 1, Texts.of("{0} is not a field, so the check does not run this line", names))
+                .withAdvice(SkipReason.Remedy.MAKE_PRIVATE.text());
     }
 }

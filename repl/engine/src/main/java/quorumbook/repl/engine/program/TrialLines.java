@@ -58,9 +58,16 @@ public final class TrialLines {
      * @param unusedFields those that the task does not rely on, and whose initializers may therefore fail
      * @param setUp the lines that are members because they set up the variables of these names
      * @param leftOut the statements and trial lines that change what the task uses
+     * @param whySkipped for a statement or a trial line
      */
-    record Decision(Set<Part> trialLines, Set<Part> unusedFields, Map<Part, Set<String>> setUp, List<Part> leftOut) {
-        static final Decision NONE = new Decision(Set.of(), Set.of(), Map.of(), List.of());
+    record Decision(
+            Set<Part> trialLines,
+            Set<Part> unusedFields,
+            Map<Part, Set<String>> setUp,
+            List<Part> leftOut,
+            Function<Part, SkipReason> whySkipped) {
+        static final Decision NONE =
+                new Decision(Set.of(), Set.of(), Map.of(), List.of(), any -> SkipReason.NOT_IN_PLACE);
     }
 
     /** @param code runs javac, so it is asked only if there is something to decide */
@@ -95,14 +102,16 @@ public final class TrialLines {
         Map<Part, Set<String>> setUp = statements.of(inUse);
         Set<Part> trialLines = trialLinesBeside(reachedFrom(
                 Stream.concat(members.stream(), setUp.keySet().stream()).toList()));
+        Set<Part> needed = statements.neededByTask();
         return new Decision(
                 trialLines,
                 Set.copyOf(select(
                         each -> each.input().isVariable() && !mustSucceed.contains(each) && !mayBeAConstant(each))),
                 setUp,
-                statements.leftOut(setUp).stream()
+                statements.leftOut(setUp, needed).stream()
                         .filter(each -> each.isStatement() || trialLines.contains(each))
-                        .toList());
+                        .toList(),
+                line -> statements.whySkipped(line, needed));
     }
 
     private Set<Part> trialLinesBeside(Set<Part> members) {

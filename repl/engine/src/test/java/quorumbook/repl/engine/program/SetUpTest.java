@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.shell.ProgramCompiler;
@@ -50,6 +51,12 @@ final class SetUpTest {
                 "TASK~var x = producer();~>x.initTransactions();",
                 "var x = consumer(\"g\");~>x.subscribe(List.of(\"t\"))~TASK",
                 "var x = new Properties();~>try (var in = new StringReader(\"\")) { x.load(in); }~TASK",
+                "int y;~>zk = new ZooKeeper(\"\", 1, null);~Object run() { return zk; }",
+                "void connect() throws Exception { zk.close(); zk = new ZooKeeper(\"\", 1, null); }~>connect();~Object run() { return zk; }",
+                "int y;~>zk.addAuthInfo(\"digest\", null);~Object run() { return zk; }",
+                "int y;~>admin = Admin.create(Map.of());~Object run() { return admin; }",
+                "Object run() { return zk + x; }~String x = \"\";~>{ x = \"a\"; zk = null; }",
+                "String x;~String closestServer() { return \"a\"; }~>x = closestServer();~TASK",
                 "Watcher x;~>x = event -> run();~TASK",
                 "ZooKeeper x;~TASK~>x = new ZooKeeper(\"\", 1, null);",
                 "List<Object> x;~TASK~x = new ArrayList<>();~>x.add(1);~run();",
@@ -84,6 +91,7 @@ final class SetUpTest {
                 "var x = Executors.newCachedThreadPool();~>x.execute(() -> System.out.println());~TASK",
                 QUEUE + ">zk.getData(\"/a\", event -> x.add(event), null);~TASK",
                 QUEUE + ">x.take();~TASK",
+                "var kids = zk.getChildren(\"/\", false);~>Collections.sort(kids);~Object run() { return zk; }",
                 QUEUE + "TASK~>x.forEach(System.out::println);",
                 QUEUE + "TASK~var t = new Thread(() -> x.add(run()));~>t.start();",
                 QUEUE + ">x.add(1);~" + QUEUE + "TASK",
@@ -99,6 +107,7 @@ final class SetUpTest {
             strings = {
                 CURATOR + "TASK~>x.start();",
                 "boolean x;~TASK~>x = true;",
+                "Object run() { return zk; }~>zk = null;",
                 "var x = new Properties();~TASK~run();~>x.put(1, 2);",
                 "var x = new HashMap<String, String>();~TASK~>x.clear();",
                 "String x;~x = \"real\";~TASK~>x = \"test\";",
@@ -114,5 +123,30 @@ final class SetUpTest {
             })
     void anyOtherChangeIsNamed(String script) {
         assertThat(markedLine(script)).map(TrialLine::changesProgram).contains(true);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "EARLIER_VARIABLE | x | int y;~>int x = 1;~TASK~int x = 2;",
+                "EARLIER_VARIABLE | x | " + QUEUE + ">x.add(1);~" + QUEUE + "TASK",
+                "CALLS_TASK | '' | int x;~>run(x);~int x;~void run(int n) {}",
+                "NO_FIELD | y | int x;~>var y = zk.exists(\"/\", false);~TASK",
+                "SET_UP_WITH_REQUEST | create | " + CURATOR + ">{ x.start(); x.create().forPath(\"/a\"); }~TASK",
+                "REQUEST | create | " + CURATOR + "TASK~>{ x.start(); x.create().forPath(\"/a\"); }",
+                "REQUEST | send | int x;~>producer().send(null);~TASK",
+                "ENDS_SOMETHING | closeAll | int x;~void closeAll() { x = 1; }~>closeAll();~TASK",
+                "ENDS_SOMETHING | take | " + QUEUE + ">x.take();~TASK",
+                "UNDONE | '' | " + QUEUE + ">x.add(1);~x.take();~TASK",
+                "USES_EXPERIMENT | made | " + QUEUE + "var made = zk.exists(\"/a\", false);~>x.add(made);~TASK",
+                "NO_CHANGE | '' | var x = new CountDownLatch(1);~>x.await();~TASK",
+                "NO_CHANGE | '' | int x;~>x + 1~TASK",
+                "ASKS_FOR_RESULT | '' | int x = 1;~int next() { return ++x; }~>next()~TASK",
+                "TEST_DATA | '' | boolean x;~TASK~>x = true;",
+                "NOT_IN_PLACE | '' | int x;~TASK~int y = 2;~>x = y;"
+            })
+    void aSkippedLineHasTheReasonThatApplies(SkipReason.Kind kind, String name, String script) {
+        assertThat(markedLine(script)).map(TrialLine::reason).contains(new SkipReason(kind, name));
     }
 }

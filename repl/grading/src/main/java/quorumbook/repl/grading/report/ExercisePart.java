@@ -32,7 +32,7 @@ public final class ExercisePart {
     private static final int MOST_MOMENTS = 800;
 
     private static final int MOST_LINKS = 5;
-    private static final int MOST_LIMITS = 5;
+    private static final int MOST_LIMITS = 20;
     private static final int MOST_OUTPUT = 20_000;
     private static final int MOST_CODE = 40_000;
 

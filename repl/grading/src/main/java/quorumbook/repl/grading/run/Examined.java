@@ -38,9 +38,9 @@ public record Examined(
 
     /** About the code of that submission which the check has not run. Each verdict begins with them, even a pass. */
     public List<String> warnings(String submission, Lab lab) {
-        return Stream.concat(
-                        LeftOutCode.notes(submission, trialLines, List.of()).stream(),
-                        ProgramWarnings.notes(submission, lab).stream())
+        List<String> leftOut =
+                lab.programs() > 0 ? LeftOutCode.before(report, submission, trialLines, List.of()) : List.of();
+        return Stream.concat(leftOut.stream(), ProgramWarnings.notes(submission, lab).stream())
                 .toList();
     }
 

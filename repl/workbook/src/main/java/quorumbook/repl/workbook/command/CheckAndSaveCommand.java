@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import quorumbook.labs.ExtendedCheck;
 import quorumbook.labs.LabChecks;
 import quorumbook.labs.Report;
@@ -49,7 +50,10 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
             return withOffer(
                     workbook,
                     checkAndSave(
-                            workbook, words, Page.empty(), workbook.lesson().handIn()::work));
+                            workbook,
+                            words,
+                            report -> Page.empty(),
+                            workbook.lesson().handIn()::work));
         }
         SavedProgram program = SavedProgram.withUsedVariables(workbook);
         Page unsaved = workbook.openProgram().orElseThrow().unsavedNote();
@@ -69,7 +73,7 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
         Reply reply = checkAndSave(
                 workbook,
                 words,
-                program.warnings(),
+                program::warningsBefore,
                 () -> Optional.of(workbook.lesson().handIn().submission(program.source())));
         Page page = reply.page().then(program.notesOnFailure()).then(unsaved);
 
@@ -101,7 +105,8 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
     }
 
     private static Reply checkAndSave(
-            Workbook workbook, Words words, Page warnings, Callable<Optional<String>> checkedWork) throws Exception {
+            Workbook workbook, Words words, Function<Report, Page> warnings, Callable<Optional<String>> checkedWork)
+            throws Exception {
         OpenLesson lesson = workbook.lesson();
         boolean repeats = CheckCommand.repeatsLastReport(lesson.session(), words);
         LabChecks lab = lesson.session().exercise();

@@ -2,6 +2,7 @@ package quorumbook.repl.workbook.command;
 
 import java.util.Iterator;
 import java.util.List;
+import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.AttemptSession;
@@ -42,8 +43,8 @@ final class SavedProgram {
         return new SavedProgram(workbook);
     }
 
-    Page warnings() {
-        return edits.notices().warnings(source);
+    Page warningsBefore(Report report) {
+        return edits.notices().warningsBefore(report, source);
     }
 
     Page notesOnFailure() {
@@ -105,7 +106,9 @@ final class SavedProgram {
         return run(
                 actions(true),
                 "",
-                () -> lesson.session().screen().show(warnings().then(notesOnFailure())));
+                () -> lesson.session()
+                        .screen()
+                        .show(edits.notices().warnings(source).then(notesOnFailure())));
     }
 
     /**

@@ -55,6 +55,13 @@ public record ProgramLayout(ProgramSource source, List<TrialLine> trialLines, Li
                 .toList();
     }
 
+    /** Those of them that set up no other variable. */
+    List<ProgramSource.Placed> setUpOnlyOf(Set<String> variables) {
+        return setUpOf(variables).stream()
+                .filter(each -> variables.containsAll(setUpBy(each)))
+                .toList();
+    }
+
     /** Whether it has set-up in that line or below. An initializer block does not count. */
     boolean hasSetUpFrom(long line) {
         return setUpLines.stream()

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import quorumbook.labs.Report;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.CompileErrors;
 import quorumbook.repl.engine.program.LeftOutCode;
@@ -62,19 +63,37 @@ public final class ProgramNotices {
         return newWarnings(saved);
     }
 
+    /** The same for the beginning of this verdict. */
+    public Page warningsBefore(Report report, ProgramSource saved) {
+        warnedLines.clear();
+        newLeftOutCode(saved);
+        List<TrialLine> trialLines = program.layout(saved).trialLines();
+        return page(LeftOutCode.before(report, saved.text(), trialLines, script.leftOut(saved)))
+                .then(newCompilerWarnings(saved));
+    }
+
     private Page newWarnings(ProgramSource saved) {
+        return page(newLeftOutCode(saved)).then(newCompilerWarnings(saved));
+    }
+
+    /** Notes these lines as shown. */
+    private List<String> newLeftOutCode(ProgramSource saved) {
         List<TrialLine> inFile = program.layout(saved).trialLines().stream()
                 .filter(each -> each.changesProgram()
                         && warnedLines.add(each.markIn(saved.text()).lineText()))
                 .toList();
         List<String> typed =
                 script.leftOut(saved).stream().filter(warnedLines::add).toList();
+        return LeftOutCode.changes(saved.text(), inFile, typed);
+    }
+
+    private Page newCompilerWarnings(ProgramSource saved) {
         List<CompileProblem> warnings = Stream.concat(
                         program.warnings(saved.text()).stream(), program.snippetWarnings(saved.text()).stream())
                 .filter(each -> !warnedLines.contains(each.lineText()))
                 .toList();
         warnings.forEach(each -> warnedLines.add(each.lineText()));
-        return page(LeftOutCode.notes(saved.text(), inFile, typed)).then(CompileErrors.warnings(warnings));
+        return CompileErrors.warnings(warnings);
     }
 
     private static Page page(List<String> notes) {

@@ -49,9 +49,7 @@ record ProgramWriter(
                 before -> {
                     if (replacesVariable(before, typed)
                             && !layout.apply(before).setUpOf(typed.names()).isEmpty()) {
-                        return Texts.of(
-                                "Replaced {0} in {1}, and removed its earlier set-up. To undo: {2}",
-                                labels(typed.declarations().stream()), file.name(), undo(before));
+                        return aboutSetUp(typed, before);
                     }
                     if (!typed.isDeclaration()) {
                         return Texts.of("Wrote the initializer block to {0}. To undo: {1}", file.name(), undo(before));
@@ -77,6 +75,22 @@ record ProgramWriter(
                                     "Added {0} to {1}, which still has {2} too. To undo: {3}",
                                     labels(typed.declarations().stream()), file.name(), namesakes, undo(before));
                 });
+    }
+
+    private String aboutSetUp(ParsedInput variable, ProgramSource before) throws IOException {
+        ProgramLayout old = layout.apply(before);
+        String name = labels(variable.declarations().stream());
+        List<String> kept = old.setUpOf(variable.names()).stream()
+                .filter(each -> !old.setUpOnlyOf(variable.names()).contains(each))
+                .map(each -> each.input().text().lines().findFirst().orElse(""))
+                .toList();
+        return kept.isEmpty()
+                ? Texts.of(
+                        "Replaced {0} in {1}, and removed its earlier set-up. To undo: {2}",
+                        name, file.name(), undo(before))
+                : Texts.of(
+                        "Replaced {0} in {1}. Of its set-up, only \"{2}\" stays and changes it again, because another variable needs that too. To undo: {3}",
+                        name, file.name(), String.join(" ", kept), undo(before));
     }
 
     private static boolean replacesVariable(ProgramSource program, ParsedInput typed) {

@@ -86,9 +86,9 @@ public final class SourceEdits {
                 .orElseGet(() -> program.insert(usualPlace(program, statement.input()), lines));
     }
 
-    /** The program without the statements that set up these variables. */
+    /** The program without the statements that set up these variables, except those that another variable needs too. */
     static ProgramSource withoutSetUpOf(ProgramLayout layout, Set<String> variables) {
-        List<Placed> statements = layout.setUpOf(variables);
+        List<Placed> statements = layout.setUpOnlyOf(variables);
         ProgramSource result = layout.source();
         for (int index = statements.size() - 1; index >= 0; index--) {
             result = result.replace(statements.get(index), "");

@@ -83,10 +83,16 @@ final class TypedScript {
         return line.isInFile;
     }
 
-    /** These variables are gone, and with them what was done to them. */
+    /** These variables are gone, and with them what was done to them alone. */
     void forget(Set<String> variables) {
-        lines.removeIf(each -> !Collections.disjoint(
-                variables, each.input.isVariable() ? each.input.names() : Effects.changedBy(each.input.text())));
+        lines.removeIf(each -> each.input.isVariable()
+                ? !Collections.disjoint(variables, each.input.names())
+                : changesOnly(each.input, variables));
+    }
+
+    private static boolean changesOnly(ParsedInput statement, Set<String> variables) {
+        Set<String> changed = Effects.changedBy(statement.text());
+        return !changed.isEmpty() && variables.containsAll(changed);
     }
 
     /** Whether it uses a variable that the learner has typed. */

@@ -239,7 +239,7 @@ class ProgramIT extends AtThePrompt {
                 .containsExactly(1);
 
         Files.writeString(file, trial + READ + PUT.replace("-1", "0"));
-        assertThat(type("/check")).contains("Line 1: made is not a field", "write private");
+        assertThat(type("/check")).contains("Line 1: String made", "made is not a field", "write private");
     }
 
     @Test
@@ -334,7 +334,7 @@ class ProgramIT extends AtThePrompt {
 
         assertThat(type("/check"))
                 .containsOnlyOnce(warning)
-                .containsSubsequence(warning, "Line 17", "any=7", "directly below", "Solved", "was not saved");
+                .containsSubsequence(warning, "Line 17", "directly above", "any=7", "Solved", "was not saved");
         assertThat(workbook.lesson().submission())
                 .contains("\nany = -1;\n", "// left out: any = 5;", "// left out: any=7", "// /check: passed");
 
@@ -385,6 +385,25 @@ class ProgramIT extends AtThePrompt {
         assertThat(type("/check")).contains("Solved").doesNotContain("does not run");
         type("/drop any");
         assertThat(file).content().startsWith("void put");
+    }
+
+    @Test
+    void aVariableThatIsTypedAgainLeavesTheSetUpOfAnother() throws IOException {
+        String setUp = "int any;\nint tries;\nvoid init() { any = -1; tries = 3; }\ninit();\ntries++;\n";
+        Files.writeString(file, setUp + PUT.replace("-1", "tries > 0 ? any : 0") + READ);
+
+        assertThat(type("int tries = 5;")).contains("only \"init();\" stays");
+        assertThat(file).content().contains("int tries = 5;", "\ninit();").doesNotContain("tries++");
+        assertThat(type("/check")).contains("Solved");
+    }
+
+    @Test
+    void aTypedStatementStaysSetUpWhenOneOfItsVariablesIsTypedAgain() {
+        Stream.of("int any;", "int tries;", "if (any == 0) { any = -1; tries = 3; }", "int tries = 5;")
+                .forEach(this::type);
+        type(PUT.replace("-1", "tries > 0 ? any : 0") + READ);
+
+        assertThat(type("/check")).contains("Solved");
     }
 
     @Test
