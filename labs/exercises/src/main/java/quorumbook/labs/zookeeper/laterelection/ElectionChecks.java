@@ -133,10 +133,14 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
         }
         Standing standing = standing(server.number());
         long lag = standings.containsKey(NodeId.zk(1)) ? standing.behind(standing(1)) : 0;
-        if (lag < 0) {
+        // Before the first write, only the leader has a zxid of the new epoch.
+        boolean hasNoWrite = lag < 0
+                && standing.epoch() == standing(1).epoch()
+                && standing.zxid().counter() == 0;
+        if (lag < 0 && !hasNoWrite) {
             return Message.of("the history of {0} differs from that of zk1", standing);
         }
-        return lag == 0 ? standing.toString() : Message.of("{0} {1} behind", standing, lag);
+        return lag <= 0 ? standing.toString() : Message.of("{0} {1} behind", standing, lag);
     }
 
     private Standing standing(int server) {
