@@ -58,7 +58,7 @@ public final class OtherFiles {
         return version;
     }
 
-    /** Commands and experiments run once, and are left out. */
+    /** Commands and experiments run once, and are left out. Skipped Java above the methods stays, so that a failure can name it. */
     private ProgramSource copyOf(ProgramSource opened) {
         ProgramLayout layout = program.layout(opened);
         // After a syntax error, what looks like a statement may be part of a method.
@@ -67,6 +67,7 @@ public final class OtherFiles {
         boolean keepsAllJava = isBroken(opened) || opened.placed().stream().anyMatch(layout::isLeftOut);
         Predicate<ProgramSource.Placed> stays = each -> layout.isLoaded(each)
                 || each.input().isInitializerBlock()
+                || layout.looksLikeSetUp(each)
                 || (keepsAllJava && Language.of(each.input().text()) == Language.JAVA);
         return opened.map(each -> stays.test(each) ? each.input().text() : "");
     }

@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.repl.engine.program.SetUpLine;
+import quorumbook.repl.engine.program.SkipReason;
 import quorumbook.repl.engine.program.TrialLine;
 import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ProgramSource;
@@ -41,6 +42,12 @@ public record ProgramLayout(ProgramSource source, List<TrialLine> trialLines, Li
     /** Whether it changes a variable of the task, although no worker runs it. */
     boolean isLeftOut(ProgramSource.Placed input) {
         return trialLinesIn(input).anyMatch(TrialLine::changesProgram);
+    }
+
+    /** Whether the learner may take it for set-up, although no worker runs it. */
+    boolean looksLikeSetUp(ProgramSource.Placed input) {
+        return trialLinesIn(input)
+                .anyMatch(each -> each.isAboveTask() && each.reason().kind() != SkipReason.Kind.CALLS_TASK);
     }
 
     /** The names of the variables that it sets up. */

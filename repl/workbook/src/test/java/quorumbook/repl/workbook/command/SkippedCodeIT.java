@@ -3,6 +3,7 @@ package quorumbook.repl.workbook.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -110,6 +111,17 @@ class SkippedCodeIT extends AtThePrompt {
 
         assertFailsWith(line + methods, "Line 1: System.setProperty", "sees no variable", field);
         assertPasses("boolean prepare() throws Exception {\n" + line + "return true;\n}\n" + field + "\n" + methods);
+    }
+
+    @Test
+    void aSkippedStatementOfAnOpenedFileIsNamedToo() throws IOException {
+        Path other = folder.resolve("other.jsh");
+        AtomicFiles.write(
+                other, "System.setProperty(\"opened\", \"UTF-8\");\n" + methodsWith("System.getProperty(\"opened\")"));
+
+        dialogue.submitAll("/open " + other + "\n/check");
+
+        assertThat(screen.text()).containsSubsequence("Line 1: System.setProperty", "✗");
     }
 
     @Test
