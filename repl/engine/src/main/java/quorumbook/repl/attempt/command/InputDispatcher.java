@@ -55,7 +55,8 @@ public final class InputDispatcher implements InputRunner {
     }
 
     private boolean isTyped() {
-        return !commands.isSubmission() && (runningScripts == 0 || commands.session().isTrying());
+        return !commands.isSubmission()
+                && (runningScripts == 0 || commands.session().isTrying());
     }
 
     private boolean isTypedForProgram() {
