@@ -139,7 +139,7 @@ class RecordedGradesTest {
 
         JsonNode gradescope = JSON.readTree(out.resolve("gradescope/" + learner + "/results.json"));
         assertThat(gradescope.path("score").decimalValue()).as(learner).isEqualByComparingTo(points);
-        assertThat(gradescope.path("output").asString()).as(learner).doesNotContain("not your fault");
+        assertThat(gradescope.path("output").asString()).as(learner).doesNotContain("Not everything could be judged");
         JsonNode github = JSON.readTree(out.resolve("github-classroom/" + learner + "/result.json"));
         assertThat(github.path("status").asString()).as(learner).isEqualTo(verdict);
         assertThat(github.findValues("score").stream()

@@ -53,7 +53,7 @@ class GradescopeTest {
         assertThat(results.path("tests").path(1).has("score")).isFalse();
         assertThat(results.path("tests").path(1).has("status")).isFalse();
         assertThat(results.path("tests").path(2).has("score")).isFalse();
-        assertThat(results.path("output").asString()).contains("not your fault");
+        assertThat(results.path("output").asString()).contains("Not everything could be judged");
     }
 
     @Test
