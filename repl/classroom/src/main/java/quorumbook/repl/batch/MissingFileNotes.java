@@ -15,7 +15,8 @@ final class MissingFileNotes {
 
     /** The same results. For one learner's submission, those without a text say what was expected and what arrived. */
     static List<Scored> addTo(List<Scored> results, GradeRequest request) throws IOException {
-        if (!request.isOneSubmission() || results.stream().noneMatch(MissingFileNotes::hasNoText)) {
+        boolean areAllFromThisSubmission = request.isOneSubmission() && areOfOneLearner(results);
+        if (!areAllFromThisSubmission || results.stream().noneMatch(MissingFileNotes::hasNoText)) {
             return results;
         }
         Sentence arrived = arrived(Intakes.fileNames(request.submissions().get(0), Intakes.knownIn(request.book())));
@@ -24,6 +25,11 @@ final class MissingFileNotes {
                         ? each.with(each.adjustment().with(expected(each)).with(arrived))
                         : each)
                 .toList();
+    }
+
+    /** A teacher's grades folder also has the learners of earlier commands, whose files are not this command's. */
+    private static boolean areOfOneLearner(List<Scored> results) {
+        return results.stream().map(each -> each.result().learner()).distinct().count() == 1;
     }
 
     private static boolean hasNoText(Scored scored) {
