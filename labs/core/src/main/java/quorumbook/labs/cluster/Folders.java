@@ -17,7 +17,17 @@ import org.jspecify.annotations.Nullable;
 public final class Folders {
     private static final int ATTEMPTS = 5;
 
+    /** Keeps a cluster that ends from removing the parent folder in which the next cluster is about to create its own. */
+    private static final Object SHARED_PARENTS = new Object();
+
     private Folders() {}
+
+    /** Creates a folder with a new name that only its owner can read, and the parent if it is missing. */
+    public static Path createIn(Path parent, String prefix) throws IOException {
+        synchronized (SHARED_PARENTS) {
+            return Files.createTempDirectory(Files.createDirectories(parent), prefix);
+        }
+    }
 
     /** Deletes the folder and all that is in it; whether it was there does not matter. Links are not followed. */
     public static void delete(Path folder) throws IOException {
@@ -65,7 +75,9 @@ public final class Folders {
         delete(folder);
         Path parent = folder.toAbsolutePath().getParent();
         if (parent != null) {
-            deleteIfEmpty(parent);
+            synchronized (SHARED_PARENTS) {
+                deleteIfEmpty(parent);
+            }
         }
     }
 

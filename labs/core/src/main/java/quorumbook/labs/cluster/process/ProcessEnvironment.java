@@ -86,9 +86,8 @@ final class ProcessEnvironment {
         }
     }
 
-    /** Only its owner can read it. */
     private static Path newFolder(Run run) throws IOException {
-        return Files.createTempDirectory(Files.createDirectories(run.folder().resolve(FOLDER)), "cluster-");
+        return Folders.createIn(run.folder().resolve(FOLDER), "cluster-");
     }
 
     private static ProcessResources laid(ProcessResources resources) throws IOException {
