@@ -59,7 +59,7 @@ class CourseIT {
         assertThat(folder.resolve("autograder/quorumbook-course/answers")).doesNotExist();
         assertThat(folder.resolve("autograder/course.conf.sh"))
                 .content(UTF_8)
-                .contains("shop/opening zookeeper/node-kinds");
+                .contains("shop/opening,zookeeper/node-kinds");
     }
 
     @Test
