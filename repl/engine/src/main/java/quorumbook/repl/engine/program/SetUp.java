@@ -70,12 +70,17 @@ final class SetUp {
     List<Part> leftOut(Map<Part, Set<String>> setUp, Set<Part> needed) {
         return candidates.stream()
                 .filter(line -> !setUp.containsKey(line) && !triesHelper(line))
-                .filter(line -> !changedBy(line, needed).isEmpty()
-                        || changesPredefined(line, needed)
-                        || !sharedBy(line).isEmpty()
+                .filter(line -> prepares(line, needed)
                         || setUp.values().stream()
                                 .anyMatch(names -> !Collections.disjoint(names, code.effects(line).undone)))
                 .toList();
+    }
+
+    /** Whether the line changes something that these members use, or starts work that shares a variable with them. */
+    private boolean prepares(Part line, Set<Part> needed) {
+        return !changedBy(line, needed).isEmpty()
+                || changesPredefined(line, needed)
+                || !sharedBy(line).isEmpty();
     }
 
     private boolean isSetUp(Part line, Set<Part> needed) {
@@ -84,9 +89,7 @@ final class SetUp {
 
     /** For a line that is no set-up. Its place is the reason only if nothing else is, so that moving it helps. */
     SkipReason whySkipped(Part line, Set<Part> needed) {
-        boolean prepares = !changedBy(line, needed).isEmpty()
-                || changesPredefined(line, needed)
-                || !sharedBy(line).isEmpty();
+        boolean prepares = prepares(line, needed);
         if (!prepares && line.input().isVariable()) {
             return new SkipReason(Kind.NO_FIELD, firstName(line));
         }

@@ -129,11 +129,15 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
 
     /** Other output keeps the ids, such as the list of questions for someone who types the answers. */
     private QuestionNames questionNames() {
-        QuestionNames names = QuestionNames.of(workbook.lesson().content());
         String input = commands.running().orElse("");
+        boolean isCheck = Command.in(input).equals(Optional.of(Command.CHECK));
+        if (!isCheck && !input.startsWith("/predict ")) {
+            return QuestionNames.NONE;
+        }
+        QuestionNames names = QuestionNames.of(workbook.lesson().content());
         boolean isAnswer =
                 names.labelsById().keySet().stream().anyMatch(id -> input.startsWith("/predict " + id + " "));
-        return isAnswer || Command.in(input).equals(Optional.of(Command.CHECK)) ? names : QuestionNames.NONE;
+        return isCheck || isAnswer ? names : QuestionNames.NONE;
     }
 
     /** A reader of the page never has to type one. */
