@@ -19,13 +19,13 @@ public record SkipReason(Kind kind, String name) {
         CALLS_TASK("It calls one of the task's methods, so it counts as an experiment.", Remedy.CALL_FROM_FIELD),
         SET_UP_WITH_REQUEST("It prepares a variable, but its call of {0} counts as a request.", Remedy.SEPARATE),
         REQUEST("Its call of {0} counts as a request, and so as an experiment.", Remedy.CALL_FROM_FIELD),
-        ENDS_SOMETHING("By its name, its call of {0} ends or takes something.", Remedy.CALL_FROM_FIELD),
+        ENDS_SOMETHING("Judging by the name, its call of {0} ends or takes something.", Remedy.CALL_FROM_FIELD),
         USES_EXPERIMENT("It uses {0}, which is the result of an experiment.", Remedy.CALL_FROM_FIELD),
         UNDONE("A later line takes back what it does.", Remedy.CALL_FROM_FIELD),
         NO_CHANGE("The check sees no variable of your methods that it prepares.", Remedy.CALL_FROM_FIELD),
         ASKS_FOR_RESULT("It calls a method for its result, so it counts as an experiment.", Remedy.CALL_FROM_FIELD),
-        TEST_DATA("In its place, it counts as data for trying the task's methods.", Remedy.MOVE_UP),
-        NOT_IN_PLACE("In its place, it does not count as set-up.", Remedy.CALL_FROM_FIELD);
+        TEST_DATA("In this position, it counts as data for trying the task's methods.", Remedy.MOVE_UP),
+        NOT_IN_PLACE("In this position, it does not count as set-up.", Remedy.CALL_FROM_FIELD);
 
         private final String why;
         private final Remedy remedy;

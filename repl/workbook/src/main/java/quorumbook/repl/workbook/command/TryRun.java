@@ -189,7 +189,7 @@ final class TryRun implements Reply.Scripts {
     private Page ending() {
         return Page.of(Span.faint(
                 hasJobs()
-                        ? "This run is no verdict; the check tests more. Its data stays until the next run, and its jobs go on."
-                        : "This run is no verdict; the check tests more. Its data stays until the next run."));
+                        ? "This run is not judged; the check tests more. Its data stays until the next run, and its jobs go on."
+                        : "This run is not judged; the check tests more. Its data stays until the next run."));
     }
 }

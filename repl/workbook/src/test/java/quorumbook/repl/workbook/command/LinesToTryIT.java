@@ -83,7 +83,7 @@ class LinesToTryIT extends AtThePrompt {
             int start = screen.text().length();
             assertThat(dialogue.submit("/try")).as(screen.text()).isEqualTo(Turn.DONE);
             assertThat(screen.text().substring(start))
-                    .contains("The output has what the lesson expects", "This run is no verdict");
+                    .contains("The output has what the lesson expects", "This run is not judged");
         }
         Files.writeString(
                 HOME.resolve("repl/workbook/target/tried-" + LessonId.of(lesson).name() + ".txt"), screen.text());

@@ -18,7 +18,7 @@ class RunningInBrowserIT extends PageInBrowser {
         clickOn("#check [data-line='/try']");
         assertThat(runClick()).isEqualTo("/try");
 
-        awaitText("#run", "This run is no verdict");
+        awaitText("#run", "This run is not judged");
         awaitText("#tree", "1042");
         await("run.offsetParent && tree.offsetParent && editor.offsetParent && !('busy' in heading.dataset)");
         assertThat(placesOfPanels()).isEqualTo(places);
