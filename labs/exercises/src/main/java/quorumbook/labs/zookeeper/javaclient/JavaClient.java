@@ -27,7 +27,7 @@ import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
-/** The first Java client: writes and reads text, whether or not the znode exists. */
+/** The learner's first Java client: it writes and reads text, whether or not the znode exists. */
 public final class JavaClient extends Exercise {
     private static final String CREATE = "the znode is new";
     private static final String OVERWRITE = "the znode exists already";
@@ -79,7 +79,7 @@ public final class JavaClient extends Exercise {
                 .onFailure("after put, {0} holds {1} in UTF-8", "After put, the znode did not hold the given text.");
     }
 
-    /** The task names no faults, so this is a script. Each path is used again after a change, which a cache would miss. */
+    /** A script is enough, because the task names no faults. Each path is used again after a change, to detect a program that caches. */
     private static void script(Trial trial) throws Exception {
         String app = trial.freshZnode("app");
         Worker client = trial.tracedWorker("client");
@@ -117,7 +117,7 @@ public final class JavaClient extends Exercise {
         trial.phase(OVERWRITE);
         String old = Znodes.create(trial.bench(), app + "/old", "", CreateMode.PERSISTENT);
         String repeated = text(trial);
-        // Lost spaces or line breaks may already have cost the first claim.
+        // If the first claim failed, lost spaces or line breaks may be the cause. Plain texts avoid counting that mistake twice.
         List<String> texts =
                 trial.hasFailed(CREATES) ? List.of("tea", "tea", "") : List.of(repeated, repeated, "", twoLines(trial));
         for (String text : texts) {
@@ -166,14 +166,17 @@ public final class JavaClient extends Exercise {
         trial.bench().zooKeeper().setData(path, text.getBytes(UTF_8), -1);
     }
 
-    /** Returns whether the znode holds the text. The checks judge a phase's last put, so none may follow a wrong one. */
+    /**
+     * Calls put, and returns whether the znode then holds the text. The checks judge only the last put of a phase, so the caller must stop
+     * after a wrong one.
+     */
     private static boolean put(Trial trial, Worker client, String path, String text) throws Exception {
         trial.note(TEXT, text);
         client.call(Call.of("put", path, text));
         return trial.inspect(path).find(path).map(Znode::data).equals(Optional.of(text));
     }
 
-    /** Gives the result as {@link #quoted} does, so that spaces show and null differs from every text. */
+    /** A call of read whose result is formatted like {@link #quoted}, so that spaces are visible and null differs from every text. */
     private static Call read(String path) {
         return Call.of("read", path).as("""
                 java.util.Optional.ofNullable({0})
@@ -188,7 +191,10 @@ public final class JavaClient extends Exercise {
         return " Menu\n" + text(trial) + " ";
     }
 
-    /** Neither ASCII nor ISO 8859-1 can encode it, until a wrong encoding may have cost the first claim. */
+    /**
+     * Returns a text that neither ASCII nor ISO 8859-1 can encode. Once the first claim has failed, the text is plain ASCII, so that a
+     * wrong encoding does not fail the other claims too.
+     */
     private static String text(Trial trial) {
         if (trial.hasFailed(CREATES)) {
             return "tea for " + trial.random().nextInt(1000);
@@ -219,7 +225,7 @@ public final class JavaClient extends Exercise {
         return pass("{0} holds {1}", znode.path(), Typos.visible(znode.data()));
     }
 
-    /** The znode after the phase's call of put. Fails the check unless it holds the text. */
+    /** Returns the znode as it was after the phase's call of put. Fails the check unless the znode holds the text that was put. */
     private static Znode written(Evidence phase) {
         Subtree tree = phase.tree();
         String text = phase.get(TEXT);
