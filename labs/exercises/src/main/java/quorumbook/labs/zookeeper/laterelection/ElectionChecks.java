@@ -29,7 +29,10 @@ import quorumbook.labs.observe.Zxid;
 import quorumbook.labs.probe.EnsembleProbe;
 import quorumbook.labs.zookeeper.laterelection.LaterElection.Decider;
 
-/** What each server came with, who won, and whether the learner predicted that for the right reason. */
+/**
+ * Judges each server's epoch and last zxid before the election, the winner, and whether the learner predicted the winner for the right
+ * reason.
+ */
 record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standing> standings) {
     static final String NOT_JOINED_YET = "these servers have not joined yet: {0}";
     static final String NONE_MISSED_YET = "zk3 leads, and zk4 and zk5 have not missed a write yet";
@@ -82,7 +85,7 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
             }
         }
         Observation now = evidence.last(Event.Observed.class).observation();
-        // While zk3 leads, the others can catch up and be stopped again.
+        // While zk3 leads, no reset is needed: the other servers can catch up and be stopped again.
         boolean thirdLeads = EnsembleProbe.hasRole(now, THIRD, Role.LEADER);
         Failure failure = evidence.expected(
                         "zk1, zk2 and zk3 with the same last zxid, zk4 and zk5 with the one before it, all in one epoch")
@@ -110,7 +113,10 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
                 : wrongLag(failure);
     }
 
-    /** The further arguments are for the headline, which names the first server that has missed too much or too little. */
+    /**
+     * The last three arguments of the message are for the headline, which names the first server that has missed too many or too few
+     * transactions.
+     */
     private Verdict wrongLag(Failure failure) {
         Object[] lags = IntStream.rangeClosed(1, 5)
                 .mapToObj(server -> Math.max(0, standing(server).behind(standing(3))))
@@ -193,7 +199,7 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
         Zxid last = standing(1).zxid();
         boolean isThere = znode.filter(each -> each.data().equals(news) && each.mzxid() == last.bits())
                 .isPresent();
-        // A learner who tests the new leader with a write overwrites the news.
+        // A learner who tests the new leader with a write overwrites the ledger's value. That must not fail the check.
         boolean overwritten = znode.filter(each -> Zxid.of(each.mzxid()).epoch() > last.epoch())
                         .isPresent()
                 && evidence.find(LaterElection.LAST_WRITE).equals(Optional.of(last + " " + news));

@@ -37,8 +37,8 @@ import quorumbook.labs.workload.TreeWalk;
 import quorumbook.labs.workload.ZooKeeperClient;
 
 /**
- * Three of five servers have the last transaction, two have missed it, and the leader fails. What each server had is read from its
- * vote if it took part in the election, and from its disk if it did not.
+ * An election in which three of five servers have the last transaction, two have missed it, and the leader fails. A server's epoch and last
+ * zxid are read from its vote if it took part in the election, and from its disk if it did not.
  */
 public final class LaterElection extends Exercise {
     static final NodeId THIRD = NodeId.zk(3);
@@ -65,7 +65,7 @@ public final class LaterElection extends Exercise {
     static final Question<Decider> ONE_OR_TWO =
             new Question<>("between-1-and-2", "What decides between zk1 and zk2: epoch, zxid or sid?", DECIDER);
 
-    /** In a prediction's situation: the highest epoch on any disk, unless zk3 led undisputed. */
+    /** Stored with a prediction: the highest epoch on any server's disk at that moment. Absent if zk3 was the only leader then. */
     static final Note<Long> LATEST_EPOCH = Note.number("latest epoch");
 
     static final Note<Zxid> LAST_ZXID = Note.zxid("last zxid on the disk of ");
@@ -74,7 +74,7 @@ public final class LaterElection extends Exercise {
     /** The zxid and the value of the last write to the ledger while zk3 led. */
     static final Note<String> LAST_WRITE = Note.text("last write of the ledger on the disk of zk3");
 
-    /** What votes are compared by, in the order of FastLeaderElection.totalOrderPredicate. */
+    /** The fields by which votes are compared, in the order of FastLeaderElection.totalOrderPredicate. */
     enum Decider {
         EPOCH,
         ZXID,
@@ -124,7 +124,10 @@ public final class LaterElection extends Exercise {
         return situation;
     }
 
-    /** A leader that wakes from a pause briefly says that it leads, while its successor may be paused or isolated. */
+    /**
+     * Whether zk3 is the leader and every other server follows or is down. The role of zk3 alone is not enough: a leader that resumes after
+     * a pause briefly reports that it leads, while its successor may be paused or isolated.
+     */
     static boolean thirdLeadsAlone(Map<String, String> situation) {
         Event.Predicted moment = new Event.Predicted(Instant.EPOCH, "", "", situation);
         return EnsembleProbe.SETTLED.in(moment).orElse(false)
@@ -243,7 +246,7 @@ public final class LaterElection extends Exercise {
                         .after(leads));
     }
 
-    /** A check that does not charge the learner with what the servers did by themselves. */
+    /** Creates a check that does not fail the learner for elections that the servers held by themselves. */
     private static Check undisturbed(String id, String claim, Function<ElectionChecks, Verdict> rule) {
         Judge judge = e -> rule.apply(new ElectionChecks(e));
         return check(

@@ -15,8 +15,9 @@ import quorumbook.labs.observe.Role;
 import quorumbook.labs.probe.EnsembleProbe;
 
 /**
- * Finds an election after which the lesson's remaining steps cannot pass. The checks accept a learner who gets zk3 elected
- * and repeats the steps, so the messages name that condition. They do not say who should follow zk3: that is a question.
+ * Detects an election after which the lesson's remaining steps cannot pass. The checks still accept a learner who gets zk3 elected and
+ * repeats the steps, so the messages name that condition. The messages do not say which server should succeed zk3, because the learner has
+ * to predict that.
  */
 final class ResetReason {
     private ResetReason() {}

@@ -18,7 +18,7 @@ import quorumbook.labs.observe.ServerSight;
 import quorumbook.labs.observe.Zxid;
 import quorumbook.labs.probe.EnsembleProbe;
 
-/** The epoch and the last zxid with which a server went, or would go, into the election after zk3. */
+/** The epoch and the last zxid with which a server entered, or would enter, the election that follows the failure of zk3. */
 record Standing(NodeId server, long epoch, Zxid zxid) {
 
     @Override
@@ -26,16 +26,19 @@ record Standing(NodeId server, long epoch, Zxid zxid) {
         return Message.of("{0} ({1}, {2}, {3})", server, epoch, zxid, server.number());
     }
 
-    /** How many of the other's transactions this server lacks; -1 if they cannot be compared. */
+    /** Returns how many transactions of {@code best} this server lacks, or -1 if the two cannot be compared. */
     long behind(Standing best) {
         if (epoch != best.epoch) {
             return -1;
         }
-        // A server that joined a leader has everything of earlier epochs.
+        // A server that has joined a leader has all transactions of earlier epochs.
         return zxid.epoch() < best.zxid.epoch() ? best.zxid.counter() : Math.max(-1, best.zxid.bits() - zxid.bits());
     }
 
-    /** The epoch that ended when zk3 left: from its vote if it is back, else from its disk. Empty if it never ran. */
+    /**
+     * Returns the epoch that ended when zk3 went down. It is read from zk3's vote if zk3 runs again, otherwise from its disk. Empty if zk3
+     * never ran.
+     */
     static Optional<Long> thirdEpoch(History history) {
         boolean isBack = running(history).contains(THIRD);
         return new Elections(Evidence.of(history))
@@ -79,8 +82,8 @@ record Standing(NodeId server, long epoch, Zxid zxid) {
     }
 
     /**
-     * A running server's first vote for itself since it was last in step with zk3's epoch. Later votes do not count, because a follower
-     * is brought up to date after an election. Without an election, its current state counts.
+     * Reads the standing of a running server from its first vote for itself since it last led or joined in zk3's epoch. Later votes do not
+     * count, because a follower is brought up to date after an election. If there was no election, the server's current state is used.
      */
     private static Optional<Standing> voted(History history, ServerSight sight, long epoch) {
         NodeId server = sight.node();
@@ -100,7 +103,8 @@ record Standing(NodeId server, long epoch, Zxid zxid) {
         if (!truncated) {
             return voted.or(() -> of(history, server, sight.lastZxid()));
         }
-        // Its log begins during that election or later, but its next leader logged what it found.
+        // The server's log is truncated and begins during that election or later. Its next leader has logged the server's last zxid,
+        // though.
         Note<Zxid> found = EnsembleProbe.FOUND_BY_LEADER.of(server);
         return voted.filter(standing -> standing.epoch() == epoch)
                 .or(() -> Evidence.of(history).events(found).stream()

@@ -15,7 +15,7 @@ import quorumbook.labs.kit.Deadline;
 import quorumbook.labs.kit.Elections;
 import quorumbook.labs.kit.Evidence;
 
-/** What the learner did to the servers, compared with the steps of the lesson. */
+/** Compares the learner's actions on the servers with the steps of the lesson. */
 record Steps(Evidence evidence) {
     /** The steps of one group may come in any order. A positive number starts that server, a negative one takes it down. */
     private static final List<Set<Integer>> LESSON =
@@ -23,7 +23,8 @@ record Steps(Evidence evidence) {
 
     Deadline deadline() {
         Evidence early = electionStart().map(evidence::before).orElse(evidence);
-        // A learner who restarts zk3 and kills it at once has already seen its successor, who began a later epoch.
+        // A learner who restarts zk3 and kills it at once has already seen its successor, which began a later epoch. An answer given after
+        // that is too late.
         long epoch = Standing.thirdEpoch(evidence.history()).orElse(Long.MAX_VALUE);
         return new Deadline(
                 "a server is started after zk3 has failed",
@@ -35,7 +36,7 @@ record Steps(Evidence evidence) {
         return electionStart().isPresent();
     }
 
-    /** The first start after zk3 left for the last time. */
+    /** Returns the first action that brought up a server after zk3 was taken down for the last time. */
     private Optional<Event.Done> electionStart() {
         return evidence.actions()
                 .on(THIRD)
@@ -47,7 +48,10 @@ record Steps(Evidence evidence) {
                         .first());
     }
 
-    /** A learner who starts zk4 and zk5 too early gets another first leader, and causes the extra election by stopping it. */
+    /**
+     * Whether there were more elections than the lesson's steps cause, although the learner followed the steps. zk3 must have led first: a
+     * learner who starts zk4 and zk5 too early gets another first leader, and causes the extra election by stopping that server.
+     */
     boolean hadExtraElections() {
         List<Event.Led> leaders = new Elections(evidence).leaders();
         return leaders.size() > (electionStart().isPresent() ? 2 : 1)
