@@ -21,7 +21,10 @@ import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
-/** The fault search that follows {@link LeadScript}. A leader is held inside its first write, which keeps the examples short. */
+/**
+ * The fault search that follows {@link LeadScript}. A leader is blocked inside its first write, which keeps the reported counterexamples
+ * short.
+ */
 final class LeadScenarios {
     private static final String WRITE = "write";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -34,7 +37,10 @@ final class LeadScenarios {
     /** The task accepts two writes a second. */
     private static final Duration MAX_INTERVAL = Duration.ofMillis(600);
 
-    /** No number that ZooKeeper counts in a lab comes this close to the time since 1970. */
+    /**
+     * A token that is this close to the current time in milliseconds is a timestamp. No ZooKeeper counter reaches such a value in an
+     * exercise.
+     */
     private static final Duration CLOCK_RANGE = Duration.ofDays(1);
 
     private final Case run;
@@ -82,7 +88,7 @@ final class LeadScenarios {
         new LeadScenarios(run).waitsAndLeads(faults);
     }
 
-    /** The second candidate meets the faults. It may keep its place, join again or give up, but must not block the third. */
+    /** The faults hit the second candidate. It may keep its place, join again or give up, but must not block the third. */
     private void waitsAndLeads(ZooKeeperFaults faults) throws Exception {
         Worker first = run.worker("candidate 1");
         Worker second = run.worker("candidate 2");
@@ -161,7 +167,7 @@ final class LeadScenarios {
 
     private void crashes() throws Exception {
         List<Worker> candidates = run.workers("candidate", 3);
-        // The sessions begin in reverse order, so their ids are no valid tokens.
+        // The sessions begin in reverse order, so a program that uses session ids as tokens fails.
         Worker third = candidates.get(2).prepare();
         Worker second = candidates.get(1).prepare();
         Worker first = candidates.get(0);
@@ -177,7 +183,7 @@ final class LeadScenarios {
         awaitOneLeader();
     }
 
-    /** Nothing that a candidate learns before its create, such as its session id, is a valid token. */
+    /** Shows that a value which a candidate knows before it creates its znode, such as its session id, is not a valid token. */
     private void olderSessionJoinsLater() throws Exception {
         Worker slow = run.worker("candidate 1");
         Worker other = run.worker("candidate 2");
@@ -310,7 +316,7 @@ final class LeadScenarios {
                 "nobody wrote");
         run.bench().patience().staysQuiet(Idle.MOMENT, () -> leaders().size() > 1);
         for (Worker candidate : living) {
-            // A disturbance may have killed it since the loop began.
+            // A disturbance may have killed the candidate since the loop began.
             if (candidate.failure().isPresent() && living.contains(candidate)) {
                 candidate.awaitReturn();
             }
@@ -336,7 +342,7 @@ final class LeadScenarios {
                     "the old leader had {0} and the new one has {1}",
                     token(earlier),
                     token);
-            // All candidates share this machine's clock, so no fault can show that mistake.
+            // All candidates share this machine's clock, so no fault could show that a timestamp is a bad token. It is rejected directly.
             run.expect(
                     !isTimeOfDay(token),
                     expected,
@@ -358,7 +364,7 @@ final class LeadScenarios {
         List<Worker> writers = living.stream()
                 .filter(candidate -> candidate.lastReport(WRITE).isPresent())
                 .toList();
-        // A leader that has crashed meanwhile does not count beside its successor.
+        // Filter again, so that a leader that has crashed meanwhile is not listed together with its successor.
         return writers.stream().filter(living::contains).map(Worker::name).toList();
     }
 

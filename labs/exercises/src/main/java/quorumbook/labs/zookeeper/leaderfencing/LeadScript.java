@@ -11,7 +11,9 @@ import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 
-/** Three terms: the first leader is paused in the middle of a write and loses its session, and the second crashes. */
+/**
+ * The scripted trial, with three terms: the first leader is paused in the middle of a write and loses its session, and the second crashes.
+ */
 final class LeadScript {
     static final String ALONE = "one candidate runs";
     static final String JOINED = "two more candidates join";
@@ -19,7 +21,7 @@ final class LeadScript {
     static final String RESUMED = "the old leader resumes";
     static final String CRASHED = "the second leader crashes";
 
-    /** Whether somebody wrote after the leader had gone. */
+    /** Whether another candidate wrote after the leader was paused or had crashed. */
     static final Note<Boolean> TAKEN_OVER = Note.flag("another candidate took over");
 
     static final Note<Boolean> STEPPED_DOWN = Note.flag("the old leader stopped writing");
@@ -28,7 +30,10 @@ final class LeadScript {
     private static final Duration START = Duration.ofSeconds(20);
 
     private static final Duration TAKE_OVER = Duration.ofSeconds(8);
-    /** The old leader learns of the expiry when it has reconnected, which takes up to two seconds. */
+    /**
+     * How often the trial waits for the old leader to stop writing. That leader learns of the expiry only when it has reconnected, which
+     * takes up to two seconds.
+     */
     private static final int SILENCES = 5;
 
     private final Trial trial;
@@ -95,8 +100,8 @@ final class LeadScript {
         storage.deliver();
         awaitSilence(first);
 
-        // The third candidate cannot lead before the session ends, and the others must not write after the phase has
-        // begun.
+        // Order matters: the first two candidates must not write after the phase has begun, and the third cannot lead before the second's
+        // session expires.
         first.crash();
         second.get().kill();
         storage.ignore(first, second.get());

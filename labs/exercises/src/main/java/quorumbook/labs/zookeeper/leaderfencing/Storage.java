@@ -15,12 +15,12 @@ import quorumbook.labs.kit.Worker;
 import quorumbook.labs.program.Halt;
 import quorumbook.labs.program.Report;
 
-/** The resource that the leader writes to. It refuses a token that is lower than one it has seen. */
+/** The resource that the leader writes to. It refuses a token that is lower than the highest token so far. */
 final class Storage {
     static final String TOKEN = "-?\\d{1,18}";
     static final String ACCEPTED = "write accepted";
     static final String REFUSED = "write refused";
-    /** A program with a new token in each write must not fill the history. */
+    /** The most writes recorded per candidate and phase, so that a program with a new token in each write does not flood the history. */
     private static final int MAX_RECORDED = 20;
 
     private final Trial trial;
@@ -38,7 +38,7 @@ final class Storage {
         this.trial = trial;
     }
 
-    /** Each phase records its first write for every candidate and token. */
+    /** Begins a phase. Within a phase, only the first write of each candidate with each token and outcome is recorded. */
     synchronized void beginPhase(String name) {
         trial.phase(name);
         recorded.clear();
@@ -72,12 +72,12 @@ final class Storage {
         writes.merge(candidate, 1, Integer::sum);
     }
 
-    /** A last write of a killed candidate may still be on its way. */
+    /** Ignores further writes of these killed candidates, because a last write may still be in transit. */
     synchronized void ignore(Worker... candidates) {
         Stream.of(candidates).map(Worker::name).forEach(killed::add);
     }
 
-    /** That candidate's next write does not arrive before {@link #deliver}. */
+    /** Delays the candidate's next write until {@link #deliver} is called. */
     void delayNextWrite(Worker candidate) {
         delayed = candidate.name();
     }
@@ -90,12 +90,12 @@ final class Storage {
         delay.goOn();
     }
 
-    /** In this phase. */
+    /** Returns how often the candidate has written in the current phase. */
     synchronized int writes(Worker candidate) {
         return writes.getOrDefault(candidate.name(), 0);
     }
 
-    /** What the first leader has shown so far, for a message. */
+    /** Returns {@code done} once the candidate has written twice, and otherwise a message that describes its writes so far. */
     synchronized String progress(Worker candidate, String done) {
         if (writes(candidate) >= 2) {
             return done;
