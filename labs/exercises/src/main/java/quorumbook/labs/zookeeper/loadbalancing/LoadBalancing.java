@@ -59,7 +59,7 @@ public final class LoadBalancing extends Exercise {
                     "no-access-is-counted-twice", "a write whose reply was lost is not made again")
             .after(LEAST_USED);
 
-    /** The experiment for the question comes early, so that a later failure does not hide its result. */
+    /** The experiment for the prediction runs early, so that a later failure does not hide its result. */
     public LoadBalancing() {
         super(withHeadlines(named("zookeeper/load-balancing"))
                 .revision(2)
@@ -120,7 +120,7 @@ public final class LoadBalancing extends Exercise {
                         "choose did not add 1 to an instance with the lowest count.");
     }
 
-    /** 10 sorts before 9 as text. */
+    /** The counts cross from 9 to 10, which detects a program that compares them as text. */
     private static void inTurn(Case run) throws Exception {
         Pool pool = new Pool(run, 11, 8, 9);
         List<Worker> callers = run.workers("caller", 2);
@@ -137,7 +137,10 @@ public final class LoadBalancing extends Exercise {
         }
     }
 
-    /** After three more jobs, web2 is no longer the least used. Only {@link #race} is fair to a program with a lock. */
+    /**
+     * The test's own client chooses three times during the call, after which web2 is no longer the least used. That client takes no lock,
+     * so a program that uses a lock is tested only by {@link #race}.
+     */
     private static void rivals(Case run) throws Exception {
         Pool pool = new Pool(run, 21, 19, 21);
         Worker caller = run.worker("caller");
@@ -177,7 +180,7 @@ public final class LoadBalancing extends Exercise {
         return share(pool, run.worker("caller"));
     }
 
-    /** The caller has chosen before, so a list of instances that it keeps is out of date. */
+    /** The caller chooses once before the instance joins, so that a cached list of instances is out of date. */
     private static void join(Case run, long count) throws Exception {
         Pool pool = new Pool(run, count, count - 1, count);
         Worker caller = run.worker("caller");

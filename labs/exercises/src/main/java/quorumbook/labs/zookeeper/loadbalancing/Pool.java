@@ -21,7 +21,10 @@ import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.workload.TreeWalk;
 
-/** The instances of one case. The lab reads the counts before each of its own changes, so it knows what the program did in between. */
+/**
+ * The instances of one case, with their job counts. The pool reads the counts before it changes them itself, so it knows what the program
+ * did in between.
+ */
 final class Pool {
     private final Case run;
     private final String root;
@@ -30,7 +33,7 @@ final class Pool {
     private final Map<String, Long> counts = new TreeMap<>();
     private final List<Change> changes = new ArrayList<>();
 
-    /** The program has changed the count of one instance. The maps have the counts of all. */
+    /** A change that the program made to the count of one instance. The maps hold the counts of all instances. */
     private record Change(String instance, Map<String, Long> before, Map<String, Long> after) {
         long count() {
             return after.getOrDefault(instance, 0L);
@@ -81,7 +84,7 @@ final class Pool {
         ZKUtil.deleteRecursive(run.bench().zooKeeper(), path(instance));
     }
 
-    /** Follows the lesson's rule as other callers. */
+    /** Simulates other callers: adds each job to the instance with the lowest count. */
     synchronized void chooseAsOthers(int jobs) throws KeeperException, InterruptedException {
         read();
         for (int job = 0; job < jobs; job++) {
@@ -96,7 +99,9 @@ final class Pool {
         }
     }
 
-    /** Whether the worker has written anything but counts, such as a lock that the lab's own client would not take. */
+    /**
+     * Whether the worker has written to a znode other than the counts. That may be a lock, which the exercise's own client would ignore.
+     */
     synchronized boolean mayUseLock(Worker worker) {
         List<String> instances = counts.keySet().stream().map(this::path).toList();
         return run.requests(worker).stream()
@@ -130,7 +135,10 @@ final class Pool {
                 .forEach(changes::add);
     }
 
-    /** An instance that is so many jobs behind gets all of those, and then its part of the rest. It need not have a count yet. */
+    /**
+     * Expects that the joining instance is fewer than {@code jobs} jobs behind the least used one. Otherwise it would get that many jobs in
+     * a row, and then its share of the rest. Passes if the instance has no count yet.
+     */
     synchronized void expectLessBehindThan(String joining, int jobs) throws KeeperException, InterruptedException {
         TreeWalk.read(run.bench().zooKeeper(), path(joining))
                 .map(Znode::data)
@@ -143,13 +151,13 @@ final class Pool {
                         counts));
     }
 
-    /** What the program has added to the counts since the last {@link #expectChosen}. */
+    /** Returns how much the program has added to the counts since the last {@link #expectChosen}. */
     synchronized long added() throws KeeperException, InterruptedException {
         read();
         return changes.stream().mapToLong(Change::added).sum();
     }
 
-    /** Since the last call of this, the program must have counted exactly these jobs, each on a least used instance. */
+    /** Expects that since the previous call of this method the program has counted exactly these jobs, each on a least used instance. */
     synchronized void expectChosen(String... results) throws KeeperException, InterruptedException {
         read();
         Map<String, Long> added = new TreeMap<>();
