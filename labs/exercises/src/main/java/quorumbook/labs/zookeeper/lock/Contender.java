@@ -15,7 +15,10 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
-/** One instance of the program, and what it must do. It is held inside {@code report("acquired")} until the scenario lets it work. */
+/**
+ * One worker that competes for the lock, with the expectations on it. The worker is blocked inside {@code report("acquired")} until the
+ * scenario lets it continue.
+ */
 final class Contender {
     static final String ACQUIRED = "acquired";
     static final String USE = "use";
@@ -42,7 +45,10 @@ final class Contender {
         return worker;
     }
 
-    /** The connection is lost at the create of this instance's znode, and the action runs before it reconnects. */
+    /**
+     * A disturbance that drops the connection at the create of this worker's znode, and runs {@code meanwhile} before the worker
+     * reconnects.
+     */
     Disturbance lostCreate(String description, Trial.Action meanwhile) {
         return Disturbance.disconnection(description, () -> {
                     lostACreate = true;
@@ -60,7 +66,10 @@ final class Contender {
                         .beforeRequest());
     }
 
-    /** Earlier searches have passed without a lost create, so any mistake after one is a mistake in the recovery. */
+    /**
+     * Runs the action, and attributes a failure to the claim. After a lost create it is attributed to {@link Lock#RECOVERS} instead,
+     * because earlier searches without a lost create have passed the claim.
+     */
     private void charge(Claim claim, Trial.Action action) throws Exception {
         run.charge(lostACreate && !run.hasFailed(claim) ? Lock.RECOVERS : claim, action);
     }
@@ -69,7 +78,7 @@ final class Contender {
         worker.prepare().start(Call.of("work", queue.path()));
     }
 
-    /** Starts the instance, and returns the name of its znode. */
+    /** Starts the worker, and returns the name of its znode. */
     String join() throws Exception {
         start();
         String expected = "{1} has an ephemeral sequential znode directly below the lock";
@@ -96,7 +105,7 @@ final class Contender {
         return name;
     }
 
-    /** Waits until the instance is idle, and holds the lock or watches its predecessor, as its place in the queue requires. */
+    /** Waits until the worker is idle, and holds the lock or watches its predecessor, as its place in the queue requires. */
     void awaitPlace() throws Exception {
         awaitPlaceOnce();
         run.settle();
@@ -134,7 +143,7 @@ final class Contender {
         });
     }
 
-    /** Once a wrong watch has cost its claim, any way of waiting is accepted. */
+    /** Once the claim about watches has failed, any way of waiting is accepted, so that the mistake is counted only once. */
     private boolean isInPlace(Position position) {
         return position.isInPlace() || (run.hasFailed(Lock.ONE_WOKEN) && position.isWaiting());
     }
@@ -145,15 +154,14 @@ final class Contender {
     }
 
     private Position position() throws Exception {
-        // The queue is read last: an instance that was right about an earlier state of it is not wrong about a later
-        // one.
+        // Read the queue last. A worker that acted correctly on an earlier state of the queue is then not judged wrong for a later state.
         boolean acquired = has(ACQUIRED);
         List<String> watched = List.copyOf(worker.watches());
         List<LockQueue.Place> places = queue.places();
         return new Position(queue.path(), acquired, watched, paths(places), paths(own(places)));
     }
 
-    /** The instance is the first in the queue. It must acquire the lock, work, and release it. */
+    /** Expects that the worker, which is the first in the queue, acquires the lock, works, and releases it. */
     void work() throws Exception {
         charge(Lock.FOLLOWS, () -> {
             awaitPlaceOnce();
@@ -208,7 +216,7 @@ final class Contender {
                         next));
     }
 
-    /** Lets an instance that has lost the lock return from its report, once its watchers have had time to learn of the loss. */
+    /** Lets a worker that has lost the lock return from its report, once its watchers have had time to learn of the loss. */
     void resume() throws Exception {
         run.pauseForProgram(Polling.SILENCE, "its watchers learn of the loss");
         run.step("report(\"acquired\") returns in {0}", worker::release, worker.name());
@@ -225,7 +233,10 @@ final class Contender {
         run.expect(!has(USE), "{0} skips its work", "it reported use without holding the lock", worker.name());
     }
 
-    /** Another instance holds the lock. Unlike {@link #awaitPlace}, this allows the znode of an old session to be there still. */
+    /**
+     * Expects that the worker waits while another holds the lock. Unlike {@link #awaitPlace}, this allows a znode of its old session to
+     * remain.
+     */
     void expectToWait() throws Exception {
         run.bench()
                 .patience()
@@ -236,7 +247,7 @@ final class Contender {
         run.expect(!has(ACQUIRED), "{0} does not acquire a lock that is held", "it reported acquired", worker.name());
     }
 
-    /** The task lets an instance return without its work once it has lost its session. */
+    /** Expects that the worker acquires the free lock. The task also allows it to return without working once it has lost its session. */
     void expectToAcquire(ZooKeeperFaults faults) throws Exception {
         String expected = "{1} acquires the free lock, or throws an exception";
         run.await(
@@ -302,7 +313,10 @@ final class Contender {
                 .toList();
     }
 
-    /** A persistent znode has no owner, and fails the first instance that joins. */
+    /**
+     * Returns the znodes of this worker's sessions, and all persistent znodes. Those have no owner, so they fail the first worker that
+     * joins.
+     */
     private List<LockQueue.Place> own(List<LockQueue.Place> places) {
         List<Long> sessions =
                 worker.link().handshakes().stream().map(Handshake::granted).toList();

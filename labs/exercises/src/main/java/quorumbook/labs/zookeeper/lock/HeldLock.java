@@ -5,8 +5,10 @@ import java.util.List;
 import quorumbook.labs.kit.Case;
 
 /**
- * The start of most cases: instance 1 holds the lock, znodes of the lab's wait behind it, and instance 2 has not joined yet. The lab's znodes
- * are named like that of instance 1, which could take them for its own, so instance 1 never goes on while there is one.
+ * The starting state of most cases: instance 1 holds the lock, simulated waiters follow it in the queue, and instance 2 has not joined yet.
+ *
+ * <p>The waiters are znodes that the exercise creates with the same prefix as the znode of instance 1. That instance could mistake them for
+ * its own, so it never continues while one exists.
  */
 final class HeldLock {
     final LockQueue queue;
@@ -41,7 +43,7 @@ final class HeldLock {
         waiting.add(queue.add(firstZnode));
     }
 
-    /** The new znode stays until the case ends. */
+    /** Adds a waiter that {@code getChildren} lists before the given znode. The waiter stays until the case ends. */
     synchronized void addWaiterListedBefore(String znode) throws Exception {
         queue.addListedBefore(znode, firstZnode);
     }
@@ -50,7 +52,7 @@ final class HeldLock {
         queue.remove(firstZnode);
     }
 
-    /** The last of the lab's waiters leaves. If there is none, the holder crashes. */
+    /** Removes the last simulated waiter. If there is none, the holder crashes. */
     synchronized void removeLast() throws Exception {
         if (!waiting.isEmpty()) {
             queue.remove(waiting.remove(waiting.size() - 1));
@@ -68,7 +70,7 @@ final class HeldLock {
         return firstCrashed;
     }
 
-    /** The abbreviated names of the lab's znodes. */
+    /** Returns the abbreviated znode names of the simulated waiters. */
     synchronized List<String> waiters() {
         return waiting.stream().map(LockQueue::abbreviated).toList();
     }

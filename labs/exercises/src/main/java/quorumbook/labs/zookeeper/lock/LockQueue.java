@@ -15,7 +15,7 @@ import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.workload.TreeWalk;
 
-/** The children of one case's lock. The lab's own client adds znodes that stand for further instances. */
+/** The children of one case's lock. The exercise's own client adds znodes that simulate further instances of the program. */
 final class LockQueue {
     private static final int DIGITS = 10;
 
@@ -29,7 +29,11 @@ final class LockQueue {
     private final String path;
     private final Map<String, Long> owners = new ConcurrentHashMap<>();
 
-    /** @param session 0 for a persistent znode */
+    /**
+     * One znode in the queue.
+     *
+     * @param session the session that owns the znode, or 0 for a persistent znode
+     */
     record Place(String name, long session) {}
 
     private LockQueue(Bench bench, String path) {
@@ -49,14 +53,14 @@ final class LockQueue {
         return path;
     }
 
-    /** Adds a znode with the prefix of another, since a program may rely on the form of its own names. Returns its name. */
+    /** Adds a znode with the same prefix as {@code like}, since a program may rely on the form of its own names. Returns the new name. */
     String add(String like) throws Exception {
         String prefix = like.substring(0, Math.max(0, like.length() - DIGITS));
         return Znodes.create(bench, path + "/" + prefix, "", CreateMode.EPHEMERAL_SEQUENTIAL)
                 .substring(path.length() + 1);
     }
 
-    /** Exposes a program that does not sort the children. */
+    /** Adds a znode that {@code getChildren} lists before {@code other}, which exposes a program that does not sort the children. */
     void addListedBefore(String other, String like) throws Exception {
         String added = add(like);
         for (int tries = 1; tries < MAX_TRIES && names().indexOf(added) > names().indexOf(other); tries++) {
@@ -77,7 +81,7 @@ final class LockQueue {
         }
     }
 
-    /** In the order of their sequence numbers. */
+    /** Returns the znodes of the queue in the order of their sequence numbers. */
     List<Place> places() throws Exception {
         List<Place> places = new ArrayList<>();
         for (String name : names()) {
@@ -91,7 +95,7 @@ final class LockQueue {
         return places;
     }
 
-    /** Whether the server can have given the name its number. */
+    /** Whether the name ends with a sequence number that the server can have assigned. */
     boolean hasNumbered(String name) throws Exception {
         Stat parent = new Stat();
         bench.zooKeeper().getData(path, false, parent);
@@ -107,7 +111,7 @@ final class LockQueue {
                 : OptionalLong.empty();
     }
 
-    /** The start of a name may be long, and its number is enough to identify it. */
+    /** Shortens a name to its sequence number, which identifies the znode. The prefix may be long. */
     static String abbreviated(String znode) {
         return "…" + znode.substring(Math.max(0, znode.length() - DIGITS));
     }

@@ -11,7 +11,7 @@ import quorumbook.labs.kit.Recovery;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
-/** What happens to the instances while they join the queue, wait, and hold the lock. */
+/** The scenarios of the lock exercise: faults and changes that occur while workers join the queue, wait, and hold the lock. */
 final class LockScenarios {
     /** The task does not ask for unlimited retries, and three are usual with Curator. */
     private static final int REPEATS = 3;
@@ -95,7 +95,10 @@ final class LockScenarios {
         workAlone(run, instance);
     }
 
-    /** The lesson says that the search for the znode can fail "until the client has reconnected", so no later request is lost. */
+    /**
+     * The lesson says that looking for one's own znode can fail "until the client has reconnected". So only attempts to reconnect fail
+     * here, and no request after them is lost.
+     */
     static void slowReconnect(Case run) throws Exception {
         Contender instance = new Contender(run, LockQueue.create(run), "instance 1");
         ClientLink link = instance.worker().link();

@@ -6,17 +6,19 @@ import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Message;
 
 /**
- * What one instance does at one moment, and whether that fits its place in the queue. All lists have full paths.
+ * The state of one worker at one moment, which is compared with its place in the queue. All lists hold full paths.
  *
- * @param queue in the order of the sequence numbers
- * @param own the instance's znodes among them
+ * @param queue the znodes of the queue, in the order of their sequence numbers
+ * @param own the znodes in the queue that belong to the worker
  */
 record Position(String lock, boolean acquired, List<String> watched, List<String> queue, List<String> own) {
 
-    /** A mistake that no later step can make right, with the claim that it breaks. */
+    /** A mistake that no later step of the worker can correct, with the claim that it breaks. */
     record Violation(Claim claim, String expected, String actual) {}
 
-    /** The first instance has acquired the lock, and any other watches its predecessor. */
+    /**
+     * Whether the worker does what its place requires: the first in the queue has acquired the lock, and any other watches its predecessor.
+     */
     boolean isInPlace() {
         return own.size() == 1 && (place() == 0 ? acquired : watched.contains(queue.get(place() - 1)));
     }
@@ -62,7 +64,7 @@ record Position(String lock, boolean acquired, List<String> watched, List<String
                         LockQueue.abbreviated(own.get(0)), LockQueue.abbreviated(znode)));
     }
 
-    /** Says why the instance is not in place. */
+    /** Explains why {@link #isInPlace} is false. */
     @Override
     public String toString() {
         if (own.size() != 1) {
