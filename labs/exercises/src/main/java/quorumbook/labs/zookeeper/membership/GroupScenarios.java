@@ -88,7 +88,7 @@ final class GroupScenarios {
         then(second::crash);
     }
 
-    /** Several, since a new session needs the same handling as the first. */
+    /** Expires two sessions in a row, since a new session needs the same handling as the first. */
     void expiries() throws Exception {
         start(first);
         then(first::changeStatus);
@@ -176,7 +176,7 @@ final class GroupScenarios {
         start();
         faults.expose(first.worker());
         if (!first.tryToJoin()) {
-            // A caller would try again, and must not be blocked or misled by what the first call has left.
+            // A caller would try again, and must not be blocked or misled by znodes or state left by the first call.
             faults.end();
             then(first::tryToJoin);
             return;
@@ -192,7 +192,7 @@ final class GroupScenarios {
         });
     }
 
-    /** The task calls only a connected member. */
+    /** Waits until the member has reconnected and is listed, because the task promises that only a connected member is called. */
     private void awaitListed(ZooKeeperFaults faults) throws Exception {
         faults.awaitReconnect();
         then(first::awaitNewZnode);

@@ -16,7 +16,9 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
 
-/** One member that runs the learner's program. The scenario and its disturbances both use it, so calls wait for each other. */
+/**
+ * One member that runs the learner's program. The scenario and its disturbances use it from different threads, so calls are synchronized.
+ */
 final class Member {
     private static final List<String> STATUSES = List.of("warming", "ready", "busy", "draining", "paused");
 
@@ -29,10 +31,17 @@ final class Member {
     private boolean hasJoined;
     private boolean inWalk;
 
-    /** Waits for the end of what a walk has begun. The task calls only a connected member, so it does one thing at a time. */
+    /**
+     * Waits for the end of the action that a walk has begun, if any. A member has one action at a time, because the task promises that only
+     * a connected member is called.
+     */
     private Optional<Trial.Action> unfinished = Optional.empty();
 
-    /** @param expected what the monitor must report; this member keeps its own entry current */
+    /**
+     * Creates a member that has not joined yet.
+     *
+     * @param expected the statuses by member name that the monitor must report; this member keeps its own entry current
+     */
     Member(Case run, String group, String name, Map<String, String> expected) {
         this.run = run;
         this.group = group;
@@ -49,18 +58,18 @@ final class Member {
         return worker;
     }
 
-    /** Starts its JVM, so that a disturbance need not hold a reply for that long. */
+    /** Starts the worker's JVM in advance, so that a disturbance need not delay a reply while the JVM starts. */
     void prepare() throws Exception {
         worker.prepare();
     }
 
-    /** Does nothing if it is in the group already. */
+    /** Joins the group. Does nothing if the member is in the group already. */
     synchronized void join() throws Exception {
         if (expected.putIfAbsent(name, "starting") == null) {
             hasJoined = true;
             call(Call.of("join", group, name));
             if (run.hasFailed(Membership.LISTED)) {
-                // That mistake may be a wrong first status.
+                // The claim may have failed because of a wrong first status. Setting a status avoids counting that mistake twice.
                 changeStatus();
             }
         }
@@ -75,7 +84,7 @@ final class Member {
         return joined;
     }
 
-    /** Does nothing if it is not in the group, or if this step has already cost its claim. */
+    /** Does nothing if the member is not in the group, or if the claim about status changes has already failed. */
     synchronized void changeStatus() throws Exception {
         String status = STATUSES.get(statusChanges++ % STATUSES.size());
         if (!run.hasFailed(Membership.STATUS_IS_SEEN) && expected.replace(name, status) != null) {
@@ -83,14 +92,14 @@ final class Member {
         }
     }
 
-    /** Does nothing if it is not in the group, or if this step has already cost its claim. */
+    /** Does nothing if the member is not in the group, or if the claim about leaving has already failed. */
     synchronized void leave() throws Exception {
         if (!run.hasFailed(Membership.LEAVING_IS_SEEN) && expected.remove(name) != null) {
             call(Call.of("leave"));
         }
     }
 
-    /** A walk holds all requests during an action, so the call cannot return then. */
+    /** In a walk the call is only started: the walk blocks all requests during an action, so the call cannot return then. */
     private void call(Call call) throws Exception {
         if (inWalk) {
             worker.start(call);
@@ -124,7 +133,10 @@ final class Member {
         unfinished = Optional.empty();
     }
 
-    /** The monitor's last report cannot show this, since it may be from before the old znode was deleted. */
+    /**
+     * Waits until the member has a znode in its new session. The monitor's last report cannot show this, since it may be from before the
+     * old znode was deleted.
+     */
     void awaitNewZnode() throws Exception {
         run.charge(
                 Membership.REJOINS,
@@ -155,7 +167,7 @@ final class Member {
         }
     }
 
-    /** Returns when the member has had time to join again. */
+    /** Expires the member's session, and returns when the member has had time to join again. */
     void expireBriefly() throws Exception {
         long creates = worker.link().requests(RequestKind.CREATE);
         expire(() -> {});
@@ -163,7 +175,10 @@ final class Member {
         run.settle();
     }
 
-    /** Returns when its clients have reconnected, since the task calls only a connected member. */
+    /**
+     * Cuts the connection, and returns when the member's clients have reconnected. The task promises that only a connected member is
+     * called.
+     */
     void disconnectBriefly() throws Exception {
         int connections = worker.link().handshakes().size();
         worker.cutOff(() -> {});

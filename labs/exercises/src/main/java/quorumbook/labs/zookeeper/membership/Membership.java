@@ -6,7 +6,7 @@ import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
-/** Cluster management: who is in the group, and in which state. */
+/** Group membership: members register with a status, and a monitor reports the current members and their statuses. */
 public final class Membership extends Exercise {
     private static final String STATUS = "a member changes its status";
 
