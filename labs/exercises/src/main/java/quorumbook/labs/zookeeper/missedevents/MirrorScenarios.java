@@ -48,7 +48,7 @@ final class MirrorScenarios {
                 disconnection("this reply is lost, and children change before the client reconnects", this::changeAll));
     }
 
-    /** The first change leaves all names and versions as they were, and no other change makes the program report. */
+    /** The first change leaves all names and versions as they were. It is made alone, so that no other change can trigger the report. */
     void disconnectionWhileIdle() throws Exception {
         start();
         then(() -> worker.cutOff(() -> stock.recreate("apples")));
@@ -57,13 +57,13 @@ final class MirrorScenarios {
     }
 
     void expiryDuringReads() throws Exception {
-        // An expiry during a read begins with a lost connection.
+        // An expiry during a read begins with a lost connection, so a program that fails on lost connections would only fail again.
         if (!run.hasFailed(MissedEvents.CATCHES_UP)) {
             follow(expiry(worker), lostRequest().onlyInRecovery());
         }
     }
 
-    /** Twice, since a new session needs the same handling as the first. */
+    /** Expires two sessions in a row, since a new session needs the same handling as the first. */
     void expiryWhileIdle() throws Exception {
         start();
         for (int session = 0; session < 2; session++) {
@@ -119,7 +119,7 @@ final class MirrorScenarios {
         expectEveryWatch();
     }
 
-    /** A watch that the program has lost shows only when its znode changes. */
+    /** Changes every child, because a watch that the program has lost is noticed only when its znode changes. */
     private void expectEveryWatch() throws Exception {
         if (run.hasFailed(MissedEvents.FOLLOWS)) {
             then(() -> stock.putAll("limes"));
@@ -143,12 +143,12 @@ final class MirrorScenarios {
         run.converge(worker, "mirror", stock::contents);
     }
 
-    /** A mirror that does not follow values has lost that claim, and gets a new child instead. */
+    /** If the mirror has already failed to follow changes, adds a child instead, so that the mistake is counted only once. */
     private void changeAValue() throws Exception {
         stock.putAll(run.hasFailed(MissedEvents.FOLLOWS) ? "kiwis" : "apples");
     }
 
-    /** A mirror that keeps deleted children loses only the first claim. */
+    /** Does nothing once the first claim has failed, so that a mirror that keeps deleted children fails only that claim. */
     private void delete(String child) throws Exception {
         if (!run.hasFailed(MissedEvents.FOLLOWS)) {
             stock.remove(child);

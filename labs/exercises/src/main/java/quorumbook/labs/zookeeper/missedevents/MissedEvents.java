@@ -26,7 +26,9 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.ZooKeeperFaults;
 import quorumbook.labs.workload.WatchQueue;
 
-/** What a watch reports of changes during a disconnection, and a mirror that is right without relying on that. */
+/**
+ * The learner predicts which events a watch delivers for changes during a disconnection, and writes a mirror that does not rely on them.
+ */
 public final class MissedEvents extends Exercise {
     private static final Question<Long> SET_TWICE = new Question<>(
             "set-twice",
@@ -40,7 +42,7 @@ public final class MissedEvents extends Exercise {
             "child-came-and-went",
             "A child of a watched list is created and deleted during a disconnection. How many events arrive?",
             AnswerType.number());
-    /** The subject is the id of a question. */
+    /** The types of the events that arrived. The note's subject is the id of a question. */
     private static final Note<List<String>> EVENTS = Note.words("events for ", " ");
 
     private static final String EXPERIMENT = "the lab's client is disconnected";
