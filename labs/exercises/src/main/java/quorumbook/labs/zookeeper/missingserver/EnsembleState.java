@@ -27,12 +27,12 @@ import quorumbook.labs.observe.ElectionLog;
 import quorumbook.labs.observe.FourLetterWords;
 import quorumbook.labs.workload.TreeWalk;
 
-/** Reads what the repair has left: each server's role and list of voters, when it joined, and the jobs. */
+/** Reads the state of the ensemble after the learner's repair: each server's role and list of voters, when it joined, and the jobs. */
 final class EnsembleState {
     static final List<NodeId> SERVERS = List.of(NodeId.zk(1), NodeId.zk(2), NodeId.zk(3));
     static final Note<List<String>> SERVING = Note.words("servers in service", " ");
 
-    /** Only of a server in service, so that the missing server's file does not appear in the timeline. */
+    /** Recorded only for a server in service, so that the timeline does not reveal the configuration file of the missing server. */
     static final Note<List<String>> VOTERS = Note.words("voters known to ", " ");
 
     static final Note<String> JOINED = Note.text("joined the quorum");
@@ -119,7 +119,7 @@ final class EnsembleState {
         return events;
     }
 
-    /** Compares the copy of each server, since a repair of its files can leave it with other data than the leader's. */
+    /** Compares the znodes on every server, since a repair of a server's files can leave it with other data than the leader's. */
     private static List<Event> compareZnodes(Bench bench, Set<NodeId> servers) throws Exception {
         Event.TreeSeen before = bench.history().last(Event.TreeSeen.class).orElseThrow();
         Set<String> lost = new TreeSet<>();
@@ -148,7 +148,7 @@ final class EnsembleState {
                 && now.data().equals(old.data());
     }
 
-    /** With a new client, because wiped servers refuse one that has seen a later zxid. */
+    /** Uses a new client, because servers whose data was wiped refuse a client that has seen a later zxid. */
     private static List<Znode> znodes(Bench bench, NodeId server, String root) throws Exception {
         ZooKeeper client = new ZooKeeper(bench.cluster().client(server).toString(), 10_000, event -> {});
         try {

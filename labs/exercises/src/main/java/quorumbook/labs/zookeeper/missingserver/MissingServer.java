@@ -44,7 +44,7 @@ public final class MissingServer extends Drill {
     private static final List<String> ALL_VOTERS = List.of("server.1", "server.2", "server.3");
     private static final Set<Verb> RECONNECTS = Set.of(Verb.RESUMED, Verb.REJOINED);
 
-    // Half a file header: a server deletes a log of 0 bytes by itself.
+    // The log is truncated to half a file header and not to 0 bytes, because a server deletes an empty log by itself.
     private static final Causes CAUSES = Causes.of(
                     "torn-log", bench -> bench.cluster().truncate(MISSING, logFile(bench), 8))
             .or("wrong-id", MissingServer::mistypeId)
@@ -93,7 +93,7 @@ public final class MissingServer extends Drill {
         CAUSES.stage(bench);
         cluster.start(MISSING);
         await(() -> cluster.condition(MISSING) == Condition.DIED);
-        // The lab's client may have been connected to the killed server.
+        // The exercise's own client may have been connected to the killed server, so wait until it has reconnected.
         await(() -> bench.zooKeeper().exists("/", false) != null);
     }
 
@@ -103,7 +103,7 @@ public final class MissingServer extends Drill {
         }
     }
 
-    /** A log is named after its first zxid. */
+    /** Returns the path of the current epoch's transaction log, which is named after its first zxid. */
     private static String logFile(Bench bench) {
         long epoch = Long.parseLong(CurrentEpochs.on(bench.cluster()).getOrDefault(MISSING, "1"));
         return "version-2/log." + Long.toHexString((epoch << 32) + 1);
@@ -172,7 +172,7 @@ public final class MissingServer extends Drill {
                 : failure.actual("you have added {0}, which the application takes for its own", added);
     }
 
-    /** Only the learner's actions count, so an election that a busy machine causes is not charged. */
+    /** Only the learner's actions count, so an election that a busy machine causes does not fail the check. */
     private static Verdict quorumWasKept(Evidence evidence) {
         Map<NodeId, Event> downSince =
                 new TreeMap<>(Map.of(MISSING, evidence.tree().event()));
