@@ -22,7 +22,7 @@ import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.workload.TreeWalk;
 
-/** The bank of one case: what other clients do to it, and the state that it must have after each transfer. */
+/** The bank of one case. It simulates other clients, and tracks the state that the znodes must have after each transfer. */
 final class Bank {
     private final Case run;
     private final String root;
@@ -52,7 +52,10 @@ final class Bank {
         return balances.getOrDefault(account, 0);
     }
 
-    /** Adds to what the znode holds, since the program's transaction may have been applied already. */
+    /**
+     * Simulates another client's payment. Adds to the balance in the znode and not to the expected one, since the program's transaction may
+     * have been applied already.
+     */
     synchronized void pay(String account, int amount) throws KeeperException, InterruptedException {
         ZooKeeper client = run.bench().zooKeeper();
         Optional<Znode> found = TreeWalk.read(client, root + "/" + account)
@@ -90,7 +93,7 @@ final class Bank {
         entries++;
     }
 
-    /** Calls transfer while nothing else happens. */
+    /** Calls transfer without any disturbance, and checks the result and the state. */
     void expectTransfer(Worker teller, String from, String to, int amount, boolean succeeds) throws Exception {
         run.step(
                 "the lab asks for a transfer of {0} from {1} to {2}",
@@ -129,7 +132,7 @@ final class Bank {
                 "the entry is ephemeral, so it is deleted when your session ends");
     }
 
-    /** Judges the snapshot after a bank's first transfer. */
+    /** Judges the znodes after a bank's first transfer: one transaction must have written both accounts and the journal entry. */
     static Verdict isAtomic(Evidence phase) {
         Subtree tree = phase.tree();
         List<Znode> written = tree.descendants().stream()
