@@ -141,7 +141,7 @@ public final class Multi extends Exercise {
         return change.on(RequestKind.WRITE).beforeRequest();
     }
 
-    /** Two instances of the program may choose the same name for their journal entries. */
+    /** Exposes a program whose two workers choose the same name for their journal entries. */
     private static void race(Case run) throws Exception {
         Bank bank = new Bank(run, FROM, TO);
         Worker one = run.worker("teller 1");
@@ -155,7 +155,7 @@ public final class Multi extends Exercise {
         }
     }
 
-    /** A transfer that throws may have been applied, but only whole and once. The next transfer shows that. */
+    /** A transfer that throws may have been applied, but only completely and once. The state after the next transfer shows that. */
     private static void survives(Case run, ZooKeeperFaults faults) throws Exception {
         Bank bank = new Bank(run, FROM, TO);
         Worker teller = run.worker("teller 1");
@@ -185,7 +185,7 @@ public final class Multi extends Exercise {
         refusedMeanwhile(run, bank, "another client closes the bank", () -> bank.setStatus("closed"));
     }
 
-    /** The payment causes a retry, so that the change is tried there too. After the transaction, the change comes too late. */
+    /** The payment forces a retry, so that the change is also injected there. A change after the transaction refuses nothing. */
     private static void refusedMeanwhile(Case run, Bank bank, String description, Trial.Action change)
             throws Exception {
         Worker teller = run.worker("teller");
