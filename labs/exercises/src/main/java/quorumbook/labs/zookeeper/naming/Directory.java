@@ -19,7 +19,7 @@ import quorumbook.labs.kit.Typos;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.workload.TreeWalk;
 
-/** One service in one case: its instances, a caller, and what the learner's program must say about them. */
+/** One service in one case: its instances, a caller, and the expectations on the learner's {@code register} and {@code lookup}. */
 final class Directory {
     private final Case run;
     private final String service;

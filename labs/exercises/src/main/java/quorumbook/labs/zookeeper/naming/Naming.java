@@ -15,7 +15,7 @@ import quorumbook.labs.kit.Recovery;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
-/** A naming service: unique ids, and a directory that lists only living instances. */
+/** A naming service: unique ids, and a directory that lists only live instances. */
 public final class Naming extends Exercise {
     /** The task does not ask for unlimited retries, and three are usual with Curator. */
     private static final int LOSSES = 3;
@@ -114,7 +114,7 @@ public final class Naming extends Exercise {
         directory.expectTheLiving();
     }
 
-    /** An id that is derived from the entries, or from the address, comes up again here. */
+    /** Exposes a program that derives its ids from the current entries or from the address: it repeats an id here. */
     private static void restart(Case run) throws Exception {
         Directory directory = new Directory(run);
         Worker one = directory.register(directory.newInstance());
@@ -139,7 +139,7 @@ public final class Naming extends Exercise {
         expectListed(run, directory);
     }
 
-    /** For a scenario about register, which a known mistake in lookup must not fail. */
+    /** Checks lookup only if no claim about it has failed, so that a mistake in lookup does not fail a scenario about register. */
     private static void expectListed(Case run, Directory directory) throws Exception {
         if (!run.hasFailed(WORKS) && !run.hasFailed(LISTS_THE_LIVING)) {
             directory.expectTheLiving();
@@ -154,7 +154,7 @@ public final class Naming extends Exercise {
                 Recovery.call(run, instance, directory.registration(instance)).isPresent();
         faults.end();
         if (!registered) {
-            // A caller would try again, and the program may then find what the first call has left.
+            // A caller would try again, and the program may then find a znode that the first call has left.
             registered = Recovery.call(run, instance, directory.registration(instance))
                     .isPresent();
         }
