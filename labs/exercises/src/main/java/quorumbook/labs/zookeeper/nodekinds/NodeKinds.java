@@ -33,13 +33,13 @@ import quorumbook.labs.workload.TreeWalk;
 import quorumbook.labs.workload.WatchQueue;
 
 /**
- * The four kinds of znode, and how a parent numbers its children. The lab watches the parent from the start, so it also knows
- * znodes that are gone at the check. The parent's own counter shows whether the watch missed one.
+ * The four kinds of znode, and how a parent numbers its children. The exercise watches the parent from the start, so it also knows znodes
+ * that were deleted before the check. The parent's own counter shows whether the watch missed one.
  */
 public final class NodeKinds extends Exercise {
     static final Note<Long> PARENT_CZXID = Note.number("parent-czxid");
 
-    /** The zxid that ended a session; the subject is its id in hexadecimal. */
+    /** The zxid that ended a session. The note's subject is the session id in hexadecimal. */
     static final Note<Long> SESSION_END = Note.number("end of session ");
 
     private static final AnswerType<Long> SUFFIX = AnswerType.of("a number such as 7 or 5+2", "42", NodeKinds::suffix)
@@ -146,7 +146,7 @@ public final class NodeKinds extends Exercise {
         bench.zooKeeper().multi(all);
         ZooKeeper client = bench.zooKeeper();
         client.addWatch(parent, event -> Znodes.recordChange(bench, event), AddWatchMode.PERSISTENT_RECURSIVE);
-        // The next attempt takes over this client. The request is asynchronous, because the server may be down.
+        // Remove the watch at the end, because the next attempt reuses this client. The request is asynchronous: the server may be down.
         bench.runInBackground(() ->
                 client.removeAllWatches(parent, Watcher.WatcherType.Any, true, (code, path, context) -> {}, null));
     }
@@ -160,7 +160,7 @@ public final class NodeKinds extends Exercise {
         List<Event> seen = new ArrayList<>(List.of(
                 TreeWalk.see(bench.zooKeeper(), bench.given().value("parent"), bench.clock()),
                 SessionProbe.alive(bench.cluster(), bench.clock())));
-        // Only after this have all changes up to the snapshot been recorded.
+        // Wait for pending watch events, so that all changes up to the read of the tree are recorded.
         WatchQueue.drain(bench.zooKeeper());
         // Earlier sessions belong to earlier attempts on the same server.
         long created = PARENT_CZXID.in(bench.history()).orElseThrow();

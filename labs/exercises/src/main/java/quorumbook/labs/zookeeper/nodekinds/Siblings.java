@@ -22,13 +22,13 @@ import quorumbook.labs.kit.Subtree;
 /**
  * All children ever created under the parent, in order. A sequential child's number is the count of creations before it.
  *
- * @param base how many the lab created and deleted; the last of them was sequential
- * @param names the children created since
+ * @param base how many children the set-up created and deleted; the last of them was sequential
+ * @param names the children created since the set-up
  */
 record Siblings(String parent, int base, List<String> names) {
     private static final Note<Long> CREATIONS = Note.number("creations");
 
-    /** A child's ephemeralOwner and czxid; the subject is its name. */
+    /** A child's ephemeralOwner and czxid. The note's subject is the child's name. */
     private static final Note<List<String>> CHILD = Note.words("child ", " ");
 
     private static final long CONTAINER = Long.MIN_VALUE;
@@ -57,7 +57,7 @@ record Siblings(String parent, int base, List<String> names) {
         }
     }
 
-    /** Ends the check as unknown if the lab's watch missed a creation. */
+    /** Reads the children from the history. Ends the check as unknown if the exercise's watch missed a creation. */
     static Siblings of(Evidence evidence) {
         String parent = evidence.given("parent");
         int base = evidence.given().number("created");
