@@ -24,7 +24,7 @@ import quorumbook.labs.workload.TreeWalk;
 final class Accident {
     static final NodeId SERVER = NodeId.zk(1);
     static final Note<Long> IN_SNAPSHOT = Note.number("orders in the snapshot");
-    /** Follows the tree as it was before the accident. */
+    /** Marks the start of the accident. The history has the intact tree directly before this note. */
     static final Note<Boolean> BEGUN = Note.flag("the accident begins");
 
     private static final Duration TIMEOUT = Duration.ofSeconds(45);
@@ -83,7 +83,7 @@ final class Accident {
         shop.delete(open.remove(), -1);
     }
 
-    /** A failed attempt to connect could use up a zxid. It also fails the first request, and with it the set-up. */
+    /** Connects only once the server serves: a failed attempt could use up a zxid, and would fail the first request and the set-up. */
     private ZooKeeper connect() throws Exception {
         if (!Settling.await(bench.cluster(), TIMEOUT).satisfied()) {
             throw new Trouble("zk1 did not start while the exercise was set up. /reset tries again.");

@@ -36,7 +36,7 @@ import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.Settling;
 import quorumbook.labs.workload.TreeWalk;
 
-/** Point-in-time recovery: the learner reads a snapshot and a transaction log, and chops the log before an accident. */
+/** Point-in-time recovery: the learner reads a snapshot and a transaction log, and truncates the log before an accidental delete. */
 public final class OnDisk extends Exercise {
     private static final Question<Long> IN_SNAPSHOT = new Question<>(
             "in-snapshot",
@@ -63,7 +63,7 @@ public final class OnDisk extends Exercise {
                 .part("earlier-writes-were-kept", OnDisk::mostOrdersAreBack));
     }
 
-    /** True if the log was chopped close to the right transaction. */
+    /** True if the log was truncated close to the right transaction. */
     private static boolean mostOrdersAreBack(Evidence evidence) {
         List<Znode> orders = before(evidence).children();
         List<Znode> now = evidence.since(RUNS).tree().children();
@@ -75,7 +75,7 @@ public final class OnDisk extends Exercise {
         if (bench.cluster().condition(Accident.SERVER) != Condition.RUNNING) {
             return List.of(RUNS.event(bench.clock().instant(), false));
         }
-        // A server that has gone back in time refuses the client of an earlier check.
+        // Use a new client: a server restored to an earlier zxid refuses the client of an earlier check, which has seen a later one.
         try (ZooKeeper client = new ZooKeeper(bench.cluster().connectString(), 10_000, event -> {})) {
             return List.of(
                     RUNS.event(bench.clock().instant(), true),
@@ -120,7 +120,6 @@ public final class OnDisk extends Exercise {
         return tree;
     }
 
-    /** The accident began with the oldest order, which the snapshot has too. */
     private static Verdict snapshotWasRead(Evidence evidence) {
         Prediction<Long> answer = IN_SNAPSHOT.answer(evidence);
         return answer.value().equals(evidence.get(Accident.IN_SNAPSHOT))
