@@ -26,7 +26,7 @@ final class FollowScenarios {
     private static final int BURSTS = 45;
     private static final int WALK_STEPS = 15;
 
-    /** Enough to use up the ten extra requests, with one request too many for each change. */
+    /** Enough writes to exceed the task's ten extra requests, if the program sends one request too many for each change. */
     private static final int SINGLE_WRITES = 16;
 
     private final Case run;
@@ -92,7 +92,7 @@ final class FollowScenarios {
         walk.alsoAtReports(VALUE).spacing(1, 2).run(WALK_STEPS, () -> then(() -> {}));
     }
 
-    /** A recovery may need more requests than the task allows, and an old session may still have its watch. */
+    /** Request and watch limits are not checked: a recovery may need more requests, and an old session may still have its watch. */
     void survives(ZooKeeperFaults faults) throws Exception {
         faults.expose(worker);
         Recovery.attempt(run, worker, () -> {
@@ -118,7 +118,7 @@ final class FollowScenarios {
         then(() -> {
             worker.prepare().start(Call.of("follow", path));
             if (run.hasFailed(OneShotWatches.FIRST_VALUE)) {
-                // The program may report only changes.
+                // The program may report only changes and not the first value, so make a change.
                 Polling.expectWatch(run, worker);
                 burst(1);
             }
@@ -135,7 +135,7 @@ final class FollowScenarios {
         run.converge(worker, "the last value reported", this::newest, this::newestReport);
     }
 
-    /** If another value came after the newest one, {@link #expectOnlyValuesRead} names that mistake better than a timeout would. */
+    /** Returns the newest value if it was ever reported. {@link #expectOnlyValuesRead} explains a later report better than a timeout. */
     private String newestReport() {
         String newest = newest();
         return reports().contains(newest) ? newest : worker.lastReport(VALUE).orElse("no such report");
