@@ -40,7 +40,7 @@ final class CacheScenarios {
         this.worker = run.worker("cache");
     }
 
-    /** The path eu/rack10 begins with eu/rack1, and is not below it. */
+    /** The path eu/rack10 starts with eu/rack1 but is not below it, which exposes a program that compares paths by prefix. */
     void changesAtEveryDepth() throws Exception {
         start();
         then(() -> site.putAll("eu/rack10"));
@@ -87,7 +87,7 @@ final class CacheScenarios {
         expectOneWatch();
     }
 
-    /** The task says that the watcher's reads can fail, and does not say so of {@code startCache}. */
+    /** Faults begin after the start, because the task says only of the watcher's reads that they can fail, not of {@code startCache}. */
     void lostReads() throws Exception {
         start();
         run.disturb(
@@ -110,7 +110,7 @@ final class CacheScenarios {
         run.charge(PersistentWatches.FOLLOWS, () -> then(() -> site.putAll("eu")));
     }
 
-    /** A reconnection may add a second watcher before the stop, or a new one after it. */
+    /** Reconnects before and after the stop, because a program may add a watcher at each reconnection. */
     void stop() throws Exception {
         start();
         if (run.hasFailed(PersistentWatches.RELOADS)) {
@@ -186,7 +186,7 @@ final class CacheScenarios {
                 .where(request -> !run.hasFailed(PersistentWatches.FOLLOWS));
     }
 
-    /** A cache that keeps deleted znodes loses only the first claim. */
+    /** Does nothing once the first claim has failed, so that a cache that keeps deleted znodes fails only that claim. */
     private void deleteRack() throws Exception {
         if (!run.hasFailed(PersistentWatches.FOLLOWS)) {
             site.remove("eu/rack1");
@@ -212,7 +212,7 @@ final class CacheScenarios {
                         watched));
     }
 
-    /** The removal of the watch is an event too, and may cause a last load. Only a cache that reacts each time is at fault. */
+    /** The removal of the watch is an event too, and may cause a last load. So only a cache that reacts to every change fails. */
     private void expectNoReaction() throws Exception {
         boolean reacted = true;
         for (int change = 0; change < CHANGES_AFTER_THE_STOP && reacted; change++) {
@@ -229,7 +229,7 @@ final class CacheScenarios {
         site.putAll("eu", "eu/rack1");
         then(() -> {
             worker.call(Call.of("startCache", site.root()));
-            // A cache that forgets its first load loses only the first claim.
+            // Trigger a report, so that a cache that omits its first load fails only the first claim.
             if (run.hasFailed(PersistentWatches.FOLLOWS)
                     && run.evidence().reports(CACHE).isEmpty()) {
                 site.putAll("eu", "eu/rack1");
