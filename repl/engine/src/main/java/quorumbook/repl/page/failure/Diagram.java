@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import quorumbook.labs.text.Texts;
 
-/** A sequence diagram, and where its parts stand. Positions are percentages of its width. */
+/** The lanes and rows of a sequence diagram. Positions are percentages of the diagram's width. */
 public record Diagram(List<Lane> lanes, List<Row> rows) {
     private static final int FIRST_PROGRAM = 10;
     private static final int PROGRAMS_WIDTH = 58;
@@ -29,7 +29,7 @@ public record Diagram(List<Lane> lanes, List<Row> rows) {
                 rows);
     }
 
-    /** The programs stand close together, which leaves room for the labels of their requests. */
+    /** The lanes of programs are close together, which leaves room for the labels of their requests. */
     public int position(Lane lane) {
         return switch (lane.role()) {
             case PROGRAM -> Math.min(FIRST_PROGRAM, width(lane) / 2 + 1) + lanes.indexOf(lane) * width(lane);
@@ -38,7 +38,7 @@ public record Diagram(List<Lane> lanes, List<Row> rows) {
         };
     }
 
-    /** Of the lane's name. */
+    /** The width that is available for the lane's name. */
     public int width(Lane lane) {
         return lane.role() == Lane.Role.PROGRAM
                 ? Math.min(
@@ -65,7 +65,7 @@ public record Diagram(List<Lane> lanes, List<Row> rows) {
         return alive;
     }
 
-    /** Empty unless nothing happened for some seconds before that row. */
+    /** A label such as "3 s later" if nothing happened for some seconds before that row, and otherwise empty. */
     public String pauseBefore(int row) {
         Duration pause = Duration.between(
                 rows.get(Math.max(0, row - 1)).at(), rows.get(row).at());

@@ -20,9 +20,9 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.failure.Mark.Shape;
 import quorumbook.repl.page.timeline.FailureDetails;
 
-/** Draws the steps of a {@link Counterexample}, and between them what only a diagram has room for. */
+/** Builds a diagram's rows from the steps of a {@link Counterexample}, and adds the events and writes between those steps. */
 final class DiagramRows {
-    /** More writes of one step are only shown in the state. */
+    /** The most marks in one row. Further writes of the same step appear only in the state panel. */
     private static final int MAX_MARKS = 5;
 
     private final Episode episode;
@@ -36,7 +36,7 @@ final class DiagramRows {
     private final Deque<Step> steps;
     private final Deque<Event.ClientCalled> lostCommits = new ArrayDeque<>();
 
-    /** What the verdict and the last step say. */
+    /** The texts of the verdict and of the failure's details, which the page shows at the last step. */
     private final List<String> findings = new ArrayList<>();
 
     private DiagramRows(Episode episode, History history, List<SourceLine> lastLines) {
@@ -70,7 +70,7 @@ final class DiagramRows {
     }
 
     private void add(Event event) {
-        // The steps have their own order, and those for the calls of Kafka clients have no event here.
+        // Steps are merged in by time, because they have their own order, and a step for a Kafka client's call has no event in the episode.
         while (!steps.isEmpty() && !steps.element().at().isAfter(event.at())) {
             addStep(steps.remove());
         }
@@ -162,7 +162,7 @@ final class DiagramRows {
             return Optional.of(
                     Mark.note(Shape.END, worker, why.equals("killed") ? Texts.of("{0} {1}", worker.name(), why) : why));
         }
-        // A search describes its own faults, and its state is known at every step.
+        // In a fault search the steps already describe the faults, and the state panel shows the state at every step.
         return episode.isSearched() ? Optional.empty() : ofScript(event);
     }
 
@@ -183,7 +183,7 @@ final class DiagramRows {
         return Optional.empty();
     }
 
-    /** In the words of the commands that the learner knows, such as "kafka1 killed". */
+    /** Describes an action on one node in the words of the commands that the learner knows, such as "kafka1 killed". */
     private static Optional<String> onServer(List<Proof> proofs) {
         return proofs.stream()
                 .filter(proof -> proofs.size() == 1 && Verb.of(proof) != Verb.OTHER)
@@ -212,7 +212,7 @@ final class DiagramRows {
         return Optional.of(Mark.note(shape, Lane.LAB, text));
     }
 
-    /** The program's own writes have their requests, and those before the first step are the case's set-up. */
+    /** Skips the program's own writes, which already appear as requests, and the writes before the first step, which set up the case. */
     private void addWrite(Write write) {
         if (rows.isEmpty()) {
             return;

@@ -22,11 +22,12 @@ import quorumbook.labs.search.Counterexample.Step;
 import quorumbook.labs.search.Steps;
 
 /**
- * The part of a history that leads to a failure: a search's failing case, or the phases of a scripted trial from the first event that
- * the check names to the last.
+ * The part of a history that leads to a failure. It is the failing case of a fault search, or the phases of a scripted trial from the first
+ * event that the check names to the last.
  *
  * @param named the events that the check names
- * @param writes empty unless it is a search's case
+ * @param isSearched whether this is a case of a fault search
+ * @param writes empty unless this is a case of a fault search
  */
 record Episode(
         List<Event> events, List<Step> steps, List<Event> named, boolean isSearched, List<Write> writes, Lane server) {
@@ -63,7 +64,10 @@ record Episode(
                 .filter(episode -> isSearched || events.stream().anyMatch(Episode::isOfClient));
     }
 
-    /** Other operations are experiments of the lab's, which the picture of the cluster shows better. */
+    /**
+     * Keeps only the operations of workers and of clients that the check names. The other operations are the exercise's own experiments,
+     * which the picture of the cluster shows better.
+     */
     private static List<Event> withOperationsThatMatter(List<Event> events, List<Event> named, History history) {
         Set<Long> namedOperations = named.stream()
                 .filter(Event.Ended.class::isInstance)
@@ -88,12 +92,15 @@ record Episode(
         return event instanceof Event.Called || event instanceof Event.Reported || event instanceof Event.Invoked;
     }
 
-    /** A scripted trial has no such step. */
+    /** The step at which the page of a search's case opens. Empty for a scripted trial. */
     Optional<Step> opening() {
         return new Counterexample(steps).opening().filter(any -> isSearched);
     }
 
-    /** Where the failing call threw; or else, if nothing else explains a timeout, where the program's threads were. */
+    /**
+     * The source lines for the last step: where the failing call threw or, if nothing else explains a timeout, where the program's threads
+     * were.
+     */
     List<SourceLine> lastLines(History history) {
         Event last = events.get(events.size() - 1);
         History own = diagnosticsOfPhase(history);
@@ -116,7 +123,7 @@ record Episode(
                 .toList();
     }
 
-    /** With a scoring run, a history has several failures, whose workers have the same names. */
+    /** Limits the history to this episode's phase, because a scoring run records several failures whose workers have the same names. */
     private History diagnosticsOfPhase(History history) {
         if (!ScoringRun.isIn(history)) {
             return history;
@@ -130,8 +137,9 @@ record Episode(
     }
 
     /**
-     * The proxy records a request with its reply, so a commit that never arrived is known only from its call. The proxy also leaves
-     * out a commit that repeats the last one, so the worker must have polled records since that.
+     * Finds the commits that never reached the broker. The proxy records a request together with its reply, so such a commit is known only
+     * from the client's call. The proxy also omits a commit that repeats the previous one, so a commit counts as lost only if the worker
+     * has polled records since its last recorded commit.
      */
     List<Event.ClientCalled> lostCommits(History history) {
         List<Event.ClientCalled> lost = new ArrayList<>();
@@ -158,7 +166,7 @@ record Episode(
         return lost;
     }
 
-    /** A disconnection is recorded directly after the request that it hits. */
+    /** Whether a disconnection hit this request. A disconnection is recorded directly after the request that it hits. */
     boolean isLost(Event.Requested request) {
         return events.stream()
                 .dropWhile(event -> !event.equals(request))

@@ -30,9 +30,9 @@ import quorumbook.repl.page.timeline.Markup;
 import quorumbook.repl.page.timeline.ShortNames;
 
 /**
- * The page of one failed check. Render it in the language that is wanted.
+ * The page of one failed check. Its texts are translated when it is rendered.
  *
- * @param exercise its id
+ * @param exercise the exercise's id
  * @param details exceptions and output of the program
  * @param bars present if the failure is that calls are not linearizable
  * @param firstShown the step at which the page opens: the cause, or else the fault, or else the failure
@@ -46,7 +46,7 @@ public record FailurePage(
         List<FailureDetails.Row> details,
         Optional<CallBars> bars,
         int firstShown) {
-    /** Of the first failed check that has a page. */
+    /** The page of the first failed check that can have one. */
     public static Optional<FailurePage> of(Report report, List<SourceFile> source) {
         return FailedCheck.allOf(report).stream()
                 .flatMap(check -> of(report.lab().toString(), report.history(), check, source).stream())
@@ -75,12 +75,12 @@ public record FailurePage(
         });
     }
 
-    /** One HTML file that loads nothing. */
+    /** Renders a self-contained HTML file. */
     public String document() {
         return Templates.render("failure/page.jte", this, Markup::escaped);
     }
 
-    /** One element, for a page that has {@code picture.css}, {@code failure.css} and {@code failure.js}. */
+    /** Renders one HTML element, for a page that includes {@code picture.css}, {@code failure.css} and {@code failure.js}. */
     public String fragment() {
         return Templates.render("failure/view.jte", this, Markup::escaped);
     }
@@ -95,7 +95,10 @@ public record FailurePage(
                 .orElse(rows.size() - 1);
     }
 
-    /** The lines of the learner's code that the steps name: that of the first step shown, and then the latest first. */
+    /**
+     * The lines of the learner's code that the steps refer to. The lines of the first step shown come first, then the others from last to
+     * first.
+     */
     public List<SourceLine> lines() {
         List<Row> rows = new ArrayList<>(diagram.rows());
         Collections.reverse(rows);
@@ -103,14 +106,14 @@ public record FailurePage(
         return rows.stream().flatMap(row -> row.source().stream()).distinct().toList();
     }
 
-    /** Says where a page was written. Terminals and IDEs make a link of the address. */
+    /** A message with the URI of a written page. Terminals and IDEs turn the URI into a link. */
     public static String link(Path file) {
         return Texts.of(
                 "Step through the failing case: {0}",
                 file.toAbsolutePath().normalize().toUri());
     }
 
-    /** Shortens the names of the whole page in one way, so that those which differ still differ. */
+    /** Shortens the names of the whole page consistently, so that different names stay different. */
     public ShortNames names() {
         return new ShortNames(Stream.of(
                         Stream.of(check.expected(), check.actual()),
@@ -127,14 +130,14 @@ public record FailurePage(
 
     public static String resource(String name) {
         try (InputStream in = FailurePage.class.getResourceAsStream(name)) {
-            // A browser hashes the script with these line ends, whatever a checkout has.
+            // A browser computes the script's hash with LF line endings, even if the Git checkout has CRLF.
             return new String(Objects.requireNonNull(in).readAllBytes(), UTF_8).replace("\r\n", "\n");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** The page's policy lets only its own script run. */
+    /** The hash for the page's Content Security Policy, which allows only this script to run. */
     public static String scriptHash() {
         try {
             return Base64.getEncoder()

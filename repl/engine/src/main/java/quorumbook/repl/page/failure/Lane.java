@@ -7,7 +7,7 @@ import quorumbook.labs.text.WorkerNames;
 public record Lane(Role role, String name) {
     static final Lane LAB = new Lane(Role.LAB, Texts.of("other clients"));
 
-    /** From left to right. */
+    /** The roles in the order of their lanes, from left to right. {@code LAB} is the lane of the exercise's own clients. */
     public enum Role {
         PROGRAM,
         SERVER,

@@ -4,7 +4,7 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.look.Columns;
 import quorumbook.repl.page.timeline.ShortNames;
 
-/** An arrow between two lanes, or a note, which begins and ends in one. */
+/** An arrow between two lanes, or a note. A note has the same lane as {@code from} and {@code to}. */
 public record Mark(Shape shape, Lane from, Lane to, String text) {
     /** About three lines of a narrow diagram. A list of hundreds of values would push the other steps out of view. */
     private static final int MAX_COLUMNS = 160;
@@ -17,9 +17,9 @@ public record Mark(Shape shape, Lane from, Lane to, String text) {
         LOST_REPLY,
         WATCH_EVENT,
         NOTE,
-        /** A note on the end of a program's life. */
+        /** A note that a program has exited or was killed. */
         END,
-        /** What the lab does in every case. It spans all lanes, as the next two do. */
+        /** A step that the exercise performs in every case. It spans all lanes, as {@link #DISTURBANCE} and {@link #VIOLATION} do. */
         SCENARIO,
         DISTURBANCE,
         VIOLATION
@@ -37,7 +37,7 @@ public record Mark(Shape shape, Lane from, Lane to, String text) {
         return Columns.cut(names.apply(text), MAX_COLUMNS, "…");
     }
 
-    /** What the drawing shows, for a screen reader. */
+    /** Describes the mark's lanes and direction for a screen reader. */
     public String spoken() {
         return switch (shape) {
             case LOST_REQUEST, LOST_REPLY -> Texts.of("from {0} to {1}, lost:", from.name(), to.name());

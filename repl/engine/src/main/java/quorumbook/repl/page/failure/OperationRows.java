@@ -29,7 +29,7 @@ final class OperationRows {
         this.episode = episode;
     }
 
-    /** Whether the event belongs to an operation. */
+    /** Collects the event if it begins or ends an operation, and returns whether it does. */
     boolean accept(Event event) {
         if (event instanceof Event.Invoked begin) {
             invoked.put(begin.operation(), begin);
@@ -46,7 +46,7 @@ final class OperationRows {
         if (end.outcome() instanceof Outcome.Failed failed) {
             return new Group(begin.client(), target, Shape.ERROR_REPLY, failed.error());
         }
-        // A real send has its settings. Of a program's send, the trial knows only the report.
+        // A send that the trial made itself has producer settings. A send without settings is only a program's report that it has sent.
         boolean isReport = begin.request().what() == Request.What.SEND
                 && begin.request().settings().isEmpty();
         if (isReport) {
@@ -89,7 +89,9 @@ final class OperationRows {
                 : Texts.of("{0} and {1} more", first, count - 1);
     }
 
-    /** An operation has no line of its own, and the client's settings decide what its result means. */
+    /**
+     * The source line that created the client. An operation has no line of its own, and the client's settings decide what its result means.
+     */
     private List<SourceLine> linesThatCreated(String client) {
         return history.all(Event.ClientCreated.class).stream()
                 .filter(each -> each.worker().equals(client))

@@ -10,10 +10,10 @@ import quorumbook.labs.output.SourceLine;
 /**
  * One step of a sequence diagram.
  *
- * @param at the state beside it has the writes up to this time
- * @param event what it shows; empty for a write that only a server's log has
- * @param number of a request, as the terminal counts them; 0 for other steps
- * @param cause what is wrong with it, if it made the state wrong; otherwise empty
+ * @param at the state panel shows the writes up to this time
+ * @param event the event that the row shows; empty for a write that is only in a server's log
+ * @param number the request's number, as the terminal counts requests; 0 for other steps
+ * @param cause what is wrong with this step, if it made the state wrong; otherwise empty
  */
 public record Row(
         Instant at, Optional<Event> event, int number, List<Mark> marks, List<SourceLine> source, String cause) {

@@ -4,7 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import quorumbook.repl.input.JavaSources;
 
-/** @param name empty if the code was typed, or if its file has no known name */
+/**
+ * A source file of the learner, as the failure page lists it.
+ *
+ * @param name empty if the code was typed, or if its file has no known name
+ */
 public record SourceFile(String name, String text) {
     /** The source files that a submission holds, or else the submission itself. */
     public static List<SourceFile> of(String name, String submission) {

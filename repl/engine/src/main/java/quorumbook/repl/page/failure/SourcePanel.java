@@ -13,7 +13,7 @@ import quorumbook.labs.output.SourceLine;
 
 /** The learner's source, and the lines in it that steps refer to. A line is marked only if its text is the recorded one. */
 public final class SourcePanel {
-    /** Only for colours, so a block comment counts by the stars that begin its lines. */
+    /** Used only for syntax colouring, so it is enough to recognise a line of a block comment by its leading star. */
     private static final Pattern TOKEN = Pattern.compile(
             "(?<comment>//.*|^\\s*+/?\\*.*)|(?<string>\"(?:[^\"\\\\]|\\\\.)*+\"|'(?:[^'\\\\]|\\\\.)')|(?<word>\\w++)");
 
@@ -29,7 +29,7 @@ public final class SourcePanel {
 
     private record Place(Listing listing, int line) {}
 
-    /** @param files the first that has a line counts; if none has any, the first is shown */
+    /** @param files a line is taken from the first file that contains it; if no file contains any of the lines, the first file is shown */
     SourcePanel(List<SourceFile> files, List<SourceLine> lines) {
         List<Listing> all = IntStream.range(0, files.size())
                 .mapToObj(index -> new Listing(
@@ -47,7 +47,7 @@ public final class SourcePanel {
         listings = used.isEmpty() ? all.stream().limit(1).toList() : used;
     }
 
-    /** One text, to which no step refers. */
+    /** A panel with one text and no marked lines. */
     public static SourcePanel of(String text) {
         return new SourcePanel(List.of(new SourceFile("", text)), List.of());
     }
@@ -56,7 +56,7 @@ public final class SourcePanel {
         return listings;
     }
 
-    /** The ids of those that are found, separated by spaces. */
+    /** The HTML ids of those lines that are found in the source, separated by spaces. */
     public String ids(List<SourceLine> lines) {
         return lines.stream()
                 .flatMap(line -> find(listings, line).stream())
@@ -65,7 +65,7 @@ public final class SourcePanel {
                 .collect(Collectors.joining(" "));
     }
 
-    /** Typed code has no line numbers, so its line is found if no other has the same text. */
+    /** Finds a line by its number, or else by its text if that is unique. Code that was typed at the prompt has no line numbers. */
     private static Optional<Place> find(List<Listing> listings, SourceLine wanted) {
         Optional<Place> numbered = listings.stream()
                 .filter(listing -> has(listing, wanted.line(), wanted))
@@ -82,7 +82,7 @@ public final class SourcePanel {
                 .findFirst());
     }
 
-    /** A long line is recorded without its end. */
+    /** Whether that line has the wanted text. A long line is recorded truncated, with an ellipsis. */
     private static boolean has(Listing listing, int line, SourceLine wanted) {
         if (line < 1 || line > listing.lines().size() || wanted.text().isEmpty()) {
             return false;

@@ -2,7 +2,7 @@ package quorumbook.repl.page.failure;
 
 import java.util.List;
 
-/** A znode, a record or a committed offset, as the state panel shows it. Texts that it lacks are empty. */
+/** A znode, a record or a committed offset, as the state panel shows it. A text that does not apply is empty. */
 public record StateItem(Kind kind, int depth, String name, String value, List<Tag> tags) {
     public enum Kind {
         ZNODE,

@@ -20,9 +20,11 @@ public final class StatePanel {
     private final List<Shown> closed = new ArrayList<>();
 
     /**
+     * An item and the range of steps in which it is shown.
+     *
      * @param from the first step that has the item; -1 if the case began with it
-     * @param until the first later step that does not
-     * @param isRemoved whether nothing takes its place at {@code until}
+     * @param until the first later step that does not have the item
+     * @param isRemoved whether no other item replaces it at {@code until}
      */
     public record Shown(String key, StateItem item, int from, int until, boolean isRemoved) {
         public boolean isAt(int step) {

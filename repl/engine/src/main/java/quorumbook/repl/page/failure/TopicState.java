@@ -12,7 +12,7 @@ import quorumbook.labs.text.WorkerNames;
 import quorumbook.repl.page.failure.StateItem.Kind;
 import quorumbook.repl.page.failure.StateItem.Tag;
 
-/** Replays the writes of a case to its records and committed offsets. A record also shows the reports that had its value. */
+/** Replays the writes of a case to compute its records and committed offsets. A record is tagged with the workers' reports of its value. */
 final class TopicState {
     private static final int MAX_REPORTS = 3;
 
@@ -38,7 +38,7 @@ final class TopicState {
         }
     }
 
-    /** By keys that sort them. A committed offset stands before the record that its group reads next. */
+    /** The items, under keys that sort in display order. A committed offset comes before the record that its group reads next. */
     Map<String, StateItem> items() {
         Map<String, StateItem> items = new HashMap<>();
         records.forEach((key, record) -> {

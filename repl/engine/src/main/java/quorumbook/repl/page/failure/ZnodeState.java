@@ -14,7 +14,7 @@ import quorumbook.labs.text.WorkerNames;
 import quorumbook.repl.page.failure.StateItem.Kind;
 import quorumbook.repl.page.failure.StateItem.Tag;
 
-/** Replays the writes of a case to its znodes, and its requests and watch events to the program's watches. */
+/** Replays a case: computes the znodes from its writes, and the program's watches from its requests and watch events. */
 final class ZnodeState {
     private static final Set<String> READS = Set.of("exists", "getData", "getChildren");
 
@@ -25,7 +25,7 @@ final class ZnodeState {
 
     private int created;
 
-    /** @param order sorts a znode after its parent and its older siblings, which is the order of a queue */
+    /** @param order a sort key that puts a znode after its parent and its older siblings, which is the order of a queue */
     private record Znode(String order, int depth, Write creation, Write last) {}
 
     private record Watch(String worker, String path, Scope scope) {}
@@ -55,14 +55,14 @@ final class ZnodeState {
         }
     }
 
-    /** A client keeps a watch only once it has the reply. */
+    /** Applies a request whose reply arrived. A client registers a watch only when it receives the reply. */
     void replied(Event.Requested request) {
         if (request.reply().equals("NoNode") && READS.contains(request.operation())) {
             missing.add(request.path());
         } else if (request.ok() && READS.contains(request.operation())) {
             missing.remove(request.path());
         }
-        // Only exists watches a path that has no znode.
+        // Only the operation "exists" sets a watch on a path that has no znode.
         if (request.watch() && (request.ok() || request.operation().equals("exists"))) {
             Scope scope = switch (request.operation()) {
                 case "getChildren" -> Scope.CHILDREN;
@@ -85,7 +85,7 @@ final class ZnodeState {
         }
     }
 
-    /** By keys that sort them. */
+    /** The items, under keys that sort in display order. */
     Map<String, StateItem> items() {
         Map<String, StateItem> items = new HashMap<>();
         znodes.forEach((path, znode) -> items.put(znode.order(), item(path, znode)));
