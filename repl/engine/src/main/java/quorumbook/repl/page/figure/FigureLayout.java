@@ -11,9 +11,9 @@ import quorumbook.lessons.figure.Figure.Frame;
 import quorumbook.lessons.figure.Figure.Item;
 import quorumbook.lessons.figure.Figure.Row;
 
-/** Where the parts of a figure go, whatever draws them. Steps are counted from 0. */
+/** The layout of a figure, shared by the browser and the terminal. Steps are counted from 0. */
 public record FigureLayout(Figure figure) {
-    /** One of the lines to the left of a znode. */
+    /** One segment of the tree lines to the left of a znode. */
     public enum Guide {
         NONE,
         PASSING,
@@ -22,13 +22,13 @@ public record FigureLayout(Figure figure) {
     }
 
     /**
-     * Adjacent rows of a group.
+     * The outline around adjacent rows of a group.
      *
      * @param level outlines on one level never share a row
      */
     public record Outline(Figure.Group group, int first, int last, int level) {}
 
-    /** @param lanes as they are when the event happens */
+    /** An event of a sequence diagram, with the state of all lanes at that event. */
     public record Happening(Event event, List<Row> lanes) {}
 
     public Stream<Row> rows() {
@@ -39,7 +39,7 @@ public record FigureLayout(Figure figure) {
         return rows().flatMap(row -> row.items().stream());
     }
 
-    /** The columns of the longest log, or the latest time. */
+    /** The size of the horizontal axis: the number of columns of the longest log, or the latest time. */
     public int extent() {
         return IntStream.concat(
                         items().mapToInt(Item::to),
@@ -74,7 +74,7 @@ public record FigureLayout(Figure figure) {
                 .toList();
     }
 
-    /** The first step also has the events that were written before it. */
+    /** The events of a step. The first step also includes the events that the author wrote before it. */
     public List<Happening> happenings(int step) {
         Frame frame = figure.frames().get(step);
         Frame before = step == 0 ? figure.start() : figure.frames().get(step - 1);

@@ -9,7 +9,8 @@ import quorumbook.lessons.figure.Figure.Frame;
 import quorumbook.repl.i18n.Translator;
 
 /**
- * What {@code figure/view.jte} needs. Its page has {@code picture.css}, {@code figure.css} and {@code figure.js}.
+ * The model of the template {@code figure/view.jte}. The enclosing page must include {@code picture.css}, {@code figure.css} and
+ * {@code figure.js}.
  *
  * @param captionsHtml already escaped
  */
@@ -24,7 +25,7 @@ public record FigureView(Figure figure, List<String> captionsHtml) {
                 figure.frames().stream().map(Frame::caption).map(inlineHtml).toList());
     }
 
-    /** The live page keeps an element, and with it the reader's step, while its id stays the same. */
+    /** An id that depends only on the figure. While the id stays the same, the live page keeps the element and the step that it shows. */
     public String id() {
         return "figure-" + Integer.toHexString(figure.toString().hashCode());
     }
@@ -54,7 +55,7 @@ public record FigureView(Figure figure, List<String> captionsHtml) {
         return String.join("; ", new FigureWords(figure, Translator.current()).changes(step));
     }
 
-    /** Counted from 1. Rows keep their places, but a tree has no holes. */
+    /** The row's position in the grid, from 1. A hidden row keeps its position, except in a tree, where the later rows move up. */
     public int place(Frame frame, int row) {
         return 1
                 + (figure.kind() == Figure.Kind.TREE
@@ -70,7 +71,7 @@ public record FigureView(Figure figure, List<String> captionsHtml) {
                 .place(row);
     }
 
-    /** Bars and signs stand at their exact times; only the room for a label is an estimate. */
+    /** The item's inline CSS. Bars and moments are at their exact times, and only the width of a label is an estimate. */
     public String position(TimeScale.Placed placed) {
         double from = 100.0 * placed.item().from() / layout().extent();
         double to = 100.0 * placed.item().to() / layout().extent();

@@ -13,7 +13,7 @@ import quorumbook.lessons.figure.Figure.Kind;
 import quorumbook.lessons.figure.Figure.Row;
 import quorumbook.repl.i18n.Translator;
 
-/** Says what a figure draws, for a screen reader and for places that have no room for the drawing. */
+/** Describes a figure in text, for a screen reader and for places that have no room for the drawing. */
 public final class FigureWords {
     private final Figure figure;
     private final Translator translator;
@@ -57,7 +57,7 @@ public final class FigureWords {
         return changes.stream().map(translator::value).toList();
     }
 
-    /** The new status of a lane is among the events. */
+    /** A lane's change of status is left out here, because it is described with the events. */
     private boolean isDescribed(Change change) {
         return change != Change.NONE && !(figure.kind() == Kind.LANES && change == Change.STATUS);
     }
@@ -111,7 +111,7 @@ public final class FigureWords {
         };
     }
 
-    /** A status that is cleared needs a word too. */
+    /** The text of a status event. A cleared status has an empty label, and is described as "back to normal". */
     public static String status(Event event) {
         return event.label().isEmpty() ? Translator.current().text(Texts.of("back to normal")) : event.label();
     }

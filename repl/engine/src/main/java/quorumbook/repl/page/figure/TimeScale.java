@@ -16,17 +16,19 @@ import quorumbook.lessons.figure.Figure.Item;
 public record TimeScale(int extent, int columns, ToIntFunction<String> width, ToIntFunction<String> widthInBar) {
     public enum Form {
         BAR,
-        /** Its label is too long, and stands below it. */
+        /** A bar whose label is too long and is placed below it. */
         EMPTY_BAR,
         LABEL,
         MOMENT,
-        /** Near the end of the track, the label stands before the moment's sign. */
+        /** A moment near the end of the track, whose label is placed to the left of its symbol. */
         LATE_MOMENT
     }
 
     /**
+     * An item with its position.
+     *
      * @param level 0 is the line of the bars, and the others are below it
-     * @param end the first column after it
+     * @param end the first column after the item
      */
     public record Placed(Item item, Form form, int level, int start, int end) {}
 
