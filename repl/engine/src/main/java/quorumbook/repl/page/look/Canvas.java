@@ -3,14 +3,14 @@ package quorumbook.repl.page.look;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A grid of terminal cells to draw on. It grows as needed, and knows that a Han character takes two cells. */
+/** A grid of terminal cells to draw on. It grows as needed, and gives a wide character, such as a Chinese one, two cells. */
 final class Canvas {
-    /** Its ink, which figures do not use, tells it from a space in a label. */
+    /** An empty cell. It has a style that figures do not use, to distinguish it from a space in a label. */
     private static final Run BLANK = new Run(Ink.COMMENT, " ");
 
     private static final Run SECOND_HALF = Run.plain("");
 
-    /** Each sign stands for exactly one character, unlike in {@link Glyphs}, so that columns stay aligned. */
+    /** Each symbol is replaced by exactly one character of {@link #ASCII}, unlike in {@link Glyphs}, so that columns stay aligned. */
     private static final String SIGNS = "│┊─├┤└┘┐┼►◄✕▸◆★●○‖";
 
     private static final String ASCII = "|:-++`'.+><x>**o.#";
@@ -26,7 +26,7 @@ final class Canvas {
         return lines.size();
     }
 
-    /** Returns the column after the text. */
+    /** Writes the text at that position, and returns the column after it. */
     int put(int x, int y, Ink ink, String text) {
         List<Run> line = line(y, x);
         int at = x;
@@ -44,7 +44,7 @@ final class Canvas {
         return at;
     }
 
-    /** Like {@link #put}, for lines and signs, which have a form in ASCII. */
+    /** Like {@link #put}, but replaces lines and symbols with ASCII if the terminal's settings require that. */
     int draw(int x, int y, Ink ink, String signs) {
         StringBuilder shown = new StringBuilder();
         for (int at = 0; at < signs.length(); at++) {
@@ -55,7 +55,7 @@ final class Canvas {
         return put(x, y, ink, shown.toString());
     }
 
-    /** Draws a sign of a vertical line, which passes behind text and crosses horizontal lines. */
+    /** Draws one cell of a vertical line, which passes behind text and crosses horizontal lines. */
     void drawBehind(int x, int y, Ink ink, String sign) {
         Run cell = line(y, x + 1).get(x);
         if (cell.equals(BLANK)) {

@@ -17,7 +17,7 @@ public final class CodeWrapping {
         List<String> lines = new ArrayList<>();
         boolean inTextBlock = false;
         for (String line : code.lines().toList()) {
-            // These commands have no continuation lines.
+            // Do not wrap the content of a text block, or a command that cannot be continued on a second line.
             boolean isWhole =
                     (inTextBlock && !line.stripLeading().startsWith(QUOTES)) || line.matches("(?:zk |/\\w|[{>]).*");
             lines.addAll(isWhole ? List.of(line) : wrapped(line, width));
@@ -47,12 +47,16 @@ public final class CodeWrapping {
 
     private record Break(int index, boolean inComment, int cost) {}
 
-    /** A place within the width that is outside quotes, if possible the cheapest in the right half; index 0 if there is none. */
+    /**
+     * Finds a break within the width and outside quotes, if possible the one with the lowest cost in the right half. Its index is 0 if
+     * there is none.
+     */
     private static Break bestBreak(String line, int width, boolean isTool, boolean inBlock) {
         Break best = new Break(0, false, 0);
         int depth = 0;
         int first = line.stripLeading().startsWith(QUOTES) ? line.indexOf(QUOTES) + QUOTES.length() : 0;
-        // A tool's quotes are like Java's, but the slashes of an address begin no comment.
+        // A tool's command can be scanned as Java to find its quotes. Its slashes are removed first, or the // of a URL would begin a
+        // comment.
         String scanned = " ".repeat(first) + (isTool ? line.replace('/', ' ') : line).substring(first);
         Iterator<JavaScanner.Region> regions = JavaScanner.regions(scanned).iterator();
         JavaScanner.Region region = regions.next();
@@ -77,12 +81,12 @@ public final class CodeWrapping {
         return best;
     }
 
-    /** An option stays with its value. */
+    /** Prefers a break before an option, so that the option stays on one line with its value. */
     private static int costInTool(String line, int at) {
         return line.startsWith(" --", at) ? 0 : 1;
     }
 
-    /** Inner parentheses stay whole, and so do words that no comma or operator separates. A brace gets no row of its own. */
+    /** Avoids a break inside nested parentheses, between words that no comma or operator separates, and before a final opening brace. */
     private static int costInJava(String line, int at, int depth) {
         if (line.substring(at).equals(" {")) {
             return Integer.MAX_VALUE;
@@ -91,7 +95,7 @@ public final class CodeWrapping {
         return separates ? depth : depth + 2;
     }
 
-    /** Outside a block, the first part must not be a complete statement, or Enter would run it. */
+    /** Whether a break here leaves an incomplete statement. Outside a block it must, or the prompt would run the first line alone. */
     private static boolean continuesJava(String line, int at) {
         char before = line.charAt(at - 1);
         return line.charAt(at) == ' ' ? ",=+>|&?:{".indexOf(before) >= 0 : before == '(' && line.charAt(at) != ')';

@@ -2,7 +2,7 @@ package quorumbook.repl.page.look;
 
 import org.jline.utils.WCWidth;
 
-/** How many columns of a terminal text takes. */
+/** Measures and truncates text in terminal columns. */
 public final class Columns {
     private Columns() {}
 
@@ -16,7 +16,7 @@ public final class Columns {
         return columns;
     }
 
-    /** The columns of text that was painted. */
+    /** The width of text that may contain ANSI colour codes, which take no columns. */
     public static int ofPainted(String text) {
         return of(text.indexOf('\u001b') < 0 ? text : text.replaceAll("\u001b\\[[0-9;]*m", ""));
     }
@@ -25,7 +25,7 @@ public final class Columns {
         return codePoint >= ' ' && codePoint < 0x7f ? 1 : Math.max(0, WCWidth.wcwidth(codePoint));
     }
 
-    /** The text cut to so many columns, with an ellipsis if anything is missing. */
+    /** Truncates the text to that many columns, including the ellipsis that is appended if anything is cut off. */
     public static String cut(String text, int columns, String ellipsis) {
         if (of(text) <= columns) {
             return text;

@@ -4,7 +4,7 @@ import java.util.List;
 import quorumbook.repl.page.Part;
 import quorumbook.repl.page.Tone;
 
-/** Fits a line of code and its marks into two rows. */
+/** Fits a line of code, and the marks that underline a part of it, into two rows. */
 final class ExcerptRows {
     private static final String CUT = "...";
 

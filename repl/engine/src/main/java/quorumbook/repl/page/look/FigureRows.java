@@ -10,8 +10,8 @@ import quorumbook.repl.page.figure.FigureLayout;
 import quorumbook.repl.page.figure.FigureWords;
 
 /**
- * Sets a figure's steps in order. A drawing stands beside its caption if there is room, and otherwise below it. For a screen reader,
- * and where the drawing does not fit, the changes are listed in words.
+ * Renders a figure's steps in order as terminal rows. A drawing is placed beside its caption if there is room, and otherwise below it. For
+ * a screen reader, and where the drawing does not fit, the changes are listed as text.
  */
 final class FigureRows {
     private static final int INDENT = 3;
@@ -146,7 +146,7 @@ final class FigureRows {
         return Run.plain(" ".repeat(Math.max(0, count)));
     }
 
-    /** These rows stay on the screen of the first step. */
+    /** Adds rows that the pager keeps on the same screen as the first step. */
     private void addLeading(List<Row> leading) {
         leading.forEach(row -> rows.add(row.keptWithNext()));
     }

@@ -3,8 +3,8 @@ package quorumbook.repl.page.look;
 import java.util.function.IntPredicate;
 
 /**
- * Decides which characters from a learner, a server or another machine may be shown. Markup is left to each format's escaping. A text
- * that needs no change is returned as the same object, so it keeps its template.
+ * Replaces unsafe characters in text from a learner, a server or another machine. Each output format still escapes its own markup. A text
+ * that needs no change is returned as the same object, so it keeps its translation template.
  */
 public final class ForeignText {
     private static final char REPLACEMENT = '\ufffd';
@@ -21,12 +21,12 @@ public final class ForeignText {
         return replace(text.replace('\n', '↵'), ForeignText::isUnsafe, REPLACEMENT);
     }
 
-    /** As a terminal without colours shows it, with its line breaks and tabs. */
+    /** The text as a terminal without colours shows it, with its line breaks and tabs. */
     public static String printed(String text) {
         return replace(new Harmless(Look.Colours.OFF).pass(text), ForeignText::isMalformed, REPLACEMENT);
     }
 
-    /** The first code points, and an ellipsis if there are more. */
+    /** The first {@code kept} code points, and an ellipsis if there are more. */
     public static String cut(String text, int kept) {
         boolean fits = text.codePointCount(0, text.length()) <= kept;
         return fits ? text : text.substring(0, text.offsetByCodePoints(0, kept)) + "…";
@@ -48,7 +48,7 @@ public final class ForeignText {
         return Character.isISOControl(point) || separatesLines || overridesDirection;
     }
 
-    /** UTF-8 or XML cannot hold it. */
+    /** Whether the code point is invalid in UTF-8 or in XML. */
     private static boolean isMalformed(int point) {
         boolean isNoncharacter = (point & 0xfffe) == 0xfffe || (point >= 0xfdd0 && point <= 0xfdef);
         return isNoncharacter || Character.getType(point) == Character.SURROGATE;

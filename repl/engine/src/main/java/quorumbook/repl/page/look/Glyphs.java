@@ -3,7 +3,7 @@ package quorumbook.repl.page.look;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.i18n.Translator;
 
-/** What each sign that we draw is called where it cannot be drawn, or is to be heard. */
+/** Replaces symbols with words or ASCII, for screen readers and for terminals that cannot draw them. */
 final class Glyphs {
     private Glyphs() {}
 
