@@ -7,7 +7,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Cells in columns; the widest columns give way, and their cells wrap, when the window is too narrow. */
+/** Renders a table as terminal rows. If the window is too narrow, the widest columns shrink and their cells wrap. */
 final class Grid {
     private static final int NARROWEST = 6;
 
@@ -15,7 +15,7 @@ final class Grid {
     private final List<List<List<Run>>> rows;
     private final Rules rules;
 
-    /** How columns are told apart. */
+    /** The separator between two columns. */
     enum Rules {
         BLANKS("  "),
         LINES(" │ ");
@@ -70,7 +70,7 @@ final class Grid {
                         .orElse(1));
     }
 
-    /** A row a sentence: "server: zk1; role: leader". */
+    /** Renders each row as a sentence, such as "server: zk1; role: leader", for a screen reader or a very narrow window. */
     private List<Row> spoken(int width) {
         List<Row> spoken = new ArrayList<>();
         for (List<List<Run>> row : rows) {
@@ -99,17 +99,17 @@ final class Grid {
         Stream.concat(Stream.of(header), rows.stream().filter(row -> !isHeading(row)))
                 .forEach(row -> {
                     widen(widths, row, cell -> Row.EMPTY.after(cell).columns());
-                    // One that fills half of the window is cut in any case, and leaves the others their room.
+                    // A word that is wider than half of the window may always be split, so that it leaves room for the other columns.
                     widen(words, row, cell -> Math.min(Wrapping.widestWord(cell), width / 2));
                 });
         int room = width - rules.between.length() * (widths.length - 1);
-        // A name that is cut in two can be neither read nor copied.
+        // First shrink without splitting words, because a name that is split can be neither read nor copied.
         narrow(widths, room, words);
         narrow(widths, room, new int[widths.length]);
         return widths;
     }
 
-    /** Takes from the widest column that still has more than its least, until all fit or none has. */
+    /** Shrinks the widest column that is above its minimum, until all columns fit or all are at their minimum. */
     private static void narrow(int[] widths, int room, int[] least) {
         while (IntStream.of(widths).sum() > room) {
             OptionalInt widest = IntStream.range(0, widths.length)
@@ -155,7 +155,7 @@ final class Grid {
         return new Row(runs);
     }
 
-    /** Blank columns at the end are not drawn, lines are: a table with lines keeps its shape. */
+    /** The last column to draw. Empty trailing columns are omitted, unless the table has lines between its columns. */
     private int lastColumn(List<List<Row>> cells, int line) {
         if (rules == Rules.LINES) {
             return columnCount() - 1;

@@ -3,8 +3,8 @@ package quorumbook.repl.page.look;
 import java.util.Locale;
 
 /**
- * Takes the sting out of what other programs print: colours may pass, everything that could move the cursor, rename the
- * window or hide text may not. Remembers a sequence that was cut in two.
+ * Filters the output of other programs for a terminal. Colour codes may pass. Escape sequences that could move the cursor, change the
+ * window's title or hide text are removed. An instance filters one stream, and handles a sequence that is split across two chunks.
  */
 public final class Harmless {
     private static final char ESCAPE = '\u001b';
@@ -27,7 +27,7 @@ public final class Harmless {
         this.colours = colours;
     }
 
-    /** One line of somebody's text with its control characters made visible. */
+    /** Makes the control characters of untrusted text visible, such as ^[ for Escape. A tab becomes spaces, and line breaks stay. */
     static String inLine(String text) {
         if (text.chars().noneMatch(c -> ForeignText.isControl(c) && c != '\n')) {
             return text;
@@ -46,7 +46,7 @@ public final class Harmless {
         return clean.toString();
     }
 
-    /** The next piece of the stream, fit to be shown. */
+    /** Filters the next chunk of the stream, and returns the text that is safe to show. */
     public String pass(String chunk) {
         StringBuilder clean = new StringBuilder(chunk.length());
         for (int i = 0; i < chunk.length(); i++) {
@@ -55,7 +55,7 @@ public final class Harmless {
         return clean.toString();
     }
 
-    /** What must be written before anybody else writes: ends a colour that the program left on. */
+    /** Resets the filter, and returns the code that ends a colour left on by the program, if any. Print it before any other output. */
     public String settle() {
         state = State.TEXT;
         sequence.setLength(0);
@@ -117,7 +117,7 @@ public final class Harmless {
 
     private boolean isColour() {
         return sequence.chars().allMatch(c -> c >= '0' && c <= '9' || c == ';' || c == ':')
-                // Concealed text would be there and not be seen.
+                // Code 8 makes text invisible, so it is not allowed.
                 && !(";" + sequence + ";").contains(";8;");
     }
 

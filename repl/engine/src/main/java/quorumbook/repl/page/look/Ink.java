@@ -2,7 +2,7 @@ package quorumbook.repl.page.look;
 
 import quorumbook.repl.page.Tone;
 
-/** How a run of text is painted; only the sixteen colours that people choose for their own terminal. */
+/** The style of text in a terminal. Colours come only from the 16 ANSI colours, which users configure in their terminal's theme. */
 public enum Ink {
     PLAIN(""),
     TITLE("1;36"),
@@ -40,7 +40,7 @@ public enum Ink {
         };
     }
 
-    /** The text between the escape sequences that switch this ink on and off. */
+    /** Wraps the text in the escape sequences that switch this style on and off. */
     String paint(String text) {
         return this == PLAIN || text.isEmpty() ? text : "\u001b[" + rendition + "m" + text + "\u001b[0m";
     }

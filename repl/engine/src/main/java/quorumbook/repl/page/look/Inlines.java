@@ -13,7 +13,7 @@ import org.commonmark.node.SoftLineBreak;
 import org.commonmark.node.StrongEmphasis;
 import org.commonmark.node.Text;
 
-/** The words inside one Markdown block as runs. */
+/** Converts the inline content of one Markdown block, such as emphasis, code and links, to styled text. */
 final class Inlines {
     private final Look look;
     private final List<Run> runs = new ArrayList<>();
@@ -62,7 +62,7 @@ final class Inlines {
         runs.add(new Run(ink, look.words(Harmless.inLine(text))));
     }
 
-    /** Where colour cannot set code apart, the author's backticks stay. */
+    /** Without colours, the backticks are kept to distinguish code from prose. */
     private void code(String code) {
         String text = Harmless.inLine(code);
         runs.add(new Run(Ink.CODE, look.colours() == Look.Colours.ON ? text : "`" + text + "`"));
@@ -74,13 +74,13 @@ final class Inlines {
         String address = link.getDestination();
         StringBuilder shown = new StringBuilder();
         runs.subList(before, runs.size()).forEach(run -> shown.append(run.text()));
-        // A relative address means something on a Git host and nothing here.
+        // Show only absolute URLs. A relative link works on a Git host, but not in a terminal.
         if (address.contains("://") && !shown.toString().equals(address)) {
             add(Ink.FAINT, " <" + address + ">");
         }
     }
 
-    /** A line end in the source is a space, but not between two Han characters. */
+    /** A line break in the Markdown source becomes a space, except between two wide characters, as in Chinese. */
     private void softBreak(Node node, Ink ink) {
         if (!(endsWide(node.getPrevious()) && startsWide(node.getNext()))) {
             runs.add(new Run(ink, " "));

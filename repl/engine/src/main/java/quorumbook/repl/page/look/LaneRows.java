@@ -6,7 +6,10 @@ import java.util.stream.Stream;
 import quorumbook.repl.page.Part;
 import quorumbook.repl.page.Span;
 
-/** Sets rows beside a picture; where text is only ever added, or signs are not drawn, the rows in words alone. */
+/**
+ * Renders {@link Part.Lanes}: each row's text beside its piece of the lane diagram. The diagram is left out if the output is append-only,
+ * if the terminal shows no symbols, or if there is no room.
+ */
 final class LaneRows {
     private static final int NARROWEST_TEXT = 24;
 

@@ -7,7 +7,7 @@ import quorumbook.lessons.figure.Figure.Event;
 import quorumbook.repl.page.figure.FigureLayout;
 import quorumbook.repl.page.figure.FigureWords;
 
-/** Draws a lanes figure in characters: one sequence diagram, to which each step adds its rows. */
+/** Draws a figure of the kind "lanes" for a terminal: one sequence diagram, to which each step adds its rows. */
 final class LanesDrawing {
     private final FigureLayout layout;
     private final Look look;
@@ -21,7 +21,7 @@ final class LanesDrawing {
         this.laneWidth = width / figure.start().rows().size();
     }
 
-    /** Whether no name or status must be broken inside a word. */
+    /** Whether every name and status fits its lane without splitting a word. */
     boolean fits() {
         return layout.laneHeads().stream()
                 .allMatch(
@@ -39,7 +39,7 @@ final class LanesDrawing {
         return canvas.rows();
     }
 
-    /** @param height the lifelines go on for at least so many rows */
+    /** @param height the minimum number of rows, to which the lifelines are extended */
     List<Row> step(int step, int height) {
         Canvas canvas = new Canvas(look);
         for (FigureLayout.Happening happening : layout.happenings(step)) {
@@ -65,7 +65,7 @@ final class LanesDrawing {
         }
     }
 
-    /** The label stands in the arrow if there is room, and otherwise above it. */
+    /** The label is placed inside the arrow if there is room, and otherwise above it. */
     private void message(Canvas canvas, Event event, int top) {
         boolean isLost = event.type() == Event.Type.LOST_MESSAGE;
         Ink ink = isLost ? Ink.BAD : Ink.PLAIN;
@@ -88,13 +88,13 @@ final class LanesDrawing {
         }
     }
 
-    /** Returns the row below the text. */
+    /** Writes the text centred on column {@code x}, and returns the row below it. */
     private int centred(Canvas canvas, int x, int top, int room, Run text) {
         int y = top;
         for (Row line : text.text().isEmpty() ? List.<Row>of() : Wrapping.rows(List.of(text), room, 0)) {
             int start = Math.max(0, Math.min(x - line.columns() / 2, width - line.columns()));
             int end = canvas.put(start, y, text.ink(), line.text());
-            // A lifeline that touches a word looks like one of its letters.
+            // Put a space on both sides, because a lifeline that touches a word looks like one of its letters.
             canvas.put(end, y, Ink.PLAIN, " ");
             canvas.put(Math.max(0, start - 1), y++, Ink.PLAIN, start > 0 ? " " : "");
         }

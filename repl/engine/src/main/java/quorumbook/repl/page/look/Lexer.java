@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import quorumbook.repl.input.JavaScanner;
 
-/** Colours code by what its words look like; good enough for reading, and never changes a character. */
+/** Highlights code with regular expressions. The result is approximate, and the text itself is never changed. */
 public enum Lexer {
     JAVA("(?<number>\\b\\d[\\w.]*)"
             + "|(?<keyword>\\b(?:abstract|assert|boolean|break|byte|case|catch|char|class|continue|default|do|double"
@@ -15,7 +15,7 @@ public enum Lexer {
             + "|null|package|private|protected|public|record|return|sealed|short|static|super|switch|synchronized"
             + "|this|throw|throws|true|false|try|var|void|volatile|while|yield)\\b)"),
 
-    /** Commands with options and paths: the workbook's, zkCli's, the kafka tools', a shell's. */
+    /** Commands with options and paths: those of the workbook, zkCli, Kafka's tools and a shell. */
     COMMAND("(?<comment>(?<=^|\\s)#[^\\n]*)"
             + "|(?<string>\"(?:\\\\.|[^\"\\\\])*\"?|'[^']*'?)"
             + "|(?<option>(?<=\\s)--?[A-Za-z][\\w.-]*)"
@@ -29,7 +29,7 @@ public enum Lexer {
         this.pattern = Pattern.compile(pattern);
     }
 
-    /** The lexer for the word after a fence, if there is one. */
+    /** Highlights a fenced code block in the given language. Code in an unknown language stays plain. */
     static List<Run> code(String language, String text) {
         return switch (language) {
             case "java", "jshell" -> JAVA.runs(text);
@@ -38,7 +38,7 @@ public enum Lexer {
         };
     }
 
-    /** The text cut into runs; joined they are the text again. */
+    /** Splits the text into styled pieces, which concatenate to the original text. */
     public List<Run> runs(String text) {
         if (this == COMMAND) {
             return words(text);

@@ -4,44 +4,44 @@ import java.util.Map;
 import quorumbook.labs.machine.Platform;
 import quorumbook.repl.i18n.Translator;
 
-/** What this screen and this person can take; decided once from the environment. */
+/** How output is displayed: with or without colours, symbols and redrawing. It is determined once, from the environment. */
 public record Look(Colours colours, Signs signs, Motion motion) {
-    /** The widest column that prose is set in: longer lines are hard to follow back. */
+    /** The maximum width of prose. With longer lines it is hard to find the start of the next line. */
     public static final int PROSE_COLUMNS = 100;
 
-    /** Assumed where nobody can be asked: a pipe, a file, a terminal that does not say. */
+    /** The width that is assumed for a pipe, a file, or a terminal that does not report its size. */
     public static final int UNKNOWN_COLUMNS = 80;
 
-    /** Whether tones become colours. */
+    /** Whether text is coloured. */
     public enum Colours {
         ON,
         OFF
     }
 
-    /** Whether a check mark is drawn, or said in ASCII words. */
+    /** Whether symbols such as a check mark are drawn, or replaced with ASCII words. */
     public enum Signs {
         GLYPHS,
         WORDS
     }
 
-    /** Whether what was written may be written over, or text is only ever added. */
+    /** Whether earlier output may be redrawn, or the output is append-only. */
     public enum Motion {
         REPAINTS,
         APPENDS
     }
 
-    /** What the output is connected to. */
+    /** The destination of the output. */
     public enum Output {
         TERMINAL,
         PIPE
     }
 
-    /** The look of a page in a file: no colours, nothing moves. */
+    /** The settings for output to a file: no colours and no redrawing. */
     public static Look plain() {
         return new Look(Colours.OFF, Signs.GLYPHS, Motion.APPENDS);
     }
 
-    /** Obeys NO_COLOR, TERM=dumb, ACCESSIBLE, QUORUMBOOK_ASCII and what the locale can write. */
+    /** Respects NO_COLOR, TERM=dumb, ACCESSIBLE, QUORUMBOOK_ASCII and the locale's encoding. */
     public static Look of(Map<String, String> environment, Output output) {
         boolean terminal = output == Output.TERMINAL && !"dumb".equals(environment.get("TERM"));
         boolean accessible = isSet(environment, "ACCESSIBLE");
@@ -52,12 +52,12 @@ public record Look(Colours colours, Signs signs, Motion motion) {
                 accessible || !terminal ? Motion.APPENDS : Motion.REPAINTS);
     }
 
-    /** Whether tables are read out row by row: columns mean nothing to an ear. */
+    /** Whether the output is formatted for a screen reader, with a sentence for each table row instead of columns. */
     public boolean isSpoken() {
         return signs == Signs.WORDS && motion == Motion.APPENDS;
     }
 
-    /** The text as it can be shown here. */
+    /** Translates the text, and replaces its symbols with words if these settings require that. */
     public String words(String text) {
         String translated = Translator.current().value(text);
         return signs == Signs.WORDS ? Glyphs.inWords(translated) : translated;
@@ -69,7 +69,7 @@ public record Look(Colours colours, Signs signs, Motion motion) {
     }
 
     private static boolean writesUnicode() {
-        // A Windows console takes wide characters whatever the code page of files is.
+        // A Windows console accepts Unicode, regardless of the code page that is used for files.
         return Platform.IS_WINDOWS || "UTF-8".equalsIgnoreCase(System.getProperty("native.encoding", "UTF-8"));
     }
 }

@@ -18,7 +18,7 @@ import org.commonmark.node.ThematicBreak;
 import org.commonmark.parser.Parser;
 import quorumbook.repl.page.Part;
 
-/** Sets Markdown: each block into rows of the width that its list items and quotes leave it. */
+/** Renders Markdown as terminal rows. A block is wrapped to the width that remains inside its enclosing list items and quotes. */
 final class MarkdownRows {
     private static final Parser PARSER =
             Parser.builder().extensions(List.of(TablesExtension.create())).build();
@@ -91,11 +91,11 @@ final class MarkdownRows {
         if (node instanceof ThematicBreak) {
             return List.of(Row.of(Ink.FAINT, look.words("─").repeat(width)));
         }
-        // HTML is comments and such: it means nothing here.
+        // An HTML block, such as a comment, has no meaning in a terminal.
         return node instanceof HtmlBlock ? List.of() : blocks(node, width, Spacing.LOOSE);
     }
 
-    /** Where there are no colours a heading is underlined, else one could not see it. */
+    /** Without colours a main heading is underlined, because it would otherwise look like ordinary text. */
     private List<Row> heading(Heading heading, int width) {
         Ink ink = heading.getLevel() <= 2 ? Ink.TITLE : Ink.STRONG;
         List<Row> rows = new ArrayList<>(Wrapping.rows(Inlines.of(heading, ink, look), width, 0));

@@ -18,7 +18,9 @@ public final class OutputWrapping {
 
     private String unfinished = "";
 
-    /** The next piece of the stream. The tool prints a topic field by field, so such a line waits for its end. */
+    /**
+     * Wraps the next chunk of the stream. kafka-topics prints a topic's line field by field, so that line is buffered until it is complete.
+     */
     public String pass(String chunk, int width) {
         String text = takeUnfinished() + chunk;
         int end = text.lastIndexOf('\n') + 1;
@@ -31,7 +33,7 @@ public final class OutputWrapping {
         return lines + rest;
     }
 
-    /** The line that waits for its end; forgotten here. */
+    /** Returns the buffered incomplete line, and clears the buffer. */
     public String takeUnfinished() {
         String text = unfinished;
         unfinished = "";

@@ -9,7 +9,7 @@ import quorumbook.repl.page.Part;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
 
-/** Sets pages: rows for a width. Code and output are wrapped only in a terminal. */
+/** Renders a {@link Page} as rows of a given width. Code and program output are wrapped only in a terminal. */
 public final class PageWriter {
     private final Look look;
 
@@ -24,7 +24,7 @@ public final class PageWriter {
         return rows;
     }
 
-    /** The page as text for the screen, each row with its line end. */
+    /** The page as text for the terminal, with a line break after each row. */
     public String text(Page page, int width) {
         return rows(page, width).stream()
                 .map(row -> row.painted(look.colours()) + "\n")

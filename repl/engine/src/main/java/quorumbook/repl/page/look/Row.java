@@ -6,10 +6,10 @@ import java.util.stream.Collectors;
 import quorumbook.repl.page.Span;
 
 /**
- * One row of the screen, left to right.
+ * One row of the screen, as pieces of styled text from left to right.
  *
- * @param keepsWithNext whether a screen should not end after this row
- * @param heading what is shown again above this row if it begins a screen
+ * @param keepsWithNext whether the pager should avoid ending a screen after this row
+ * @param heading the rows that are repeated above this row if it begins a screen
  */
 public record Row(List<Run> runs, boolean keepsWithNext, List<Row> heading) {
     static final Row EMPTY = new Row(List.of());
@@ -34,12 +34,11 @@ public record Row(List<Run> runs, boolean keepsWithNext, List<Row> heading) {
         return of(new Run(ink, text));
     }
 
-    /** Spans one after the other. */
     public static Row of(List<Span> spans, Look look) {
         return new Row(spans.stream().map(span -> Run.of(span, look)).toList());
     }
 
-    /** The row cut to so many columns, with an ellipsis if anything is missing. */
+    /** Truncates the row to that many columns, including the ellipsis that is appended if anything is cut off. */
     public Row cut(int columns, String ellipsis) {
         if (columns() <= columns) {
             return this;
@@ -58,14 +57,14 @@ public record Row(List<Run> runs, boolean keepsWithNext, List<Row> heading) {
         return new Row(kept);
     }
 
-    /** This row with a margin of runs before it. */
+    /** Returns a copy of this row with the margin in front. */
     Row after(List<Run> margin) {
         List<Run> all = new ArrayList<>(margin);
         all.addAll(runs);
         return new Row(all);
     }
 
-    /** The columns that it takes; a Han character takes two. */
+    /** The row's width. A wide character, such as a Chinese one, takes two columns. */
     public int columns() {
         return runs.stream().mapToInt(run -> Columns.of(run.text())).sum();
     }
@@ -74,7 +73,7 @@ public record Row(List<Run> runs, boolean keepsWithNext, List<Row> heading) {
         return runs.stream().map(Run::text).collect(Collectors.joining());
     }
 
-    /** The row as it is sent to the screen, without the line end. */
+    /** The row as it is sent to the terminal, with colour codes if they are on, and without a line break. */
     public String painted(Look.Colours colours) {
         if (colours == Look.Colours.OFF) {
             return text();

@@ -16,7 +16,10 @@ import quorumbook.repl.page.figure.FigureLayout;
 import quorumbook.repl.page.figure.FigureWords;
 import quorumbook.repl.page.figure.TimeScale;
 
-/** Draws the steps of every kind of figure but lanes in characters. A sign in the margin marks the rows that a step changed. */
+/**
+ * Draws the steps of a figure for a terminal, except for the kind "lanes", which {@link LanesDrawing} draws. A symbol in the margin marks
+ * the rows that a step changed.
+ */
 final class RowsDrawing {
     private static final int MARGIN = 2;
     private static final int LONGEST_TRACK = 64;
@@ -94,7 +97,7 @@ final class RowsDrawing {
         canvas.draw(0, y, NEW, row.change() == Change.NONE ? " " : row.change() == Change.REMOVED ? "✕" : "▸");
     }
 
-    /** Returns the line of the row's content. */
+    /** Draws the row's name and status, and returns the line on which its content begins. */
     private int label(Canvas canvas, Figure.Row row, int y) {
         if (kind == Kind.SERVERS) {
             String sign = row.role() == Role.LEADER ? "★" : row.role().isOutOfService() ? "○" : "●";
@@ -198,7 +201,7 @@ final class RowsDrawing {
         return kind == Kind.TIMELINE ? contentColumn + scale.column(at) : contentColumn - 1 + at * cellWidth;
     }
 
-    /** The rightmost mark comes first, so that no label crosses the line of another. */
+    /** Draws the rightmost mark first, so that no label crosses the line of another mark. */
     private void marks(Canvas canvas, Frame frame) {
         List<Figure.Mark> marks = frame.marks().stream()
                 .sorted(Comparator.comparingInt(Figure.Mark::at).reversed())

@@ -3,7 +3,7 @@ package quorumbook.repl.page.look;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Span;
 
-/** Text in one ink. */
+/** A piece of text in one style. */
 public record Run(Ink ink, String text) {
     static Run plain(String text) {
         return new Run(Ink.PLAIN, text);

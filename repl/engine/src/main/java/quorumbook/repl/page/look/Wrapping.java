@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Breaks one paragraph into rows: at spaces and between Han characters, never before their closing marks, and inside a
- * word only if it is wider than the row.
+ * Wraps one paragraph into rows. It breaks at spaces and between wide (CJK) characters, but never before closing punctuation in CJK text.
+ * It splits a word only if the word is wider than the row.
  */
 final class Wrapping {
     private static final int NARROWEST = 4;
@@ -29,7 +29,7 @@ final class Wrapping {
         }
     }
 
-    /** Rows of at most {@code width} columns; the second and later begin {@code indent} columns in. */
+    /** Wraps to at most {@code width} columns. All rows but the first are indented by {@code indent} columns. */
     static List<Row> rows(List<Run> runs, int width, int indent) {
         int safeIndent = Math.max(0, Math.min(indent, width / 2));
         List<Row> rows = new ArrayList<>();
@@ -39,7 +39,7 @@ final class Wrapping {
         return rows;
     }
 
-    /** The columns of the widest piece that is not broken where the row is wide enough. */
+    /** The width of the widest piece of text that has no break opportunity. */
     static int widestWord(List<Run> runs) {
         Wrapping text = new Wrapping(runs);
         int widest = 0;
@@ -83,7 +83,7 @@ final class Wrapping {
         } while (start < points.length);
     }
 
-    /** Where the row that begins at {@code start} ends. */
+    /** The end index of the row that begins at {@code start}. */
     private int end(int start, int room) {
         int taken = 0;
         int lastBreak = -1;
@@ -102,7 +102,7 @@ final class Wrapping {
         return points.length;
     }
 
-    /** A call or a path that is wider than the row is easier to read if the names in it stay whole. */
+    /** Splits an overlong word after a separator if possible, because a method call or a path is easier to read if its names stay whole. */
     private int endInsideWord(int start, int limit) {
         for (int end = limit; end > (start + limit) / 2; end--) {
             if (SEPARATORS.indexOf(points[end - 1]) >= 0) {

@@ -1,6 +1,6 @@
 /**
- * How meaning looks: pages become rows of inked text for a width, with colours or without, with glyphs or with words.
- * Knows how wide characters are, and nothing of cursors, keys or who reads.
+ * Renders pages as rows of styled text for a terminal of a given width, with or without colours, and with symbols or with words. This
+ * package measures the width of characters. It does not deal with the cursor, the keyboard or the user.
  */
 @NullMarked
 package quorumbook.repl.page.look;
