@@ -16,7 +16,7 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.look.Columns;
 import quorumbook.repl.page.timeline.ExampleText.Line;
 
-/** Calls that are not linearizable, as bars on a time line. Starts and ends are evenly spaced, since only their order matters. */
+/** Shows calls that are not linearizable as bars on a time line. Starts and ends are evenly spaced, since only their order matters. */
 public final class CallBars {
     private static final int MAX_BARS = 8;
     private static final int WIDTH = 78;
@@ -57,7 +57,7 @@ public final class CallBars {
                 : Texts.of("No order fits these calls and {0} more (time runs to the right):", omitted);
     }
 
-    /** Where a start or an end is, from 0 to {@code last}. */
+    /** The horizontal position of a call's start or end, from 0 to {@code last}. */
     public int position(int time, int last) {
         return times.indexOf(time) * last / Math.max(1, times.size() - 1);
     }
@@ -70,7 +70,7 @@ public final class CallBars {
         return ExampleText.brief(call.withResult());
     }
 
-    /** In ASCII, because terminals for Chinese may draw box characters twice as wide. */
+    /** Draws the bars in ASCII, because terminals for Chinese may draw box characters twice as wide. */
     List<Line> lines() {
         List<Line> lines = new ArrayList<>();
         lines.add(new Line(Kind.GAP, Role.NONE, "  " + ExampleText.brief(heading())));

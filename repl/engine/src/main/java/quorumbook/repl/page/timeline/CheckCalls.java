@@ -21,7 +21,7 @@ import quorumbook.labs.kit.Message;
 import quorumbook.labs.output.ClientCall;
 import quorumbook.repl.input.ParsedMembers;
 
-/** The calls of the learner's methods that led to a failure, as a unit test would have them. */
+/** Formats the calls of the learner's methods that led to a failure, as they would be written in a unit test. */
 final class CheckCalls {
     private static final int MAX_METHODS = 2;
     private static final int MAX_ARGUMENT = 60;
@@ -38,7 +38,10 @@ final class CheckCalls {
         this.calls = phase.all(Event.CallStarted.class);
     }
 
-    /** The last call of each method, with its names shortened as in the steps; or else the one call that ignored its argument. */
+    /**
+     * The last call of each method, with names shortened as in the steps. If a call ignored its argument and used a name from the lesson
+     * instead, only that call is listed.
+     */
     List<String> lines() {
         return calls.stream()
                 .flatMap(call -> exampleInPlaceOfArgument(call).stream()
@@ -73,7 +76,9 @@ final class CheckCalls {
                 || (failure instanceof Event.Awaited wait && wait.worker().equals(call.worker()));
     }
 
-    /** A check names its paths and topics after those of the lesson, with a suffix. */
+    /**
+     * The lesson's name that the program used instead of the argument, if any. A check passes the lesson's paths and topics with a suffix.
+     */
     private Optional<String> exampleInPlaceOfArgument(Event.CallStarted call) {
         return phase.given().values().values().stream()
                 .filter(name -> call.java().contains('"' + name + '-'))
@@ -82,7 +87,7 @@ final class CheckCalls {
                 .findFirst();
     }
 
-    /** Until the same worker's next call. */
+    /** The paths, topics and other names that the worker used from this call until its next call. */
     private Stream<String> namesUsedIn(Event.CallStarted call) {
         Instant end = calls.stream()
                 .filter(each -> each.worker().equals(call.worker()) && each.at().isAfter(call.at()))
@@ -110,10 +115,10 @@ final class CheckCalls {
                 Pattern.compile(Pattern.quote(name) + "(?![\\w-])").asPredicate());
     }
 
-    /** Without the code that the check has put around the call. */
+    /** Formats the call without the code that the check has put around it. */
     static String text(Event.CallStarted call) {
         String block = "{ Object result = () -> " + call.java() + "\n;}";
-        // Not the get of an Optional or the read of a stream.
+        // Match only an unqualified call, so that a method named get or read is not confused with Optional.get or a stream's read.
         int offset = Pattern.compile("(?<![\\w.])" + Pattern.quote(call.method() + "("))
                 .matcher(block)
                 .results()
@@ -129,7 +134,10 @@ final class CheckCalls {
         return call.method() + "(" + arguments + ")";
     }
 
-    /** The code of a handler or of a data source would mean nothing to the learner. */
+    /**
+     * Shows literals and collections. Other arguments, such as a handler or a data source, become "…": their code would not help the
+     * learner.
+     */
     private static String argument(Tree tree) {
         if (tree instanceof LiteralTree literal && literal.getValue() instanceof String text) {
             return '"' + OutputText.cut(text, MAX_ARGUMENT) + '"';

@@ -24,7 +24,7 @@ final class ClientDetails {
 
     /**
      * @param named the events at which the check failed, in their order
-     * @param diagnostics those of the phase that failed
+     * @param diagnostics the diagnostics of the phase that failed
      */
     ClientDetails(History history, List<Event> named, List<Event.Diagnostic> diagnostics) {
         this.history = history;
@@ -37,7 +37,9 @@ final class ClientDetails {
         return diagnostics.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
-    /** Also of the clients that a worker has kept from an earlier phase. */
+    /**
+     * Describes the settings of the clients created in this phase or, if there are none, of the clients that the workers created earlier.
+     */
     List<String> settings() {
         Set<String> workers = diagnostics.stream().map(Event.Diagnostic::worker).collect(Collectors.toSet());
         List<Event.ClientCreated> created = all(Event.ClientCreated.class);
@@ -55,7 +57,7 @@ final class ClientDetails {
         List<String> summary = ClientText.summary(all(Event.ClientCalled.class).stream()
                 .filter(each -> !each.call().is("report"))
                 .toList());
-        // If the send of a lost record has succeeded, the settings explain the loss, and no call does.
+        // If the send of a lost record succeeded, the settings explain the loss, so no call is listed.
         return reportedSend()
                 .map(send -> send.getValue().call().state() == ClientCall.State.OK
                         ? List.<String>of()
@@ -85,14 +87,14 @@ final class ClientDetails {
                 .map(send -> Map.entry(value, send));
     }
 
-    /** How long the lab waited in vain, if it did. */
+    /** How long the trial waited before it timed out. Empty if the failure is not a timeout. */
     Optional<Long> secondsWaited() {
         return Waited.timeoutOf(failure)
                 .map(waited -> Math.round(waited.millis() / 1000.0))
                 .filter(seconds -> seconds > 0);
     }
 
-    /** Workers that are at the same place share a text. */
+    /** Describes where the workers' threads were. Workers with the same thread state share one text. */
     List<String> threads(Optional<Counterexample> example, int width) {
         Map<ThreadState, List<String>> workers = new LinkedHashMap<>();
         all(Event.ThreadSeen.class).stream()

@@ -16,9 +16,9 @@ import quorumbook.labs.output.ThreadState;
 
 /** Describes the workers' Kafka clients, their calls and their threads. */
 final class ClientText {
-    /** The agent notes no more calls of one worker. */
+    /** The agent JVM records at most this many calls of one worker. */
     private static final int MAX_CALLS = 2_000;
-    /** A program may give each of many clients a random id. */
+    /** If a setting has more different values, only their number is shown. A program may give each of many clients a random id. */
     private static final int MAX_VALUES = 3;
 
     private ClientText() {}
@@ -55,7 +55,7 @@ final class ClientText {
                                 .map(each -> withOwners(each.getKey(), each.getValue(), ofType))
                                 .toList()));
             } else if (!ofType.isEmpty() && type != ClientSettings.Type.ADMIN) {
-                // A setting that the program gives its default value looks like any other default.
+                // A setting that the program sets to its default value cannot be distinguished from one that it does not set.
                 String defaults = ofType.get(0)
                         .client()
                         .value("acks")
@@ -67,7 +67,7 @@ final class ClientText {
         return texts;
     }
 
-    /** Unless all clients have the setting, names the lines that created them, or else their workers. */
+    /** Unless all clients have the setting, appends the source lines that created the clients which have it, or else their workers. */
     private static String withOwners(String setting, List<Event.ClientCreated> owners, List<Event.ClientCreated> all) {
         if (owners.size() == all.size()) {
             return setting;
@@ -90,7 +90,7 @@ final class ClientText {
         return created.client().source().map(SourceLine::line).orElse(0);
     }
 
-    /** What the program has changed, and the defaults that lose or skip records unless it does. */
+    /** True for a setting that the program has changed, and for a default that can lose or skip records. */
     private static boolean isWorthShowing(
             ClientSettings.Type type, ClientSettings.Setting setting, boolean transactional) {
         if (setting.origin() == ClientSettings.Origin.PROGRAM) {
@@ -130,7 +130,7 @@ final class ClientText {
         };
     }
 
-    /** Counts the calls of each line by how they ended, the failed ones first. */
+    /** Counts the calls by source line and outcome, and lists the failed ones first. */
     static List<String> summary(List<Event.ClientCalled> calls) {
         Map<ClientCall.Key, Event.ClientCalled> similar = new LinkedHashMap<>();
         calls.forEach(each -> similar.merge(each.call().similarity(), each, Event.ClientCalled::followedBy));
@@ -150,7 +150,7 @@ final class ClientText {
                 .toList();
     }
 
-    /** How the send of a record ended, which the worker has reported as acknowledged. */
+    /** Describes the real outcome of a send that the worker has reported as acknowledged. */
     static String reportedSend(Event.ClientCalled send, String value) {
         String template = send.call().state() == ClientCall.State.PENDING
                 ? "{0} reported {1} as acknowledged, but its {2} had no result yet"
@@ -183,14 +183,14 @@ final class ClientText {
             case OK -> text;
             case PENDING -> Message.of("{0} had no result yet", text);
             case FAILED ->
-                // A send that has thrown has no metadata.
+                // A send that threw has no record metadata, so a failed send with metadata failed asynchronously.
                 call.is("send") && !call.records().isEmpty()
                         ? Message.of("{0} completed with offset -1 and {1}", text, error)
                         : Message.of("{0} failed: {1}", text, error);
         };
     }
 
-    /** A poll is where a consumer should be, so its line is left out. */
+    /** Describes a thread. The source line of a poll is left out, because a consumer is expected to be waiting there. */
     static String thread(String workers, ThreadState thread, int width) {
         if (thread.method().endsWith("Consumer.poll")) {
             return Message.of("{0}: in {1}", workers, OutputText.cut(thread.method(), width));

@@ -14,8 +14,8 @@ import quorumbook.labs.kit.Message;
 import quorumbook.labs.output.OutputEntry;
 
 /**
- * Tells what clients ask for and what becomes of it. An operation is told at its end, in one moment; its beginning has a
- * moment of its own only if something else happened meanwhile that is no operation.
+ * Converts the events of clients and workers to timeline marks. An operation is normally shown as one moment, at its end. Its start gets a
+ * separate moment only if an event other than an operation or output happened while it was running.
  */
 final class Clients {
     private static final int MAX_OUTPUT_WIDTH = 120;
@@ -50,7 +50,7 @@ final class Clients {
         return toldAtTheEnd.contains(index);
     }
 
-    /** The events that are told together with this one. */
+    /** The events that this event's moment shows: the event itself and, if an operation's start was merged into it, that start. */
     List<Event> told(Event event) {
         return event instanceof Event.Ended ended && quiet.contains(ended.operation())
                 ? List.of(begun.get(ended.operation()), ended)
@@ -121,7 +121,7 @@ final class Clients {
         }
         if (event instanceof Event.Called call) {
             String end = Message.of(call.end().name().toLowerCase(Locale.ROOT).replace('_', ' '));
-            // The value of an exit already says that the JVM exited.
+            // The value of an EXITED call already says that the JVM exited.
             String outcome =
                     call.end() == Event.CallEnd.EXITED ? call.value() : Message.of("{0} {1}", end, call.value());
             String words = Message.of(

@@ -13,7 +13,7 @@ import java.util.Set;
  * row is a small SVG with its label beside it as text, which the browser wraps.
  */
 public final class Drawing {
-    /** These fit a laptop's screen. There are more rows only if the learner's own actions and the faults need them. */
+    /** This many rows fit a laptop's screen. There are more only if the learner's own actions and the faults need them. */
     private static final int USUAL_ROWS = 28;
 
     private static final int LANES_WIDTH = 520;
@@ -50,7 +50,7 @@ public final class Drawing {
         return rows;
     }
 
-    /** The states whose lines are in the picture. */
+    /** The states that are drawn as lines in the picture. */
     public Set<State> states() {
         Set<State> states = EnumSet.noneOf(State.class);
         for (SummaryRow row : rows) {
@@ -90,7 +90,7 @@ public final class Drawing {
         return LETTER_WIDTH * (longestName + 2);
     }
 
-    /** For the number of each drawn moment, the first moment of its row. */
+    /** Maps the number of each drawn moment to the first moment of its row. */
     public Map<Integer, Moment> rowStarts() {
         Map<Integer, Moment> starts = new HashMap<>();
         rows.forEach(row -> row.moments().forEach(moment -> starts.put(moment.number(), row.first())));
@@ -111,7 +111,7 @@ public final class Drawing {
         return String.format(Locale.ROOT, "%.2f%%", 100 * (lanes.indexOf(lane) + 0.5) / lanes.size());
     }
 
-    /** The CSS classes of the lane's lines after that moment. */
+    /** The CSS classes of the lane's lines after the moment with that number. */
     public List<String> lines(Lane lane, int number) {
         List<String> lines = new ArrayList<>();
         if (timeline.isTroubled(lane, number)) {
