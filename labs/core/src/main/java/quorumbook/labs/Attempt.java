@@ -26,7 +26,10 @@ import quorumbook.labs.machine.Shortage;
 import quorumbook.labs.observe.MetadataLog;
 import quorumbook.labs.text.Texts;
 
-/** One learner, one lab, one seed, one cluster: from the prepared beginning to as many verdicts as are asked for. */
+/**
+ * One learner's attempt at an exercise, with one seed on one cluster. It prepares the starting state, records the learner's actions and
+ * predictions, and can be checked any number of times.
+ */
 public final class Attempt implements AutoCloseable {
     private static final Duration HEARING = Duration.ofSeconds(10);
 
@@ -42,15 +45,18 @@ public final class Attempt implements AutoCloseable {
     }
 
     /**
-     * Prepares the lab's beginning on a clean, ready cluster of the lab's shape.
+     * Starts an attempt: prepares the exercise's starting state on a clean, ready cluster that matches its {@link Lab#cluster() spec}.
      *
-     * @throws ClusterException if what the lab demands cannot be done to this cluster
+     * @throws ClusterException if the cluster lacks a capability that the exercise {@linkplain Lab#demands needs}
      */
     public static Attempt begin(Lab lab, Cluster cluster, long seed) throws Exception {
         return begin(lab, new Bench(cluster, lab.given(seed), SteadyClock.start()));
     }
 
-    /** The same on the cluster of an attempt that is over, after that was proved clean; its clients go on working for us. */
+    /**
+     * Starts an attempt on the cluster of a finished attempt, which must have been verified as clean. The new attempt takes over the
+     * ZooKeeper and Kafka clients of {@code before}, and closes that attempt.
+     */
     public static Attempt begin(Lab lab, Attempt before, long seed) throws Exception {
         Bench bench = before.bench.next(lab.given(seed), SteadyClock.start());
         before.close();
@@ -78,7 +84,7 @@ public final class Attempt implements AutoCloseable {
         return lab;
     }
 
-    /** How long the lab took to prepare its beginning. */
+    /** How long {@link Lab#prepare} took. */
     public Duration preparation() {
         return preparation;
     }
@@ -87,7 +93,7 @@ public final class Attempt implements AutoCloseable {
         return bench.given();
     }
 
-    /** Our side of the attempt: our clients, and all that was noted. */
+    /** The context that the exercise works with: its own clients and the recorded events. */
     public Bench bench() {
         return bench;
     }
@@ -104,7 +110,7 @@ public final class Attempt implements AutoCloseable {
         return bench.history();
     }
 
-    /** Says that a session with that id is the learner's. */
+    /** Records that the ZooKeeper session with this id is the learner's, unless that is recorded already. */
     public void learnerSession(long session) {
         boolean known =
                 bench.history().all(Event.SessionOpened.class).stream().anyMatch(opened -> opened.session() == session);
@@ -113,7 +119,7 @@ public final class Attempt implements AutoCloseable {
         }
     }
 
-    /** Runs an action of the learner's on servers, and records it behind what the lab {@linkplain Lab#beforeAction has seen before}. */
+    /** Calls {@link Lab#beforeAction}, then runs the learner's action on servers and records its proofs. */
     public List<Proof> act(Supplier<List<Proof>> action) {
         lab.beforeAction(bench);
         Instant begun = bench.clock().instant();
@@ -122,16 +128,20 @@ public final class Attempt implements AutoCloseable {
         return proofs;
     }
 
+    /** Records the proof of an action that the caller has already run. */
     public void done(Proof proof) {
         bench.journal().note(at -> new Event.Done(at, proof));
     }
 
     /**
-     * Seals the answer to a question of the lab's; {@code $name} in it stands for a given value. Returns false if its form
-     * cannot be judged. Such an answer never replaces a readable one. Otherwise it is noted, so that an unattended submission
-     * fails only the check of that answer, and not the checks that need the moment at which it was given.
+     * Locks in the answer to one of the exercise's questions. {@code $name} in the answer stands for a given value.
      *
-     * @throws IllegalArgumentException if the lab asks no such question; the message lists those it asks
+     * <p>An answer is unreadable if its form cannot be judged. Such an answer never replaces a readable one. If there is no readable one,
+     * it is still recorded, so that an unattended submission fails only the check of that answer, and not the checks that need the moment
+     * at which it was given.
+     *
+     * @return whether the answer is readable
+     * @throws IllegalArgumentException if the exercise has no such question; the message lists its questions
      */
     public boolean predict(String question, String answer) throws Exception {
         if (!lab.questions().containsKey(question)) {
@@ -163,14 +173,14 @@ public final class Attempt implements AutoCloseable {
         return readable;
     }
 
-    /** Whether some answer to the question was {@linkplain Lab#isInTime in time}. Any later one then counts as its correction. */
+    /** Whether some answer to the question was {@linkplain Lab#isInTime in time}. Any later answer then counts as its correction. */
     public boolean wasAnsweredInTime(String question) {
         History history = history();
         return history.all(Event.Predicted.class).stream()
                 .anyMatch(answer -> answer.question().equals(question) && lab.isInTime(history, answer));
     }
 
-    /** From now on, an answer to the question is {@linkplain Report#isLate late}. */
+    /** Marks the result as known to the learner, so that any further answer to the question is {@linkplain Report#isLate late}. */
     public void resultIsKnown(String question) {
         knownResults.add(question);
     }
@@ -183,7 +193,7 @@ public final class Attempt implements AutoCloseable {
                 .filter(answer -> lab.isReadable(given(), question, answer));
     }
 
-    /** What our own client runs into, the learner has not done, unless they have stopped the servers that it asks. */
+    /** An error of the exercise's own client is an infrastructure failure, unless the learner has stopped the servers that it queries. */
     private Map<String, String> situation(String question) throws Exception {
         try {
             return lab.situation(bench, question);
@@ -199,8 +209,8 @@ public final class Attempt implements AutoCloseable {
     }
 
     /**
-     * Waits, while all servers run, until each broker has heard of what was changed so far: while a person types the next line
-     * it does, and a script is faster.
+     * If all servers are running, waits until every KRaft broker has received the metadata changes so far. At the prompt this happens while
+     * the learner types the next line, but a script is faster than the brokers.
      */
     public void letBrokersHear() throws InterruptedException {
         boolean hasKRaft = cluster().spec() instanceof KRaft || cluster().spec() instanceof SideBySide;
@@ -209,7 +219,7 @@ public final class Attempt implements AutoCloseable {
         }
     }
 
-    /** Looks and judges. Whatever goes wrong on our side makes verdicts unknown, never a fail and never a pass. */
+    /** Runs the trial and judges its history. An error in the exercise or the infrastructure gives unknown verdicts, never fail or pass. */
     public Report check() throws InterruptedException {
         Report report = checkUnlessShortage();
         boolean isExtended =
@@ -222,7 +232,8 @@ public final class Attempt implements AutoCloseable {
         Shortages shortages = new Shortages(cluster());
         Optional<Shortage> foreseen = shortages.before(lab);
         if (foreseen.isPresent()) {
-            // Noted after an earlier extended check, it would leave the ordinary verdicts of that trial standing.
+            // Drop the events of an earlier extended check. A shortage recorded after them would not affect the
+            // ordinary verdicts.
             return unjudged(ExtendedCheck.ordinaryPart(bench.history()), foreseen.get());
         }
         Report report = runTrial();
@@ -235,7 +246,7 @@ public final class Attempt implements AutoCloseable {
     /**
      * For a grader: continues a definite failure with the exercise's {@link ScoringRun}, and returns any other report unchanged.
      *
-     * @param trouble is asked afterwards whether the infrastructure has failed
+     * @param trouble is called after the scoring run, and returns the reason if the infrastructure has failed
      */
     public Report score(Report report, Supplier<Optional<String>> trouble) throws InterruptedException {
         Optional<ScoringRun> run = lab.scoringRun();
@@ -279,9 +290,9 @@ public final class Attempt implements AutoCloseable {
     }
 
     /**
-     * Takes away the work that was done outside the cluster: for a submission, which lies elsewhere.
+     * Deletes the learner's files outside the cluster. It is meant for a submission, whose original is stored elsewhere.
      *
-     * @throws ClusterException if something is left of it
+     * @throws ClusterException if the files cannot be deleted
      */
     public void clear() {
         try {

@@ -32,7 +32,7 @@ import quorumbook.labs.history.Journal;
 import quorumbook.labs.program.Programs;
 import quorumbook.labs.text.Texts;
 
-/** The context of one attempt: the cluster, the given values, the lab's own clients and the events recorded so far. */
+/** The context of one attempt: the cluster, the given values, the exercise's own clients and the events recorded so far. */
 public final class Bench implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
@@ -84,7 +84,7 @@ public final class Bench implements AutoCloseable {
         return begun;
     }
 
-    /** What runs the learner's program. */
+    /** The launcher that starts workers of the learner's program. */
     public Programs programs() {
         return runner.programs();
     }
@@ -118,12 +118,16 @@ public final class Bench implements AutoCloseable {
         return reusable;
     }
 
-    /** Keeps something that runs while the learner works, and closes it when the attempt ends. */
+    /** Registers work that is already running in the background while the learner works. The bench closes it when the attempt ends. */
     public void runInBackground(AutoCloseable work) {
         background.push(work);
     }
 
-    /** The last of that type that was passed to {@link #runInBackground}. */
+    /**
+     * Returns the latest work of this type that was passed to {@link #runInBackground}.
+     *
+     * @throws IllegalStateException if there is none
+     */
     public <T> T background(Class<T> type) {
         return findBackground(type)
                 .orElseThrow(() -> new IllegalStateException("no " + type.getSimpleName() + " was started in setUp"));
@@ -133,7 +137,7 @@ public final class Bench implements AutoCloseable {
         return background.stream().filter(type::isInstance).map(type::cast).findFirst();
     }
 
-    /** Ends the background work. */
+    /** Closes all background work, the latest first. Errors are logged and not thrown. */
     public void stopBackground() {
         for (AutoCloseable work = background.poll(); work != null; work = background.poll()) {
             try {
@@ -151,12 +155,12 @@ public final class Bench implements AutoCloseable {
         journal.add(event);
     }
 
-    /** Where faults and workloads note what happens, on the clock of this bench; it can be kept in a file. */
+    /** The journal in which faults and workloads record events, using this bench's clock. It can also be written to a file. */
     public Journal journal() {
         return journal;
     }
 
-    /** What has happened so far, for the judges. */
+    /** The events recorded so far, in the form that checks judge. */
     public History history() {
         return journal.history();
     }
@@ -169,9 +173,10 @@ public final class Bench implements AutoCloseable {
     }
 
     /**
-     * Our own connected ZooKeeper client, never the learner's; opened on first use, and again if its session has ended.
+     * Returns the exercise's own connected ZooKeeper client, which is never the learner's. The client is opened on first use, and again if
+     * its session has ended.
      *
-     * @throws ClusterException if no server serves within 10 s
+     * @throws ClusterException if no server is running, or if the client is not connected within 10 s
      */
     public synchronized ZooKeeper zooKeeper() throws InterruptedException {
         if (clientOwner.isPresent()) {
@@ -193,12 +198,12 @@ public final class Bench implements AutoCloseable {
         return client;
     }
 
-    /** The id of the session of {@link #zooKeeper()}, if there is one now. */
+    /** The session id of the {@link #zooKeeper()} client. Empty if that client has not been opened. */
     public synchronized OptionalLong session() {
         return zooKeeper.map(client -> OptionalLong.of(client.getSessionId())).orElse(OptionalLong.empty());
     }
 
-    /** Waiting for servers of which none runs would only keep the learner waiting. */
+    /** Fails at once if no node of this kind is running, so that the learner does not have to wait for a timeout. */
     private void requireRunning(NodeId.Kind kind, String what) {
         List<NodeId> nodes = cluster.spec().nodes().stream()
                 .map(NodeSpec::id)
@@ -210,9 +215,9 @@ public final class Bench implements AutoCloseable {
     }
 
     /**
-     * A standalone server that is called in the moment before it has its database neither answers nor hangs up (3.9.5: {@code
-     * ZooKeeperServer.removeCnxn} throws). A client gives each address its share of the session's time-out, so one that is named
-     * thrice is called again while the session lives, and while we wait.
+     * A standalone server that gets a connection before it has loaded its database neither answers nor closes the connection (3.9.5:
+     * {@code ZooKeeperServer.removeCnxn} throws). A client divides the session timeout among its addresses. So a single address is listed
+     * three times, which makes the client reconnect before the session and our wait time out.
      */
     private ZooKeeper openZooKeeper() {
         String servers = cluster.connectString();
@@ -224,7 +229,7 @@ public final class Bench implements AutoCloseable {
         }
     }
 
-    /** Our own Kafka admin client, opened on first use; its calls end within 10 s. Do not close it. */
+    /** The exercise's own Kafka admin client, opened on first use. Its calls time out after 10 s. Do not close it. */
     public synchronized Admin admin() {
         if (clientOwner.isPresent()) {
             return clientOwner.get().admin();
@@ -240,7 +245,7 @@ public final class Bench implements AutoCloseable {
         return admin.get();
     }
 
-    /** A bench for the next attempt on the same cluster, proved clean; it takes over our clients, which saves a session. */
+    /** Creates the bench for the next attempt on the same, cleaned cluster. It takes over the clients, which saves opening a session. */
     synchronized Bench next(Given values, Clock begun) {
         Bench next = new Bench(cluster, values, begun);
         next.zooKeeper = zooKeeper;
@@ -250,7 +255,7 @@ public final class Bench implements AutoCloseable {
         return next;
     }
 
-    /** The runner calls this when the attempt ends. It closes our clients; the cluster stays. */
+    /** Stops the background work and closes the clients, but not the cluster. The runner calls this when the attempt ends. */
     @Override
     public synchronized void close() {
         stopBackground();

@@ -7,13 +7,13 @@ import java.util.function.Function;
 import quorumbook.labs.history.History;
 
 /**
- * A claim and the pure function that judges it on a history: no clock, no cluster, no client.
+ * A claim, and the pure function that judges it on a history. The function must not use a clock, a cluster or a client.
  *
- * @param id kebab-case, states the truth: {@code third-server-leads}
- * @param claim a sentence without full stop that the learner reads
- * @param kind whether it holds before anything is done
- * @param needs the check that must pass before this one says anything, if any
- * @param headlines for an expectation, the sentence that says what happened if it is not met
+ * @param id in kebab-case, states what is true if the check passes: {@code third-server-leads}
+ * @param claim the sentence that the learner reads, without a full stop
+ * @param kind whether the claim already holds before the learner has done anything
+ * @param needs the id of the check that must pass first, if any; otherwise this check is skipped
+ * @param headlines for each expectation, the sentence that the learner reads if it is not met; see {@link #onFailure(String, String)}
  */
 public record Check(
         String id,
@@ -33,45 +33,48 @@ public record Check(
         this(id, claim, kind, needs, judge, Map.of());
     }
 
-    /** The two kinds of properties (Lamport, "Proving the Correctness of Multiprocess Programs", 1977), as far as points go. */
+    /** The two kinds of properties (Lamport, "Proving the Correctness of Multiprocess Programs", 1977). They are scored differently. */
     public enum Kind {
-        /** Something good has happened: it does not hold on the untouched lab, and who reaches it earns points. */
+        /** Something good has happened. The claim does not hold in the starting state, and a learner who makes it true earns points. */
         PROGRESS,
-        /** Nothing bad has happened: it holds on the untouched lab, earns nothing, and caps the exercise when it is broken. */
+        /** Nothing bad has happened. The claim holds in the starting state and earns no points. If it fails, the points are capped. */
         SAFETY
     }
 
-    /** A check of progress, as nearly all are. */
+    /** Creates a {@link Kind#PROGRESS} check. Nearly all checks are of this kind. */
     public static Check check(String id, String claim, Function<History, Verdict> judge) {
         return new Check(id, claim, Kind.PROGRESS, Optional.empty(), judge);
     }
 
-    /** A check of safety, which holds from the beginning. */
+    /** Creates a {@link Kind#SAFETY} check, whose claim holds from the start. */
     public static Check safety(String id, String claim, Function<History, Verdict> judge) {
         return new Check(id, claim, Kind.SAFETY, Optional.empty(), judge);
     }
 
-    /** The same check, skipped unless {@code other} passes. */
+    /** Returns a copy of this check that is skipped unless the check with the id {@code other} passes. */
     public Check after(String other) {
         return new Check(id, claim, kind, Optional.of(other), judge, headlines);
     }
 
-    /** The same, with a name that the compiler checks. */
+    /** Like {@link #after(String)}, but takes the check itself, so that the compiler finds a misspelled name. */
     public Check after(Check other) {
         return after(other.id);
     }
 
     /**
-     * The same check, with the sentence that the learner reads when it fails: "The sign does not say open." It must be true for every
-     * way in which the check fails. The kit has its own sentences for predictions, and for calls that are undefined, throw or hang.
+     * Returns a copy of this check with the sentence that the learner reads when it fails: "The sign does not say open." The sentence must
+     * be true for every way in which the check fails. The kit has its own sentences for predictions, and for calls that are undefined,
+     * throw or hang.
      */
     public Check onFailure(String headline) {
         return onFailure(ANY_EXPECTATION, headline);
     }
 
     /**
-     * The same for one way to fail. {@code expectation} is the template of what was expected or found, whose placeholders the
-     * headline may use. For a wait, it is the subject; {@code {0}} is then the expected value, and {@code {1}} the actual one.
+     * Like {@link #onFailure(String)}, for one particular way to fail.
+     *
+     * @param expectation the message template of what was expected or found; the headline may use its placeholders. For a wait, pass the
+     *     wait's subject. Then {@code {0}} is the expected value, and {@code {1}} the actual one.
      */
     public Check onFailure(String expectation, String headline) {
         Map<String, String> all = new HashMap<>(headlines);
@@ -83,7 +86,7 @@ public record Check(
         return kind == Kind.SAFETY;
     }
 
-    /** The same check, judged otherwise. */
+    /** Returns a copy of this check with another judging function. */
     public Check judgedBy(Function<History, Verdict> other) {
         return new Check(id, claim, kind, needs, other, headlines);
     }

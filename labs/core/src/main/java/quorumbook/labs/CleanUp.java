@@ -10,8 +10,8 @@ import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.io.Unexpected;
 
 /**
- * The end of a trial that its verdict does not need, such as waiting for restarted servers. It runs in the background once the
- * history is judged, so it cannot change the verdict. The next use of the servers waits for it, and the attempt's end interrupts it.
+ * The last part of a trial, which the verdict does not need, such as waiting for restarted servers. It runs in the background after the
+ * history is judged, so it cannot change the verdict. The next use of the servers waits for it, and the end of the attempt interrupts it.
  */
 public final class CleanUp implements AutoCloseable {
     private final FutureTask<Boolean> task;
@@ -34,7 +34,7 @@ public final class CleanUp implements AutoCloseable {
         });
     }
 
-    /** Called by a trial. If it calls this several times, the pieces of work run in that order until one fails. */
+    /** Registers work to run after the verdict. If a trial calls this several times, the pieces run in that order until one fails. */
     public static void afterVerdict(Bench bench, Work work) {
         bench.runInBackground(new CleanUp(latest(bench).filter(each -> !each.isDone()), work));
     }
@@ -58,7 +58,7 @@ public final class CleanUp implements AutoCloseable {
         return task.isDone();
     }
 
-    /** Waits for the end, and returns the reason if the work failed. Interrupting the wait does not stop the work. */
+    /** Waits until the work has finished, and returns the reason if it failed. Interrupting the wait does not stop the work. */
     public Optional<String> await() throws InterruptedException {
         start();
         try {

@@ -11,7 +11,7 @@ import quorumbook.labs.history.Note;
  * place of the earlier ones, so a check with a deadline needs no second experiment.
  */
 public final class Corrections {
-    /** In a prediction's situation. The histories of 1.3.0 and earlier lack it, and so keep their verdicts. */
+    /** A flag in a prediction's {@code situation}. Histories recorded by 1.3.0 and earlier lack it, and so keep their verdicts. */
     static final Note<Boolean> CORRECTS = Note.flag("corrects an earlier answer");
 
     private Corrections() {}
@@ -32,7 +32,7 @@ public final class Corrections {
         return history.all(Event.Predicted.class).stream().anyMatch(Corrections::isCorrection);
     }
 
-    /** All events keep their indices, by which a verdict refers to them. */
+    /** Replaces each answer with its latest correction. All events keep their indices, because a verdict refers to them by index. */
     private static History applied(History history) {
         Map<String, String> latest = new HashMap<>();
         history.all(Event.Predicted.class).stream()

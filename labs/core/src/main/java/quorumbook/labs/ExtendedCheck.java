@@ -7,8 +7,8 @@ import quorumbook.labs.history.Note;
 import quorumbook.labs.text.Texts;
 
 /**
- * The check of the faults that a task spares. It runs on request, at the end of a trial whose ordinary checks have passed. Those are
- * judged on the events before it, so nothing that happens in it can change their verdicts.
+ * An optional check of the faults that an exercise does not require the program to handle. It runs on request, at the end of a trial whose
+ * ordinary checks have passed. The ordinary checks are judged on the events before it, so it cannot change their verdicts.
  */
 public final class ExtendedCheck {
     public static final String ID = "extended";
@@ -23,7 +23,7 @@ public final class ExtendedCheck {
 
     private ExtendedCheck() {}
 
-    /** Whether the last trial of the history has reached it. */
+    /** Whether the last trial of the history has reached the extended check. */
     public static boolean isIn(History history) {
         return history.lastNoted(BEGUN.name()).orElse(-1)
                 > history.lastNoted(History.TRIAL).orElse(-1);
@@ -34,7 +34,9 @@ public final class ExtendedCheck {
         return isIn(history) ? history.untilLast(BEGUN.name()) : history;
     }
 
-    /** Judges do not know which check was requested, so they advise repeating the ordinary one. */
+    /**
+     * Makes unknown verdicts advise {@code /check extended}. A check cannot know what was requested, so it advises a plain {@code /check}.
+     */
     static Report withOwnAdvice(Report report) {
         List<Report.Judged> judged = report.judged().stream()
                 .map(each -> new Report.Judged(each.check(), withOwnAdvice(each.verdict())))

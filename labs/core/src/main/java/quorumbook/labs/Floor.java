@@ -10,11 +10,10 @@ import java.util.Objects;
 import java.util.StringJoiner;
 
 /**
- * The minimum duration of an exercise: the configured timeouts, quiet periods and sequential steps that any solution has to
- * wait for.
+ * The minimum duration of an exercise: the configured timeouts, quiet periods and sequential steps that any solution has to wait for.
  *
- * @param waits by what is waited for
- * @param steps how often each is taken; of those that are taken at the same time, one counts
+ * @param waits the fixed waiting times, by a description of what is waited for
+ * @param steps how often each step happens; steps that run in parallel count once
  * @deprecated nothing reads it; it stays so that exercises which declare one still compile
  */
 @Deprecated
@@ -44,7 +43,7 @@ public record Floor(Map<String, Duration> waits, Map<Step, Integer> steps) {
         return new Floor(waits, more);
     }
 
-    /** How many of those that begin at the same time have to follow one another, since each keeps a processor busy. */
+    /** The number of sequential rounds that this many parallel tasks need on this machine, if each task keeps one processor busy. */
     public static int inTurn(int atOnce) {
         int processors = Runtime.getRuntime().availableProcessors();
         return (atOnce + processors - 1) / processors;
@@ -61,15 +60,15 @@ public record Floor(Map<String, Duration> waits, Map<Step, Integer> steps) {
         return sum;
     }
 
-    /** All waits, without the steps. */
+    /** The sum of all waits, without the steps. */
     public Duration total() {
         return waits.values().stream().reduce(Duration.ZERO, Duration::plus);
     }
 
     /**
-     * All of it on a machine where each step takes that long.
+     * The sum of all waits and steps.
      *
-     * @param prices of every step that is taken here
+     * @param prices how long each step takes on the machine; it must contain every step of this floor
      */
     public Duration total(Map<Step, Duration> prices) {
         Duration sum = total();
@@ -80,7 +79,7 @@ public record Floor(Map<String, Duration> waits, Map<Step, Integer> steps) {
         return sum;
     }
 
-    /** As it is shown: {@code 1.0 s until a session ends, 1.5 s of silence, writes ×20}. */
+    /** For example, {@code 1.0 s until a session ends, 1.5 s of silence, writes ×20}. */
     @Override
     public String toString() {
         StringJoiner words = new StringJoiner(", ");
@@ -90,26 +89,23 @@ public record Floor(Map<String, Duration> waits, Map<Step, Integer> steps) {
         return words.toString();
     }
 
-    /**
-     * What servers and programs have to do in an exercise, whoever waits for it. How long a step takes is the machine's: the bench
-     * measures it where it measures the exercise, done as barely as can be.
-     */
+    /** An operation of a server or a program that an exercise has to wait for. Its duration depends on the machine. */
     public enum Step {
         /** A write to ZooKeeper that is acknowledged. */
         WRITE("writes"),
-        /** A question to ZooKeeper that is answered. */
+        /** A read from ZooKeeper that is answered. */
         READ("reads"),
-        /** A client of its own in a JVM that was forked ahead: it is loaded, connects, and has one request answered. */
+        /** Loading a program into a JVM that was started in advance, until its client has connected and received one answer. */
         PROGRAM("programs that connect"),
-        /** A server that is started, until it votes: before that it answers, and takes no part. */
+        /** Starting a server, until it votes. Before that it already answers, but takes no part in an election. */
         SERVER("starts of a server"),
-        /** One that is started where a leader is, until it follows. */
+        /** Starting a server in an ensemble that has a leader, until it follows. */
         FOLLOWER("starts of a follower"),
-        /** A server that is asked to end, until it is gone. */
+        /** Stopping a server gracefully, until its process has exited. */
         STOP("stops of a server"),
-        /** One that is killed, until it is gone. Not where a time-out runs meanwhile. */
+        /** Killing a server, until its process has exited. It does not count if a timeout is running at the same time. */
         KILL("kills of a server"),
-        /** A broker that was killed is started, until it is in the ISR again. */
+        /** Restarting a killed broker, until it is in the ISR again. */
         BROKER("returns of a broker");
 
         private final String words;
@@ -118,7 +114,7 @@ public record Floor(Map<String, Duration> waits, Map<Step, Integer> steps) {
             this.words = words;
         }
 
-        /** More than one of them. */
+        /** The step's name in the plural, such as {@code "writes"}. */
         public String words() {
             return words;
         }

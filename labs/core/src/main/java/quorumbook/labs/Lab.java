@@ -26,8 +26,9 @@ public interface Lab extends LabChecks, LabQuestions, LabRequirements, LabComman
     Given given(long seed);
 
     /**
-     * Whether a submission is graded with the values that its author saw, because a right answer holds only for those. That is so for
-     * an exercise with questions. Such an exercise must not draw faults from its seed, because the learner could then choose them.
+     * Whether a submission is graded with the given values that the learner saw, because a right answer holds only for those values. That
+     * is true for an exercise with questions. Such an exercise must not draw faults from its seed, because the learner could then choose
+     * them.
      */
     default boolean isForOneDraw() {
         return !questions().isEmpty();
@@ -44,7 +45,7 @@ public interface Lab extends LabChecks, LabQuestions, LabRequirements, LabComman
 
     /**
      * Reads the cluster as the learner has left it, or acts on it, and returns everything that the checks need. It is called at each
-     * {@code /check}, so it must leave the cluster fit for the next call.
+     * {@code /check}, so it must leave the cluster usable for the next call.
      */
     History trial(Bench bench) throws Exception;
 

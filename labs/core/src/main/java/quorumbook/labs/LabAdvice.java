@@ -5,30 +5,33 @@ import java.util.Optional;
 import quorumbook.labs.history.History;
 import quorumbook.labs.observe.Observation;
 
-/** What a {@link Lab} tells the learner besides the verdict. None of it changes a verdict or points. */
+/** The advice that a {@link Lab} gives the learner besides the verdict. None of it changes a verdict or points. */
 public interface LabAdvice {
     /**
-     * Why the attempt cannot pass unless the learner starts over, in whole sentences. The prompt asks after a server command,
-     * {@code /await}, {@code /cluster} and {@code /predict}, shows each reason once, and offers {@code /reset}. It is no part of a
-     * verdict. Return a reason only if it is certain, and decide from the arguments alone, because the prompt waits for it.
+     * Explains, in whole sentences, why the attempt cannot pass unless the learner starts over. The prompt calls this after a server
+     * command, {@code /await}, {@code /cluster} and {@code /predict}, shows each reason once, and offers {@code /reset}. The reason is not
+     * part of a verdict. Return one only if it is certain, and decide from the arguments alone, because the prompt waits for this method.
      *
-     * <p>Do not give away an answer. The prompt repeats the reason after {@code /check} and {@code /hint}. {@code check} and
-     * {@code grade} never call this method, and a change to it leaves recordings current. If it throws, the exception goes to
-     * {@code workbook.log}, and nothing is shown.
+     * <p>Do not reveal an answer. The prompt repeats the reason after {@code /check} and {@code /hint}. {@code check} and {@code grade}
+     * never call this method, and changing it does not make recordings outdated. If it throws, the exception goes to {@code workbook.log},
+     * and nothing is shown.
      *
      * @param history what the learner has done and answered so far
-     * @param settled the servers now; empty unless they were seen to have settled since the last command that acted on them
+     * @param settled the current state of the servers; empty unless they were seen to have settled since the last command that acted on
+     *     them
      */
     default Optional<String> reasonToReset(History history, Optional<Observation> settled) {
         return Optional.empty();
     }
 
-    /** Why the prompt does not run that line of a Kafka tool now, and what to do first. A submission's lines always run. */
+    /**
+     * Why the prompt refuses to run this Kafka tool command now, and what to do first. Empty to run it. A submission's lines always run.
+     */
     default Optional<String> reasonToRefuseTool(Bench bench, String line) {
         return Optional.empty();
     }
 
-    /** Lines of figures from the last trial, such as a chart. They are shown above the verdict and are no part of it. */
+    /** Lines of measurements from the last trial, such as a chart. They are shown above the verdict and are not part of it. */
     default List<String> measurements(History history) {
         return List.of();
     }

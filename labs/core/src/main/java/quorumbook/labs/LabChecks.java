@@ -13,12 +13,12 @@ public interface LabChecks {
     /** The checks, in the order in which they are judged and shown. */
     List<Check> checks();
 
-    /** The same checks, as they apply to this history. One that an earlier version of the trial recorded may need other judges. */
+    /** The checks to use for this history. Override it if a history from an earlier version of the trial must be judged differently. */
     default List<Check> checksFor(History history) {
         return checks();
     }
 
-    /** Empty if the task spares no fault. It is not among {@link #checks()}; see {@link ExtendedCheck}. */
+    /** The {@link ExtendedCheck}, which is not among {@link #checks()}. Empty if the ordinary checks already cover every fault. */
     default Optional<Check> extendedCheck() {
         return Optional.empty();
     }
@@ -28,7 +28,7 @@ public interface LabChecks {
         return Stream.concat(checks().stream(), extendedCheck().stream()).toList();
     }
 
-    /** Empty if a grader judges as the prompt does, and all checks have equal shares. */
+    /** How a grader scores a failed trial. Empty if it judges as the prompt does, and all checks are worth equal shares of the points. */
     default Optional<ScoringRun> scoringRun() {
         return Optional.empty();
     }

@@ -8,7 +8,7 @@ import quorumbook.labs.observe.Members;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.Settling;
 
-/** How a {@link Lab} adapts the learner's commands, so that they act in a hand-in as they did at the prompt. */
+/** The hooks with which a {@link Lab} adapts the learner's commands, so that they act in a hand-in as they did at the prompt. */
 public interface LabCommands {
     /**
      * What {@code /config} may change in this exercise, at the prompt and in a submission. Return
@@ -27,22 +27,22 @@ public interface LabCommands {
     default void supply(Bench bench, NodeId server) {}
 
     /**
-     * Called right before each of the learner's actions on a server, such as a start. What it records stands before that action in the
-     * history, so a check can tell their order without comparing a server's clock with ours. It must not wait for the servers to settle.
+     * Called right before each of the learner's actions on a server, such as a start. The events that it records precede that action in the
+     * history, so a check knows their order without comparing a server's clock with this JVM's. It must not wait for the servers to settle.
      */
     default void beforeAction(Bench bench) {}
 
     /**
-     * The files that the learner has written outside the cluster, and that a hand-in must contain. The key is a file's name below
-     * the given value {@code folder}, and the value is its text.
+     * The files that the learner has written outside the cluster, and that a hand-in must contain. The key is a file's path relative to the
+     * given value {@code folder}, and the value is its text.
      */
     default Map<String, String> files(Bench bench) {
         return Map.of();
     }
 
     /**
-     * The only server that the {@code zk} command uses until {@code zk connect}. By default it chooses any, so name one if that
-     * choice could give a submission another result than its author saw.
+     * The only server that the {@code zk} command uses until {@code zk connect}. By default the command chooses any server, so name one if
+     * that choice could give a submission a different result than the learner saw.
      */
     default Optional<NodeId> zkCommandServer() {
         return Optional.empty();
@@ -54,18 +54,17 @@ public interface LabCommands {
     }
 
     /**
-     * Whether the learner may go on, once {@code /await} has seen the servers settle. {@code /await} waits up to 20 s more for
-     * it.
+     * Whether the learner may continue, after {@code /await} has seen the servers settle. {@code /await} waits up to 20 s more for true.
      */
     default boolean isAtRest(Bench bench) throws Exception {
         return true;
     }
 
     /**
-     * For an exercise that judges whether the learner has waited: records the state of the servers, and tells whether
-     * {@code /await} has nothing left to wait for. It is called before each saved command, and after each Kafka tool or Java
-     * input. If it returns true, a hand-in has {@code /await} before that line, so one observation decides both the verdict and
-     * the replay. Let the judge read what this records.
+     * For an exercise that judges whether the learner has waited: records the state of the servers, and returns whether {@code /await} has
+     * nothing left to wait for. It is called before each saved command, and after each Kafka tool or Java input. If it returns true, the
+     * hand-in gets an {@code /await} before that line, so one observation decides both the verdict and the replay. The check should read
+     * the state that this method records.
      */
     default boolean observeRest(Bench bench) throws InterruptedException {
         return false;

@@ -2,7 +2,7 @@ package quorumbook.labs;
 
 import java.util.regex.Pattern;
 
-/** Which lab: its track and its name, written {@code zookeeper/tree}; the same words name its lesson and its answers. */
+/** The id of an exercise: its track and its name, written {@code zookeeper/tree}. Its lesson and its answers have the same id. */
 public record LabId(String track, String name) {
     private static final Pattern WORD = Pattern.compile("[a-z][a-z0-9-]*");
 
@@ -13,7 +13,11 @@ public record LabId(String track, String name) {
         }
     }
 
-    /** Reads {@code zookeeper/tree}. */
+    /**
+     * Parses an id such as {@code zookeeper/tree}.
+     *
+     * @throws IllegalArgumentException if the text does not have that form
+     */
     public static LabId of(String written) {
         int slash = written.indexOf('/');
         return new LabId(written.substring(0, Math.max(slash, 0)), written.substring(slash + 1));

@@ -8,12 +8,12 @@ public interface LabRequirements {
     /** The default of {@link #trafficMegabytes}. */
     int TRAFFIC_MEGABYTES = 128;
 
-    /** What the exercise does to servers, such as killing them. It does not begin in a runtime that lacks one of these. */
+    /** The capabilities that the exercise needs, such as killing a server. It does not start in a runtime that lacks one of them. */
     default Set<Capability> demands() {
         return Set.of();
     }
 
-    /** How many copies of the learner's own program the trial runs at once: their JVMs are started ahead. */
+    /** How many workers of the learner's program the trial runs at once. That many JVMs are started in advance. */
     default int programs() {
         return 0;
     }
@@ -27,14 +27,14 @@ public interface LabRequirements {
     }
 
     /**
-     * The space that the trial needs on the servers' disk, if it is more than a few megabytes. With less, it is not run. Its
-     * checks are then unknown, and name the limit.
+     * The space that the trial needs on the servers' disk, if it is more than a few megabytes. With less free space, the trial is not run.
+     * Its checks are then unknown, and name the limit.
      */
     default int diskMegabytes() {
         return 0;
     }
 
-    /** The same for the files and connections that the trial has open at once. */
+    /** Like {@link #diskMegabytes}, for the number of files and connections that the trial has open at once. */
     default int openFiles() {
         return 0;
     }

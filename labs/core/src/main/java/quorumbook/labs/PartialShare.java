@@ -1,9 +1,9 @@
 package quorumbook.labs;
 
 /**
- * What a check earns although it has not passed: {@code right / of} of its share.
+ * The partial credit for a check that has not passed: the fraction {@code right / of} of its points.
  *
- * @param open whether trouble of the machine or a mistake in the exercise kept the grader from deciding the rest
+ * @param open whether an infrastructure failure or a mistake in the exercise kept the grader from deciding the rest
  */
 public record PartialShare(int right, int of, boolean open) {
     public PartialShare {

@@ -29,15 +29,15 @@ public final class Patience {
     }
 
     /**
-     * Begins now.
+     * Starts measuring now.
      *
-     * @param own the processor time that the learner's programs have used so far
+     * @param own returns the CPU time that the learner's programs have used so far
      */
     public static Patience begin(Supplier<Duration> own) {
         return begin(own, Pace.start());
     }
 
-    /** The same with what finds out what the machine spares. */
+    /** Like {@link #begin(Supplier)}, with the {@link Pace} that measures the machine's spare CPU time. */
     public static Patience begin(Supplier<Duration> own, Pace pace) {
         return new Patience(own, own.get(), pace);
     }
@@ -48,12 +48,12 @@ public final class Patience {
         return this;
     }
 
-    /** As {@link Eventually#holds}. */
+    /** Like {@link Eventually#holds}, and measures the spare CPU time while it waits. */
     public boolean holds(Duration longest, Callable<Boolean> condition) throws InterruptedException {
         return look(longest, condition, Boolean::booleanValue).satisfied();
     }
 
-    /** As {@link Eventually#look(Duration, Callable, Predicate)}. */
+    /** Like {@link Eventually#look(Duration, Callable, Predicate)}, and measures the spare CPU time while it waits. */
     public <T> Eventually.Sight<T> look(Duration longest, Callable<T> look, Predicate<? super T> satisfies)
             throws InterruptedException {
         return Eventually.look(
@@ -69,12 +69,12 @@ public final class Patience {
     }
 
     /**
-     * Waits for nothing to happen: as long as {@code least}, and up to ten times as long on a machine on which who would
-     * break the silence could not have done so by then. What speaks for the learner is to be worth as much as what speaks
-     * against them, and who keeps the machine busy themselves gains nothing by it.
+     * Waits to confirm that something does not happen. The wait lasts {@code least}, and up to ten times as long while the machine is too
+     * busy for the program to have acted. So a quiet period that favours the learner is as reliable as a timeout that counts against them,
+     * and a program gains nothing by overloading the machine itself.
      *
-     * @param broken whether something has happened, which ends the wait
-     * @return what to note with the silence
+     * @param broken whether the unwanted thing has happened, which ends the wait
+     * @return the measurement to record with the result
      */
     public Waited quiet(Duration least, Callable<Boolean> broken) throws InterruptedException {
         boolean noise = holds(least, broken);
@@ -89,9 +89,9 @@ public final class Patience {
     }
 
     /**
-     * {@link #quiet} for a silence that counts in the program's favour. Returns whether nothing happened.
+     * Like {@link #quiet}, for a quiet period that counts in the program's favour. Returns whether nothing happened.
      *
-     * @throws ClusterException if the program was starved all that time, so that its silence proves nothing
+     * @throws ClusterException if the program was starved of CPU all that time, so that the quiet period proves nothing
      */
     public boolean staysQuiet(Duration least, Callable<Boolean> broken) throws InterruptedException {
         Waited waited = quiet(least, broken);
@@ -104,12 +104,12 @@ public final class Patience {
         return true;
     }
 
-    /** As {@link Eventually#pause}, but a cancelled case ends it. */
+    /** Like {@link Eventually#pause}, but ends early if the case is cancelled. */
     public void pause(Duration duration, String why) throws InterruptedException {
         holds(duration, () -> false);
     }
 
-    /** A pause in which the learner's program is to do something. On a starved machine it lasts longer, as {@link #quiet} does. */
+    /** Pauses so that the learner's program has time to act. On a machine that is starved of CPU the pause grows, as in {@link #quiet}. */
     public Waited pauseForProgram(Duration least, String why) throws InterruptedException {
         return quiet(least, () -> false);
     }
@@ -119,12 +119,12 @@ public final class Patience {
         return new Waited(Math.min(all.millis(), least.toMillis()), all.sparedMillis(), 0, all.processors());
     }
 
-    /** For a wait of another kind: to be called again and again in it. */
+    /** Samples the spare CPU time if a sample is due. Call it repeatedly in a wait that does not use the methods of this class. */
     public void goesOn() {
         pace.goOn();
     }
 
-    /** All that was waited since the beginning. */
+    /** The time since {@link #begin}, and how much CPU time was available during it. */
     public Waited waited() {
         pace.sample();
         return measured();

@@ -12,16 +12,16 @@ import quorumbook.labs.history.Note;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.text.Texts;
 
-/** What one trial came to: a verdict for each declared check, in their order, and the history they rest on. */
+/** The result of one trial: a verdict for each declared check, in their order, and the history that they are based on. */
 public record Report(LabId lab, long seed, List<Judged> judged, History history) {
-    /** In a prediction's situation. No check reads it. */
+    /** A flag in a prediction's {@code situation}. No check reads it. */
     static final Note<Boolean> LATE = Note.flag("answered after the experiment");
 
     public Report {
         judged = List.copyOf(judged);
     }
 
-    /** Judges a history, a kept one as well as one of now: nothing else is asked. */
+    /** Judges a new or a stored history. It reads nothing but the history, and needs no cluster. */
     public static Report of(Lab lab, History history) {
         if (ScoringRun.isIn(history)) {
             Report failed = of(lab, ScoringRun.before(history));
@@ -48,19 +48,19 @@ public record Report(LabId lab, long seed, List<Judged> judged, History history)
         return new Report(lab.id(), history.given().seed(), judged, history);
     }
 
-    /** Empty unless the trial has reached the {@link ExtendedCheck}. */
+    /** The result of the {@link ExtendedCheck}. Empty unless the trial has reached that check. */
     public Optional<Judged> extended() {
         return judged.stream()
                 .filter(each -> each.check().id().equals(ExtendedCheck.ID) && ExtendedCheck.isIn(history))
                 .findFirst();
     }
 
-    /** Whether the ordinary checks have passed, whatever the extended one says. */
+    /** Whether the ordinary checks have passed, whatever the verdict of the extended check is. */
     public boolean isSolved() {
         return ordinary().outcome() == Verdict.Outcome.PASS;
     }
 
-    /** Without the extended check. */
+    /** This report without the extended check and its events. */
     public Report ordinary() {
         return extended()
                 .map(last -> new Report(
@@ -85,10 +85,10 @@ public record Report(LabId lab, long seed, List<Judged> judged, History history)
         }
     }
 
-    /** A check and what it said. */
+    /** A check and its verdict. */
     public record Judged(Check check, Verdict verdict) {}
 
-    /** The events with which a claim broke, as far as its judge knows them. */
+    /** The events that show why the check failed. Empty if it did not fail, or if its verdict names no events. */
     public List<Event> evidence(Judged each) {
         return each.verdict() instanceof Verdict.Fail fail
                 ? fail.events().stream()
@@ -98,7 +98,7 @@ public record Report(LabId lab, long seed, List<Judged> judged, History history)
                 : List.of();
     }
 
-    /** The gravest verdict; unknown if nothing was judged at all. */
+    /** The most severe outcome of all verdicts, or unknown if there are none. */
     public Verdict.Outcome outcome() {
         return judged.stream()
                 .map(each -> each.verdict().outcome())
@@ -111,7 +111,7 @@ public record Report(LabId lab, long seed, List<Judged> judged, History history)
         return LATE.in(answer).orElse(false);
     }
 
-    /** Whether the check passes only because of a late or corrected answer. That changes how it is shown, and not what it counts. */
+    /** Whether the check passes only because of a late or corrected answer. That changes how it is shown, but not its points. */
     public boolean passesLate(Judged each) {
         List<Event> inTime = ScoringRun.before(history).events().stream()
                 .filter(event -> !(event instanceof Event.Predicted answer && isLate(answer)))
@@ -126,7 +126,7 @@ public record Report(LabId lab, long seed, List<Judged> judged, History history)
                             .apply(ExtendedCheck.ordinaryPart(new History(history.given(), inTime).withoutOutput()))
                     instanceof Verdict.Fail;
         } catch (RuntimeException e) {
-            // A judge may rely on an earlier check for the answer to be there. That check is the late one.
+            // This check may assume that an earlier check has found the answer. Only that earlier check counts as late.
             return false;
         }
     }

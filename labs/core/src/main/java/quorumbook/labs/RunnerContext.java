@@ -16,12 +16,12 @@ public final class RunnerContext {
 
     RunnerContext() {}
 
-    /** For the kit, which has the bench but not its {@link Attempt}. */
+    /** For the exercise kit, which has the bench but not its {@link Attempt}. */
     public static RunnerContext of(Bench bench) {
         return bench.runner;
     }
 
-    /** Sets what runs the learner's program. */
+    /** Sets the launcher that starts workers of the learner's program. */
     public void setPrograms(Programs programs) {
         this.programs = programs;
     }
@@ -39,7 +39,7 @@ public final class RunnerContext {
         return shelf;
     }
 
-    /** Sets the listener that is told each phase of a trial. */
+    /** Sets the listener that receives each phase of a trial. */
     public void setProgress(Progress progress) {
         this.progress = progress;
     }
@@ -65,7 +65,7 @@ public final class RunnerContext {
         return extended;
     }
 
-    /** Says that the only check follows the submission's last line at once, so its callbacks and threads may still be running. */
+    /** Notes that the only check runs right after the submission's last line, so its callbacks and threads may still be running. */
     public void expectLateWork() {
         lateWork = true;
     }

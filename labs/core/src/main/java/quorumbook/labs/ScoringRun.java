@@ -9,13 +9,13 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.history.Note;
 
 /**
- * What a grader does after a failed trial: it tries the other checks too, so that a mistake costs only what it breaks. Its events follow
- * the trial's in the history, and cannot change whether the exercise is passed.
+ * An extra run that a grader makes after a failed trial. It tries the other checks too, so that a mistake costs only the points of the
+ * checks that it breaks. Its events follow the trial's in the history, and cannot change whether the exercise is passed.
  */
 public interface ScoringRun {
     Note<Boolean> BEGUN = Note.flag("scoring run begun");
 
-    /** Trouble of the machine or the servers. No failure that the scoring run has found counts then. */
+    /** An infrastructure failure during the scoring run. If there is one, no failure that the scoring run has found counts. */
     Note<String> TROUBLE = Note.text("trouble in the scoring run");
 
     /** How many shares of the points the check is worth, unless a rubric sets them. */
@@ -27,7 +27,7 @@ public interface ScoringRun {
     /** The verdicts that give the points. At least one is a fail. */
     List<Report.Judged> judge(Report failed, History whole);
 
-    /** By the check's id, for the checks that earn points without having passed. */
+    /** The partial credit for checks that have not passed, by check id. */
     default Map<String, PartialShare> partialShares(Report scored) {
         return Map.of();
     }
@@ -41,7 +41,10 @@ public interface ScoringRun {
         return history.untilLast(BEGUN.name());
     }
 
-    /** Without the phases after that event, and without their diagnostics. A scoring run's later failures have workers of the same names. */
+    /**
+     * Cuts the history after the phase that contains {@code failure}, and drops the later diagnostics too. They could be mistaken for this
+     * failure's, because later phases of a scoring run reuse the workers' names.
+     */
     static History upToPhaseOf(History history, Event failure) {
         List<Event> events = history.withoutOutput().events();
         int end = events.indexOf(failure) + 1;

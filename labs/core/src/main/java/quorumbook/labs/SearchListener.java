@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import quorumbook.labs.search.FailedCase;
 
-/** Follows a fault search for a learner who waits for it. It is called on the trial's thread. The grader has none. */
+/** Receives the progress of a fault search, for a learner who waits for it. It is called on the trial's thread. Grading uses none. */
 public interface SearchListener {
     SearchListener NONE = new SearchListener() {};
 
@@ -16,19 +16,23 @@ public interface SearchListener {
     /** Replaces {@link #lastFailure}. */
     default void remember(Optional<FailedCase> failure) {}
 
-    /** The whole search follows. The fault did not happen if the program no longer sends that request. */
+    /**
+     * Called if the case of {@link #lastFailure} passes this time. The whole search follows.
+     *
+     * @param faultHappened false if the program no longer sends the request at which the fault is injected
+     */
     default void lastFailurePasses(boolean faultHappened) {}
 
-    /** For an author: each search of walks also runs those up to this number. */
+    /** For an author: each search that uses random walks also runs the walks up to this number. */
     default int walks() {
         return 0;
     }
 
     default void claimPassed(String claim) {}
 
-    /** A case has failed, and is now repeated. The report is what the check would say if it failed again. */
+    /** Called when a case has failed and is about to be repeated. The report is what the check would return if the case failed again. */
     default void confirming(Supplier<Report> provisional) {}
 
-    /** That case has passed, and the search continues. */
+    /** Called when the repeated case has passed. The search continues. */
     default void notReproduced() {}
 }

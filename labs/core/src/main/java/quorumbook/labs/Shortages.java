@@ -14,7 +14,7 @@ import quorumbook.labs.machine.Resource;
 import quorumbook.labs.machine.Resources;
 import quorumbook.labs.machine.Shortage;
 
-/** Finds out whether a trial lacks a resource of the machine. Then no check has a verdict, and checking again would not help. */
+/** Detects that a trial lacks a resource of the machine. All checks are then unknown, and checking again would not help. */
 final class Shortages {
     private static final Note<String> PROBLEM = Note.text("machine shortage");
     private static final Note<String> REMEDY = Note.text("remedy for the shortage");
@@ -37,7 +37,7 @@ final class Shortages {
                 .or(() -> machine.lack(Resource.DISK, lab.diskMegabytes()));
     }
 
-    /** A low limit alone excuses no failure: a server must have died of it, or an error must name it. */
+    /** A low limit alone does not excuse a failure: a server must have crashed because of the limit, or an error must name it. */
     Optional<Shortage> after(Report report) {
         if (report.outcome() == Verdict.Outcome.PASS) {
             return Optional.empty();

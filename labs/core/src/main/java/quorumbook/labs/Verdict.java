@@ -9,18 +9,18 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.history.Judgement;
 import quorumbook.labs.history.Waited;
 
-/** What a judge says of one claim. No evidence is never a pass. */
+/** The result of judging one claim. A lack of evidence must never give a pass. */
 public sealed interface Verdict {
-    /** The claim holds, and what showed it. */
+    /** The claim holds, and {@code evidence} says what showed that. */
     record Pass(String evidence) implements Verdict {}
 
     /**
      * The claim does not hold.
      *
-     * @param expected what would have been right, lower case, no full stop
+     * @param expected what would have been right, in lower case and without a full stop
      * @param actual what was observed instead
-     * @param see the command that shows it
-     * @param events the indices of the events of the judged history that show where it broke, if the judge knows them
+     * @param see a command with which the learner can see the failure
+     * @param events the indices of the events in the judged history that show the failure; empty if they are not known
      */
     record Fail(String expected, String actual, String see, List<Integer> events) implements Verdict {
         public Fail {
@@ -28,10 +28,10 @@ public sealed interface Verdict {
         }
     }
 
-    /** Nobody can tell, through no fault of the learner's: why, and what to do next. */
+    /** The claim could not be judged, through no fault of the learner's. {@code next} tells the learner what to do next. */
     record Unknown(String why, String next) implements Verdict {}
 
-    /** Not judged, since something that it builds on did not hold. */
+    /** The claim was not judged, because something that it depends on did not hold. */
     record Skipped(String why) implements Verdict {}
 
     static Verdict pass(String evidence) {
@@ -42,7 +42,10 @@ public sealed interface Verdict {
         return new Fail(expected, actual, see, List.of());
     }
 
-    /** The same verdict; a fail says that it broke with those events of the history, {@link #unlessInVain}. */
+    /**
+     * Attaches these events to a fail as its evidence, and returns any other verdict unchanged. The fail becomes unknown if one of the
+     * events is a timeout during which the program was starved of CPU.
+     */
     default Verdict at(History history, Event... events) {
         return this instanceof Fail fail
                 ? unlessInVain(
@@ -55,7 +58,7 @@ public sealed interface Verdict {
                 : this;
     }
 
-    /** Unknown if one of those events is a silence that says nothing: {@link Waited#doubt}. */
+    /** Unknown if one of the events is a timeout during which the program was starved of CPU; see {@link Waited#doubt}. */
     private static Verdict unlessInVain(Verdict verdict, Event... events) {
         return Stream.of(events)
                 .flatMap(event -> timeout(event).stream())
@@ -69,25 +72,29 @@ public sealed interface Verdict {
         return event instanceof Event.Noted noted ? noted.inVain() : Waited.timeoutOf(event);
     }
 
-    /** The same verdict; unknown if what was noted last under that name, on which it rests, is a silence that says nothing. */
+    /**
+     * Turns a pass or a fail into unknown if the wait that it is based on ran while the program was starved of CPU.
+     *
+     * @param name the name of the note that recorded the wait; the last such note is used
+     */
     default Verdict unlessInVain(History history, String name) {
         OptionalInt index = history.lastNoted(name);
         boolean rests = this instanceof Pass || this instanceof Fail;
         return rests && index.isPresent() ? unlessInVain(this, history.events().get(index.getAsInt())) : this;
     }
 
-    /** The same verdict; a fail says that it broke with the last event of that kind, which shows the state that it is about. */
+    /** Like {@link #at}, with the last event of this type. Returns this verdict if there is none. */
     default Verdict atLast(History history, Class<? extends Event> kind) {
         return history.last(kind).map(event -> at(history, event)).orElse(this);
     }
 
-    /** The same verdict; a fail says that it broke with what was noted last under that name. */
+    /** Like {@link #at}, with the last note of this name. Returns this verdict if there is none. */
     default Verdict atNoted(History history, String name) {
         OptionalInt index = history.lastNoted(name);
         return index.isPresent() ? at(history, history.events().get(index.getAsInt())) : this;
     }
 
-    /** The same verdict; a fail says that it broke with the answer to that question. */
+    /** Like {@link #at}, with the answer to this question. Returns this verdict if there is none. */
     default Verdict atAnswer(History history, String question) {
         return history.prediction(question).map(answer -> at(history, answer)).orElse(this);
     }
@@ -96,7 +103,12 @@ public sealed interface Verdict {
         return new Unknown(why, next);
     }
 
-    /** What an invariant said, as a verdict: {@code see} shows it when it was broken, {@code next} helps when nobody can tell. */
+    /**
+     * Converts the judgement of an invariant into a verdict.
+     *
+     * @param see for a fail, the command that shows the failure
+     * @param next for an unknown verdict, what the learner should do next
+     */
     static Verdict of(Judgement judgement, String see, String next) {
         if (judgement instanceof Judgement.Holds holds) {
             return pass(holds.evidence());
@@ -121,7 +133,7 @@ public sealed interface Verdict {
         return this instanceof Unknown ? Outcome.UNKNOWN : Outcome.SKIPPED;
     }
 
-    /** The four words, from the lightest to the gravest, with the exit code of a result that comes to it. */
+    /** The kinds of verdict, from the least to the most severe, each with the process exit code for that result. */
     enum Outcome {
         PASS(0),
         SKIPPED(2),

@@ -1,6 +1,6 @@
 /**
- * What an exercise is: a lab that does, checks that judge, verdicts that say. Knows nothing of prompts, lessons or
- * how a cluster is run.
+ * The core types of an exercise: the {@code Lab}, an attempt at it, its checks and their verdicts. The package does not depend on the
+ * prompt, the lessons or the runtime that starts a cluster.
  */
 @NullMarked
 package quorumbook.labs;
