@@ -1,6 +1,6 @@
 package quorumbook.labs.await;
 
-/** What a task threw that somebody waited for, out of the exception that wraps it. */
+/** Unwraps the exception that a task threw from a wrapper such as {@code ExecutionException}. */
 public final class Cause {
     private Cause() {}
 

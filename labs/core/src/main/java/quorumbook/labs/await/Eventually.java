@@ -6,44 +6,51 @@ import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** Looks again and again until what it sees satisfies, and returns the last thing it saw either way, as evidence. */
+/** Polls until a value satisfies a condition or a timeout passes. In both cases the last value is available as evidence. */
 public final class Eventually {
     private static final Duration SHORTEST_BREAK = Duration.ofMillis(1);
     private static final Duration LONGEST_BREAK = Duration.ofMillis(20);
 
-    /** What came soon is seen soon: a break lasts that part of what has been waited already. */
+    /** The pause between two polls is the time waited so far divided by this number, so an early result is noticed early. */
     private static final int PART = 4;
 
     private Eventually() {}
 
-    /** What a wait came to: the last sight (absent if every look failed), whether it satisfied, why the last look failed. */
+    /**
+     * The result of polling.
+     *
+     * @param last the last value that was read; empty if every poll threw
+     * @param satisfied whether that value met the condition
+     * @param failure the exception of the last poll, if it threw
+     */
     public record Sight<T>(Optional<T> last, boolean satisfied, Optional<Exception> failure) {
-        /** The last sight. Call only after a satisfied wait. */
+        /** The last value that was read. Call it only if {@link #satisfied} is true. */
         public T value() {
             return last.orElseThrow();
         }
     }
 
     /**
-     * Looks again and again until {@code satisfies} holds or {@code deadline} has passed: at first after 1 ms, the longer
-     * it takes the more rarely, at last every 20 ms. A look that throws counts as nothing seen; its exception is kept. The
-     * last look begins when the deadline has passed: whom a stall kept from answering is asked once more after it.
+     * Calls {@code look} repeatedly until its result meets {@code satisfies} or the timeout has passed. The pause between calls grows from
+     * 1 ms to 20 ms. A call that throws gives no value, and its exception is stored in the result. The last call starts after the timeout,
+     * so a server that could not answer during a stall of the machine is queried once more.
      *
-     * @throws InterruptedException when the waiting thread is interrupted
+     * @param deadline the timeout, counted from now
+     * @throws InterruptedException if the waiting thread is interrupted
      */
     public static <T> Sight<T> look(Duration deadline, Callable<T> look, Predicate<? super T> satisfies)
             throws InterruptedException {
         return look(deadline, Eventually::afterHavingWaited, look, satisfies);
     }
 
-    /** As {@link #look(Duration, Callable, Predicate)}, with {@code between} from one look to the next. */
+    /** Like {@link #look(Duration, Callable, Predicate)}, with a fixed pause of {@code between} after each call. */
     public static <T> Sight<T> look(
             Duration deadline, Duration between, Callable<T> look, Predicate<? super T> satisfies)
             throws InterruptedException {
         return look(deadline, waited -> between, look, satisfies);
     }
 
-    /** The break after a look in vain. */
+    /** The pause after an unsuccessful poll. */
     static Duration afterHavingWaited(Duration waited) {
         Duration part = waited.dividedBy(PART);
         Duration atLeast = part.compareTo(SHORTEST_BREAK) < 0 ? SHORTEST_BREAK : part;
@@ -79,7 +86,7 @@ public final class Eventually {
         }
     }
 
-    /** Waits until {@code condition} holds; tells whether it did before {@code deadline} passed. */
+    /** Polls until {@code condition} holds, and returns false if the timeout {@code deadline} passed first. */
     public static boolean holds(Duration deadline, Callable<Boolean> condition) throws InterruptedException {
         return look(deadline, condition, Boolean::booleanValue).satisfied();
     }

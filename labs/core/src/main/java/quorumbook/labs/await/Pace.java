@@ -8,20 +8,22 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How fast a program gets on here while somebody waits for it: what this machine spares for one more thread that wants to
- * compute. Found out by computing a little now and then. That our own thread wakes in time says nothing: one that mostly
- * sleeps is served at once by a machine on which a program takes twenty times as long as it should. Not for several threads.
+ * Measures how much CPU time this machine could give one more busy thread during a wait. That shows whether the program that is waited for
+ * had a chance to run. Not thread-safe.
+ *
+ * <p>It measures by running a short busy loop from time to time. Checking whether the waiting thread wakes up on time would not work: a
+ * thread that mostly sleeps is scheduled at once, even on a machine where a program takes twenty times as long as it should.
  */
 public final class Pace {
     private static final long BETWEEN_SAMPLES = Duration.ofMillis(500).toNanos();
-    /** Several times what a scheduler gives at a stretch, so that the sample has to queue as a program has to. */
+    /** Several time slices of the scheduler, so that the busy loop has to queue for a processor as a program does. */
     private static final long SAMPLE = Duration.ofMillis(20).toNanos();
 
     private static final long LONGEST_SAMPLE = Duration.ofSeconds(1).toNanos();
-    /** A sample says nothing of what was long before: then all of us may have stood still, as when a laptop sleeps. */
+    /** A sample covers at most this much time before it. Earlier, the whole machine may have been suspended, as when a laptop sleeps. */
     private static final long VALID = Duration.ofSeconds(2).toNanos();
 
-    /** The waits of a search's cases share their samples, which would otherwise take the processor from the program. */
+    /** All waits share the latest sample. Otherwise the samples of a search's many cases would take CPU time from the program. */
     private static final AtomicReference<@Nullable Sample> OF_THIS_MACHINE = new AtomicReference<>();
 
     private record Sample(long ended, double share) {}
@@ -39,17 +41,20 @@ public final class Pace {
         this.last = begun;
     }
 
-    /** Begins now. */
+    /** Starts measuring now. */
     public static Pace start() {
         return new Pace(new Clocks() {}, OF_THIS_MACHINE);
     }
 
-    /** The same by other clocks. */
+    /** Starts measuring with other clocks, and shares no samples with other waits. */
     public static Pace by(Clocks clocks) {
         return new Pace(clocks, new AtomicReference<>());
     }
 
-    /** Time, and what the calling thread has used of a processor, both in ns; where that is not measured, it never waits. */
+    /**
+     * The elapsed time and the calling thread's CPU time, both in nanoseconds. If the JVM does not measure CPU time, the elapsed time is
+     * used instead, so the thread never appears starved.
+     */
     public interface Clocks {
         default long nanos() {
             return System.nanoTime();
@@ -63,7 +68,7 @@ public final class Pace {
         }
     }
 
-    /** To be called again and again by whoever waits. */
+    /** Takes a sample if 500 ms have passed since the last one. The waiting thread must call this repeatedly. */
     public void goOn() {
         if (clocks.nanos() - last >= BETWEEN_SAMPLES) {
             sample();
@@ -77,7 +82,7 @@ public final class Pace {
         last = sample.ended();
     }
 
-    /** Threads that measured at the same time would mostly measure each other. */
+    /** Only one thread measures at a time, because parallel busy loops would mostly measure each other. */
     private Sample sharedOrNew() {
         synchronized (latest) {
             return Optional.ofNullable(latest.get())
@@ -87,7 +92,7 @@ public final class Pace {
         }
     }
 
-    /** Computes for 20 ms, or for as much of that as it comes to within a second. */
+    /** Runs a busy loop until it has used 20 ms of CPU time, but for at most one second. */
     private Sample measure() {
         long from = clocks.nanos();
         long used = clocks.cpuNanos();
@@ -102,12 +107,12 @@ public final class Pace {
         return sample;
     }
 
-    /** From the beginning to the last sample. */
+    /** The time from the start to the last sample. */
     public Duration time() {
         return Duration.ofNanos(last - begun);
     }
 
-    /** What one more thread would have had of a processor in that time. */
+    /** The CPU time that one more busy thread would have got during {@link #time}. */
     public Duration spared() {
         return Duration.ofNanos((long) spared);
     }

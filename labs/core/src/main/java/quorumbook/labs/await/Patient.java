@@ -6,13 +6,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Waits that an interrupt does not end, for what surely comes and must not be left half-way. The interrupt is kept for later: the
- * thread is interrupted again afterwards.
+ * Waits for a {@link Future} uninterruptibly, for work that is sure to finish and must not be abandoned halfway. If the thread is
+ * interrupted meanwhile, its interrupt flag is set again afterwards.
  */
 public final class Patient {
     private Patient() {}
 
-    /** What comes of it, however long that takes. */
+    /** Returns the future's result, however long that takes. */
     public static <T> T get(Future<T> future) throws ExecutionException {
         boolean interrupted = false;
         try {
@@ -28,7 +28,7 @@ public final class Patient {
         }
     }
 
-    /** The same, if it comes in time. */
+    /** Returns the future's result, or throws {@link TimeoutException} if it is not ready in time. */
     public static <T> T get(Future<T> future, long time, TimeUnit unit) throws ExecutionException, TimeoutException {
         long end = System.nanoTime() + unit.toNanos(time);
         boolean interrupted = false;

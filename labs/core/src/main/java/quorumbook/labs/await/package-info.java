@@ -1,6 +1,6 @@
 /**
- * The one place that waits: for a condition, with a deadline; and that finds out what the machine could do meanwhile. Knows
- * nothing of what is awaited.
+ * Waiting for a condition with a timeout, and measuring how much CPU time the machine had to spare meanwhile. The package does not depend
+ * on what is waited for.
  */
 @NullMarked
 package quorumbook.labs.await;
