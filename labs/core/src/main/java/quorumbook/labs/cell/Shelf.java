@@ -3,22 +3,22 @@ package quorumbook.labs.cell;
 import java.util.Map;
 
 /**
- * A folder that is at the same place in each sandbox of one stranger's. It holds little, and outlives the sandboxes: what a program
- * has written there is there after its end.
+ * A small folder that has the same path in all sandboxes of one submission. It outlives the sandboxes, so the files that a program has
+ * written there remain after the program has exited.
  */
 public interface Shelf extends AutoCloseable {
-    /** By which those who open sandboxes know it. */
+    /** The id by which the code that opens a sandbox refers to this folder. */
     String id();
 
     /**
-     * The small regular files below the folder, by their names from there on, with forward slashes. What a link names has the
-     * link's name too, if it is in the folder; nobody looks elsewhere. The names are the stranger's.
+     * Reads the small regular files below the folder, by relative path with forward slashes. A symbolic link is followed only if its target
+     * is inside the folder, and the target then also appears under the link's name. The names are untrusted.
      *
-     * @throws quorumbook.labs.cluster.ClusterException if nobody can look there
+     * @throws quorumbook.labs.cluster.ClusterException if the folder cannot be read
      */
     Map<String, byte[]> files();
 
-    /** Takes it away, with all that is on it. */
+    /** Deletes the folder and everything in it. */
     @Override
     void close();
 }

@@ -1,6 +1,4 @@
-/**
- * The folder that a submission's sandboxes share. It is apart from {@code labs.sandbox} because {@code Bench} exposes it.
- */
+/** The folder that a submission's sandboxes share. It is separate from {@code labs.sandbox} because {@code Bench} exposes it. */
 @NullMarked
 package quorumbook.labs.cell;
 
