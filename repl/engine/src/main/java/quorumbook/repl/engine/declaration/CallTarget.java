@@ -13,10 +13,10 @@ import quorumbook.repl.input.JavaSources;
 import quorumbook.repl.input.ParsedMembers;
 
 /**
- * A method or type that the learner declared outside of any class, or tried to.
+ * A method or type that the learner declared outside of any class, whether or not it compiled.
  *
- * @param input the snippet or the source files that it is in
- * @param methods itself, or the type's methods that are not private
+ * @param input the snippet or the source files that contain it
+ * @param methods for a method, only that method; for a type, its methods that are not private
  * @param errors empty if it compiled
  */
 public record CallTarget(String input, String name, Kind kind, List<Method> methods, List<CompileProblem> errors) {
@@ -75,7 +75,7 @@ public record CallTarget(String input, String name, Kind kind, List<Method> meth
                 : Kind.OTHER_TYPE;
     }
 
-    /** With those that it inherits from a class of the same input. */
+    /** The type's methods that are not private, including those that it inherits from a class of the same input. */
     private static List<Method> methodsOf(ClassTree type, List<Tree> all) {
         List<Method> methods = new ArrayList<>();
         members(type)

@@ -19,8 +19,8 @@ import quorumbook.repl.input.JavaWords;
 import quorumbook.repl.input.ParsedMembers;
 
 /**
- * Finds the method that a check's call such as {@code join("/g", "a")} means: the latest one of that name, outside of classes
- * or in a class. A class that another declaration uses is a helper, and is taken only if nothing else has the method.
+ * Finds the method that a check's call such as {@code join("/g", "a")} refers to: the latest method of that name, at the top level or in a
+ * class. A class that another declaration uses counts as a helper class, and is chosen only if nothing else has the method.
  *
  * @param declarations the latest first
  * @param fields the declarations of a program's fields
@@ -30,7 +30,7 @@ public record CallTargets(List<CallTarget> declarations, List<String> fields) {
     private record Invocation(String name, int arguments, int offset) {}
 
     /**
-     * The call, with the class or object before each method that is a member of one.
+     * Returns the call with a receiver, a class or an object, inserted before each method that belongs to a class.
      *
      * @throws NotRunnableException if no object can be created for an instance method
      */
@@ -46,7 +46,7 @@ public record CallTargets(List<CallTarget> declarations, List<String> fields) {
         return qualified.toString();
     }
 
-    /** Whether the call means a class's method by that name. */
+    /** Whether the method of that name in the call is a member of a class, and not a top-level method. */
     public boolean isInAClass(String method, String call) {
         return invocationsLastFirst(call).stream()
                 .filter(each -> each.name().equals(method))
@@ -58,7 +58,7 @@ public record CallTargets(List<CallTarget> declarations, List<String> fields) {
         return declarations.stream().filter(each -> offers(each, invocation)).min(Comparator.comparing(this::isHelper));
     }
 
-    /** A syntax error can hide a class's methods from the parser. */
+    /** A syntax error can hide a class's methods from the parser, so source files with errors match if they contain the method's name. */
     private static boolean offers(CallTarget declaration, Invocation invocation) {
         return declaration.method(invocation.name(), invocation.arguments()).isPresent()
                 || (!declaration.errors().isEmpty()
@@ -77,7 +77,7 @@ public record CallTargets(List<CallTarget> declarations, List<String> fields) {
                 && Stream.concat(others, fields.stream()).anyMatch(other -> new JavaWords(other).contain(type.name()));
     }
 
-    /** The errors of the latest version of what the call would run. Ask this before {@link #qualify}. */
+    /** The compile errors in the latest version of the code that the call would run. Call this before {@link #qualify}. */
     public Optional<Result> compileError(String call) {
         return invocationsLastFirst(call).stream()
                 .flatMap(each -> target(each).stream())
@@ -86,7 +86,7 @@ public record CallTargets(List<CallTarget> declarations, List<String> fields) {
                 .map(broken -> new Result.Rejected(broken.input(), broken.errors(), Optional.empty()));
     }
 
-    /** A failed newer version of something that the target uses. Source files cannot use snippets. */
+    /** Finds a declaration that the target uses and whose newer version did not compile. Source files cannot use snippets. */
     private Optional<CallTarget> brokenDependency(CallTarget target) {
         List<Definition> usable = declarations.stream()
                 .filter(each -> each.errors().isEmpty()

@@ -42,13 +42,13 @@ public final class DeclarationLog {
                         .toList());
     }
 
-    /** Forgets every other input. */
+    /** Forgets all inputs except these. */
     public void retain(List<String> inputs) {
         errors.keySet().retainAll(inputs);
         parsed.keySet().retainAll(inputs);
     }
 
-    /** Forgets the inputs that no longer hold, except for errors that no later declaration has corrected. */
+    /** Forgets the inputs that are no longer active, except for those with errors that no later declaration has corrected. */
     public void forgetReplaced(List<String> active) {
         retain(Stream.concat(active.stream(), current(active).stream().map(CallTarget::input))
                 .toList());
@@ -62,7 +62,7 @@ public final class DeclarationLog {
         return Comparator.comparingInt(List.copyOf(errors.keySet())::indexOf);
     }
 
-    /** The declarations that still hold, and the failed ones that no later one has corrected. The latest comes first. */
+    /** The active declarations, and the failed ones that no later declaration has corrected. The latest comes first. */
     private List<CallTarget> current(List<String> active) {
         List<CallTarget> current = new ArrayList<>();
         errors.forEach((input, problems) -> {
@@ -81,14 +81,16 @@ public final class DeclarationLog {
     }
 
     /**
-     * @param active the inputs that still hold
-     * @param fields those of them that are fields of a program
+     * The declarations that a check's call may refer to.
+     *
+     * @param active the inputs that are still in effect
+     * @param fields the active inputs that declare fields of a program
      */
     public CallTargets targets(List<String> active, List<String> fields) {
         return new CallTargets(current(active), fields);
     }
 
-    /** Refuses to run the {@code main} of a class whose latest version did not compile. It does not repeat a fresh error. */
+    /** Refuses to run the {@code main} of a class whose latest version did not compile. Errors that were just shown are not repeated. */
     public Optional<Result> refuseMain(String snippet, Supplier<List<String>> active) {
         Optional<MainMethod.Call> call = MainMethod.Call.of(snippet);
         if (call.isEmpty()) {

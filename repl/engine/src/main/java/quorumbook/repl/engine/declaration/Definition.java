@@ -12,8 +12,8 @@ import quorumbook.repl.input.JavaWords;
 public record Definition(String source, List<String> names) {
 
     /**
-     * The definitions that the source uses, directly or through others, in their given order. It compares names, so it
-     * may find too many but never too few.
+     * The definitions that the source uses, directly or indirectly, in the order of {@code all}. It only compares names, so it may find too
+     * many but never too few.
      */
     public static List<Definition> usedBy(String source, List<Definition> all) {
         Map<Definition, Set<String>> words = new HashMap<>();

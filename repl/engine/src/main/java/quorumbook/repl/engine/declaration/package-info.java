@@ -1,9 +1,8 @@
 /**
- * Knows from the syntax alone what the learner has declared, and which declaration a trial's call means. The entry is
- * {@link quorumbook.repl.engine.declaration.DeclarationLog}.
+ * Tracks what the learner has declared, and finds the declaration that a trial's call refers to. It works from the syntax alone. The entry
+ * point is {@link quorumbook.repl.engine.declaration.DeclarationLog}.
  *
- * <p>Runs where its shell runs, in the workbook or a compiler JVM, on the thread that uses the shell. Nothing needs
- * closing.
+ * <p>Runs in the same JVM as its shell, the workbook or a compiler JVM, on the thread that uses the shell. Nothing needs closing.
  */
 @NullMarked
 package quorumbook.repl.engine.declaration;
