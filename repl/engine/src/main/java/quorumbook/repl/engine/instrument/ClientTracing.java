@@ -7,9 +7,9 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import quorumbook.agent.worker.ClientTrace;
 
-/** Makes the learner's classes create Kafka clients that note their calls, and tell {@link ClientTrace} how long they sleep. */
+/** Makes the learner's classes create Kafka clients that record their calls, and report each sleep to {@link ClientTrace}. */
 final class ClientTracing extends ClassVisitor {
-    /** By name, so that Kafka's classes are not loaded here. */
+    /** The traced subclass of each client class. They are given by name, so that Kafka's classes are not loaded here. */
     private static final Map<String, String> TRACED = Map.of(
             "org/apache/kafka/clients/producer/KafkaProducer", "quorumbook/agent/trace/TracedProducer",
             "org/apache/kafka/clients/consumer/KafkaConsumer", "quorumbook/agent/trace/TracedConsumer",

@@ -8,8 +8,8 @@ import org.objectweb.asm.Type;
 import quorumbook.agent.worker.WorkerLogs;
 
 /**
- * Makes the learner's methods pass an exception to {@link WorkerLogs#leaving} before they end with it. An executor keeps a task's
- * exception in a future that often nobody reads, and has no hook for it.
+ * Makes the learner's methods pass an exception to {@link WorkerLogs#leaving} before they throw it to their caller. This is needed because
+ * an executor stores a task's exception in a future that is often never read, and has no hook for it.
  */
 final class ExceptionProbes extends ClassVisitor {
     private static final String EXCEPTION = Type.getInternalName(Exception.class);

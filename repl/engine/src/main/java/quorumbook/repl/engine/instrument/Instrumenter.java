@@ -13,16 +13,16 @@ import quorumbook.agent.protocol.Payload;
 import quorumbook.agent.protocol.Wire;
 import quorumbook.agent.worker.WorkerInstance;
 
-/** Rewrites the learner's classes on their way to a JVM. */
+/** Instruments the learner's classes before they are sent to an agent JVM. */
 public final class Instrumenter {
     private Instrumenter() {}
 
-    /** For the JVM of snippets, where Ctrl-C or a new version ends a program. */
+    /** Instruments for the JVM that runs snippets, where Ctrl-C or a new version of the code stops a running program. */
     public static byte[] forSnippets(byte[] command) {
         return apply(command, (next, type) -> new StopChecks(new ResourceTracking(next), type, CodeVersions.class));
     }
 
-    /** For a worker, which can be stopped at any point, and whose exceptions and client calls are recorded. */
+    /** Instruments for a worker, which can be stopped at any point, and whose exceptions and client calls are recorded. */
     public static byte[] forWorkers(byte[] command) {
         return apply(
                 command,
@@ -30,7 +30,7 @@ public final class Instrumenter {
                         new StopChecks(new ExceptionProbes(new ClientTracing(next)), type, WorkerInstance.class));
     }
 
-    /** Instruments the classes of a command that loads some, and returns any other command unchanged. */
+    /** Instruments the classes in a load command, and returns any other command unchanged. */
     private static byte[] apply(byte[] command, BiFunction<ClassVisitor, Type, ClassVisitor> visitor) {
         if (command[0] != CommandType.LOAD.ordinal() && command[0] != CommandType.LOAD_SOURCES.ordinal()) {
             return command;
@@ -51,7 +51,7 @@ public final class Instrumenter {
             reader.accept(visitor.apply(new PortableCallSites(writer), Type.getObjectType(reader.getClassName())), 0);
             return writer.toByteArray();
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-            // The JDK is newer than ASM, or a method became too large. The class works as it is.
+            // The JDK is newer than ASM, or a method became too large. The class also works without instrumentation.
             return classFile;
         }
     }

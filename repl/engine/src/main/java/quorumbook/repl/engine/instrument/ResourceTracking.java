@@ -8,7 +8,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import quorumbook.agent.instrument.ProgramResources;
 
-/** Makes the learner's classes tell {@link ProgramResources} of each thread, client, executor and shutdown hook that they create. */
+/** Makes the learner's classes report each thread, client, executor and shutdown hook that they create to {@link ProgramResources}. */
 final class ResourceTracking extends ClassVisitor {
 
     private static final Set<String> CONSTRUCTED = Set.of(
@@ -34,7 +34,7 @@ final class ResourceTracking extends ClassVisitor {
     @Override
     public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] thrown) {
         return new MethodVisitor(api, super.visitMethod(access, name, descriptor, signature, thrown)) {
-            /** A constructor call without a {@code new} before it is {@code super(…)}. */
+            /** The number of {@code new} instructions that await their constructor call. At zero, such a call is {@code super(…)}. */
             private int uninitialized;
 
             @Override

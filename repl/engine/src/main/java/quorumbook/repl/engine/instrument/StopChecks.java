@@ -18,7 +18,7 @@ final class StopChecks extends ClassVisitor {
     private final Type type;
     private final Class<?> checker;
 
-    /** @param checker has that method */
+    /** @param checker the class that declares the static method {@code checkStop} */
     StopChecks(ClassVisitor next, Type type, Class<?> checker) {
         super(Opcodes.ASM9, next);
         this.type = type;
@@ -32,7 +32,10 @@ final class StopChecks extends ClassVisitor {
             private final Set<Label> catchBlocks = new HashSet<>();
             private boolean beginsCatchBlock;
 
-            /** At the prompt, a catch block would print the interrupt, or pass it on to the event thread of {@code zk}. */
+            /**
+             * At the prompt, catch blocks get a check too. Otherwise they would print the interrupt, or pass it on to the event thread of
+             * {@code zk}.
+             */
             @Override
             public void visitTryCatchBlock(Label start, Label end, Label handler, @Nullable String caught) {
                 boolean cleansUp = caught == null || caught.equals(Type.getInternalName(Throwable.class));
