@@ -50,7 +50,7 @@ public final class JavadocLookup {
         return List.copyOf(byKey.values());
     }
 
-    /** The characters that the signatures leave for each entry's text. */
+    /** The number of characters that each entry's text may have, after the signatures have taken their rows. */
     private static int roomForText(List<JavadocEntry> all) {
         int rows = all.stream()
                 .flatMap(each -> each.signatures().stream())
@@ -67,7 +67,7 @@ public final class JavadocLookup {
                         .flatMap(sources::javadoc));
     }
 
-    /** JShell leaves out a package that is imported, except where the class itself is asked for. */
+    /** JShell omits an imported package from a member's signature, but prints it in the documentation of the class itself. */
     private String fullName(String type) {
         return analysis.documentation(type, type.length(), false).stream()
                 .findFirst()

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /** Converts the description of a Javadoc comment to plain text, without its block tags. */
 final class JavadocText {
-    /** Ends a text that was shortened. */
+    /** The suffix of a text that was shortened. */
     static final String MORE = " …";
 
     private static final Pattern FIRST_TAG = Pattern.compile("(?m)^\\s*@(?=[a-z])");
@@ -16,7 +16,7 @@ final class JavadocText {
 
     private JavadocText() {}
 
-    /** A line for each paragraph and each row of an example, and an empty one between two paragraphs. */
+    /** Returns one line for each paragraph and for each line of a code example, with an empty line between paragraphs. */
     static String plain(String javadoc) {
         String[] parts = FIRST_TAG.split(javadoc, 3);
         // Many accessors have only a @return tag.
@@ -84,7 +84,7 @@ final class JavadocText {
                 .strip();
     }
 
-    /** The sentences that fit in {@code room} characters, and at least the first. */
+    /** Keeps the whole sentences that fit in {@code room} characters, but at least the first sentence. */
     static String shortened(String text, int room) {
         if (text.length() <= room) {
             return text;

@@ -22,8 +22,8 @@ record ParsedSource(Trees trees, CompilationUnitTree tree) {
     /**
      * The Javadoc of a class or a member.
      *
-     * @param names from the outermost class to the member
-     * @param parameters a method's parameter types, as {@link Signature} has them
+     * @param names the path from the outermost class to the member
+     * @param parameters a method's parameter types, in the form of {@link Signature#parameters}
      */
     Optional<String> javadoc(List<String> names, Optional<List<String>> parameters) {
         Optional<TreePath> place = Optional.of(new TreePath(tree));

@@ -8,11 +8,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A signature as JShell prints it, parsed: {@code Stat ZooKeeper.exists(String path, boolean watch) throws
- * KeeperException}.
+ * The parts of a signature that JShell prints, such as {@code Stat ZooKeeper.exists(String path, boolean watch) throws KeeperException}.
  *
  * @param type the member's class; for a class, its package
- * @param parameters their {@link #erased} types; empty for a class or a field
+ * @param parameters the {@link #erased} parameter types; empty for a class or a field
  */
 record Signature(String type, String member, Optional<List<String>> parameters) {
     static final String CONSTRUCTOR = "<init>";
@@ -20,7 +19,7 @@ record Signature(String type, String member, Optional<List<String>> parameters) 
     private static final Pattern TYPE_ARGUMENTS = Pattern.compile("<[^<>]*>");
     private static final Pattern PARTS = Pattern.compile("([^\\s(]+ )?([^\\s(:]+)(?:\\((.*?)\\).*|:.*)?");
 
-    /** Empty if it belongs to no class, like the learner's own methods. */
+    /** Parses a signature. The result is empty for a member without a class, such as the learner's top-level methods. */
     static Optional<Signature> of(String text) {
         Matcher parts = PARTS.matcher(withoutTypeArguments(text).strip());
         if (!parts.matches()) {
@@ -37,7 +36,7 @@ record Signature(String type, String member, Optional<List<String>> parameters) 
                 : Optional.of(new Signature(name.substring(0, dot), name.substring(dot + 1), parameters));
     }
 
-    /** From the outermost package to the member. */
+    /** The parts of the qualified name, from the outermost package to the member. */
     List<String> names() {
         List<String> names = new ArrayList<>(List.of(type.split("\\.")));
         names.add(member);
@@ -56,9 +55,7 @@ record Signature(String type, String member, Optional<List<String>> parameters) 
                 .toList();
     }
 
-    /**
-     * A type without its package, outer class and type arguments, which is the form on which sources and JShell agree.
-     */
+    /** Removes a type's package, outer class and type arguments, so that a type in a source file can be compared with one from JShell. */
     static String erased(String type) {
         String array = withoutTypeArguments(type).replace("...", "[]");
         return array.substring(array.lastIndexOf('.') + 1);

@@ -42,7 +42,7 @@ final class SourceJars {
     /**
      * The Javadoc of a class or a member.
      *
-     * @param what with a qualified type name
+     * @param what a signature whose type name is fully qualified
      */
     Optional<String> javadoc(Signature what) {
         List<String> names = what.names();

@@ -1,6 +1,6 @@
 /**
- * Finds the Javadoc of the name at the cursor, in the JDK and in the libraries' source jars. The entry is {@link
- * quorumbook.repl.engine.javadoc.JavadocLookup}.
+ * Finds the Javadoc of the name at the cursor, in the JDK and in the libraries' source jars. The entry point is
+ * {@link quorumbook.repl.engine.javadoc.JavadocLookup}.
  *
  * <p>Runs in the workbook, on the thread that uses the shell. It closes each jar after reading it.
  */
