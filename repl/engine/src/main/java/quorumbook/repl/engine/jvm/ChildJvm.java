@@ -28,7 +28,7 @@ public final class ChildJvm implements AutoCloseable {
     private static final long STOP_WRITE_MILLIS = 200;
     private static final long SHUTDOWN_MILLIS = 1500;
 
-    /** Every wait of every case asks for the processor time, and reading it visits all threads of the process. */
+    /** How long the CPU time is cached. Every wait in a fault search queries it, and reading it visits all threads of the process. */
     private static final long CPU_MAX_AGE_NANOS = Duration.ofMillis(100).toNanos();
 
     private final SandboxedJvm jvm;
@@ -61,7 +61,7 @@ public final class ChildJvm implements AutoCloseable {
         this.dispatcher = new FrameDispatcher(jvm, listener, exchange, gateway, requests, enforcer, this::onShutdown);
     }
 
-    /** Starts the JVM and returns at once; the first command waits until it is up. */
+    /** Starts the JVM and returns at once. The first command waits until the JVM is ready. */
     public static ChildJvm start(JvmSpec spec, LifecycleLog.Purpose purpose, JvmListener listener) throws IOException {
         SandboxedJvm process = spec.launcher().start(spec);
         ChildJvm jvm = new ChildJvm(process, spec.launcher(), listener, LifecycleLog.started(purpose, process));
@@ -70,12 +70,12 @@ public final class ChildJvm implements AutoCloseable {
         return jvm;
     }
 
-    /** The id of its process, 0 where it has none on this machine. */
+    /** The JVM's process id, or 0 if it has none on this machine. */
     public long pid() {
         return jvm.pid();
     }
 
-    /** The processor time that it has used, without its child processes. Zero if this machine cannot tell. */
+    /** The CPU time that the JVM has used, without its child processes. Zero if it cannot be read on this machine. */
     public Duration cpu() {
         if (System.nanoTime() - cpu.at() > CPU_MAX_AGE_NANOS) {
             Duration used = ProcessHandle.of(Math.max(0, pid()))
@@ -86,7 +86,7 @@ public final class ChildJvm implements AutoCloseable {
         return cpu.used();
     }
 
-    /** Whether it has come up and would answer a command at once. */
+    /** Whether the JVM has finished starting and is still alive. */
     public boolean isUp() {
         return exchange.hasGreeted() && isAlive();
     }
@@ -95,15 +95,15 @@ public final class ChildJvm implements AutoCloseable {
         return !exchange.hasEnded() && jvm.isAlive();
     }
 
-    /** From now on, output counts from zero for the warning about a sandbox's limit. */
+    /** Resets the count of output bytes that triggers the warning about the sandbox's output limit. */
     public void beginAttempt() {
         enforcer.beginAttempt();
     }
 
     /**
-     * Sets the addresses, {@code host:port} each, to which a JVM without a network may connect.
+     * Sets the addresses, each as {@code host:port}, to which a JVM without a network may connect through the tunnel.
      *
-     * @param ensemble those of them that are ZooKeeper's
+     * @param ensemble the addresses among them that belong to ZooKeeper servers
      */
     public void allowAddresses(Set<String> addresses, Set<String> ensemble) throws JvmExitedException {
         if (!limits.hasNetwork()) {
@@ -145,27 +145,28 @@ public final class ChildJvm implements AutoCloseable {
         }
     }
 
-    /** Sends a command and waits for its reply. An interrupt of the waiting thread is kept and does not end the wait. */
+    /** Sends a command and waits for its reply. An interrupt does not end the wait, but the thread's interrupt flag is preserved. */
     public byte[] command(byte[] command) throws JvmExitedException {
         awaitGreeting();
         return exchange.reply(() -> {
             try {
                 frames.write(Channel.COMMAND, command);
             } catch (IOException e) {
-                // The JVM is ending, which the wait for the reply will report.
+                // The JVM is exiting. The wait for the reply will report that.
                 terminate(KillReason.STREAM_FAILED);
             }
         });
     }
 
-    /** Asks the running command to stop. Its reply shows whether it did. */
+    /** Asks the JVM to stop the running command. The command's reply shows whether it stopped. */
     public void stop() {
         requests.cancelInput();
         if (limits.hasNetwork()) {
             writeStop();
             return;
         }
-        // A sandboxed JVM may have stopped reading, and must not block the thread that would kill it.
+        // A sandboxed JVM may have stopped reading its input. Write on another thread, so that the caller stays free to
+        // kill the JVM.
         Thread writing = DaemonThreads.start("child-jvm-stop", this::writeStop);
         try {
             writing.join(STOP_WRITE_MILLIS);
@@ -182,7 +183,7 @@ public final class ChildJvm implements AutoCloseable {
         }
     }
 
-    /** Asks for a worker's log, which the listener gets. Returns at once, even if the JVM reads nothing. */
+    /** Requests a worker's log, which is delivered to the listener. Returns at once, even if the JVM does not read its input. */
     public void requestLog(int instance) {
         DaemonThreads.start("child-jvm-log", () -> {
             try {
@@ -190,13 +191,13 @@ public final class ChildJvm implements AutoCloseable {
                         Channel.LOG,
                         ByteBuffer.allocate(Integer.BYTES).putInt(instance).array());
             } catch (IOException e) {
-                // The JVM has ended, which its calls report.
+                // The JVM has exited. The calls that run in it report that.
                 return;
             }
         });
     }
 
-    /** Returns at once. The end is not counted as a failure of the launcher. */
+    /** Kills the JVM and returns at once. The exit is not counted as a failure of the launcher. */
     public void kill(KillReason reason) {
         enforcer.disable();
         terminate(reason);
@@ -207,15 +208,15 @@ public final class ChildJvm implements AutoCloseable {
         jvm.kill();
     }
 
-    /** As {@link #kill}, but returns when the JVM is gone. */
+    /** Like {@link #kill}, but waits until the JVM has exited. */
     public void killAndWait(KillReason reason) throws InterruptedException {
         kill(reason);
         jvm.end();
-        // A kernel would have closed a dead process's connections by now.
+        // Close the tunnelled connections at once, as the kernel closes the sockets of a dead process.
         gateway.close();
     }
 
-    /** Returns when it is suspended or gone. */
+    /** Suspends the JVM, and waits until it is suspended or has exited. */
     public void pause() throws IOException, InterruptedException {
         jvm.pause();
     }
@@ -228,18 +229,18 @@ public final class ChildJvm implements AutoCloseable {
         return jvm.isPaused();
     }
 
-    /** How it ended; waits for the end. */
+    /** Waits until the JVM has exited, and returns how it exited. */
     public JvmExit ending() {
         return exchange.ending();
     }
 
-    /** Closes its standard input, and kills it if it does not exit. The listener is not told. */
+    /** Closes the JVM's standard input, and kills the JVM if it does not exit in time. The listener is not notified. */
     @Override
     public void close() {
         closeWithin(SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** As {@link #close}, with time for the JVM to write an archive as it exits. */
+    /** Like {@link #close}, but with a longer timeout, so that the JVM can write a CDS archive as it exits. */
     void closeWithin(long seconds) {
         closeWithin(seconds, TimeUnit.SECONDS);
     }
@@ -284,7 +285,9 @@ public final class ChildJvm implements AutoCloseable {
         DaemonThreads.start("child-jvm-shutdown", this::limitShutdown);
     }
 
-    /** A shutdown hook of the learner's may never end. {@link #close} has its own timeout. */
+    /**
+     * Kills the JVM if it does not exit in time, because a learner's shutdown hook may never return. {@link #close} has its own timeout.
+     */
     private void limitShutdown() {
         try {
             if (!closing && !jvm.awaitEnd(SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS)) {

@@ -11,16 +11,13 @@ import quorumbook.agent.jvm.Agent;
 import quorumbook.repl.engine.launch.JvmSpec;
 import quorumbook.repl.engine.launch.LifecycleLog;
 
-/** Writes a class-data archive by running typical commands in a JVM. Later JVMs then start in half the time. */
+/** Writes a CDS archive by running typical commands in a JVM. Later JVMs then start in half the time. */
 public final class ClassDataArchive {
     private static final long WRITE_TIMEOUT_SECONDS = 120;
 
     private ClassDataArchive() {}
 
-    /**
-     * Writes it atomically, which takes a few seconds. Returns false if that failed, as it does for a class path with
-     * folders.
-     */
+    /** Writes the archive atomically, which takes a few seconds. Returns false on failure, for example if the class path has folders. */
     public static boolean write(JvmSpec spec, Path archive, List<byte[]> commands) throws IOException {
         if (!Files.isRegularFile(JvmSpec.agentPath())) {
             return false;

@@ -14,7 +14,7 @@ import quorumbook.agent.protocol.ReplyType;
 import quorumbook.agent.protocol.Wire;
 import quorumbook.labs.await.Patient;
 
-/** Lets callers wait for a JVM's greeting, for the reply to the current command, and for its exit. */
+/** Lets callers wait for a JVM's greeting (its signal that it has started), for the reply to the current command, and for its exit. */
 final class CommandExchange {
     private final CompletableFuture<Boolean> greeted = new CompletableFuture<>();
     private final CompletableFuture<JvmExit> ended = new CompletableFuture<>();
@@ -28,7 +28,7 @@ final class CommandExchange {
         return greeted.getNow(false);
     }
 
-    /** Waits for the greeting; false if it ended without one. */
+    /** Waits for the greeting. Returns false if the JVM exited without sending it. */
     boolean awaitGreeting(int seconds) throws TimeoutException {
         try {
             return Patient.get(greeted, seconds, TimeUnit.SECONDS);
@@ -38,9 +38,10 @@ final class CommandExchange {
     }
 
     /**
-     * Waits for the reply or the JVM's exit. It has no timeout, because the next command would then get this reply.
+     * Sends a command, and waits for its reply or the JVM's exit. There is no timeout, because a late reply would be taken for the reply to
+     * the next command.
      *
-     * @param send writes the command, and must not throw if the JVM is gone
+     * @param send writes the command, and must not throw if the JVM has exited
      */
     byte[] reply(Runnable send) throws JvmExitedException {
         CompletableFuture<byte[]> reply = new CompletableFuture<>();
@@ -72,11 +73,11 @@ final class CommandExchange {
                         .error("A child JVM failed with {}: {}", Wire.readText(in), Wire.readText(in));
             }
         } catch (IOException malformed) {
-            // The caller reads the same bytes, and reports it.
+            // The sender of the command parses the same bytes, and reports the error.
         }
     }
 
-    /** Records the exit. Returns whether a caller was waiting for a reply, and so gets an exception. */
+    /** Records the exit. Returns true if a caller was waiting for a reply; that caller gets an exception. */
     boolean end(JvmExit how) {
         ended.complete(how);
         greeted.complete(false);
@@ -89,7 +90,7 @@ final class CommandExchange {
         return ended.isDone();
     }
 
-    /** How it ended; waits for the end. */
+    /** Waits until the JVM has exited, and returns how it exited. */
     JvmExit ending() {
         try {
             return Patient.get(ended);

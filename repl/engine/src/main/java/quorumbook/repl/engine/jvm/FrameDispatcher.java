@@ -32,7 +32,7 @@ final class FrameDispatcher {
     private final Utf8Decoder err = new Utf8Decoder();
     private volatile boolean shuttingDown;
 
-    /** @param onShutdown is run once, when the JVM begins to end by itself; must not wait */
+    /** @param onShutdown is run once, when the JVM begins to shut down by itself; must not block */
     FrameDispatcher(
             SandboxedJvm jvm,
             JvmListener listener,
@@ -50,12 +50,12 @@ final class FrameDispatcher {
         this.onShutdown = onShutdown;
     }
 
-    /** Whether its shutdown hooks began to run. */
+    /** Whether the JVM's shutdown hooks have begun to run. */
     boolean isShuttingDown() {
         return shuttingDown;
     }
 
-    /** The end of its standard error, with our own notes on its failure. */
+    /** The end of the JVM's standard error, with the workbook's own notes on why the JVM failed. */
     ErrorTail stderr() {
         return stderr;
     }
@@ -111,7 +111,7 @@ final class FrameDispatcher {
         listener.log(batch);
     }
 
-    /** The template never comes from the frame, where a submission could repeat a placeholder until our memory is full. */
+    /** The frame only names the template. If it carried the template, a submission could repeat a placeholder until our memory is full. */
     private void notice(String payload) {
         List<String> fields = List.of(payload.split(Notice.SEPARATOR, Notice.MAX_ARGUMENTS + 1));
         Optional<Notice> notice = Notice.named(fields.get(0));

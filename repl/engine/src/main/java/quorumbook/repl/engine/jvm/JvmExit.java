@@ -6,12 +6,12 @@ import quorumbook.labs.sandbox.ResourceLimit;
 import quorumbook.labs.text.Texts;
 
 /**
- * How a JVM ended.
+ * Describes how a JVM exited.
  *
- * @param status its exit status, 128 + n when signal n ended it
- * @param started whether it came up at all
+ * @param status its exit status, which is 128 + n if signal n killed it
+ * @param started whether it finished starting
  * @param orderly whether its shutdown hooks ran, as they do on {@code System.exit} but not on a kill or a crash
- * @param stderr the end of what the JVM itself wrote on standard error
+ * @param stderr the last part of what the JVM itself wrote to standard error
  * @param limit the limit that it exceeded, if it was killed for that
  * @param killedExternally whether something other than the workbook or the JVM itself killed it
  */
@@ -29,7 +29,7 @@ public record JvmExit(
         return status == KILLED;
     }
 
-    /** Whether a signal ended it, as far as the status tells. */
+    /** Whether the exit status indicates that a signal killed the JVM. */
     public boolean signalled() {
         return status > 128;
     }
@@ -38,7 +38,7 @@ public record JvmExit(
         return status == Agent.OUT_OF_MEMORY && !orderly;
     }
 
-    /** What happened, as the end of a sentence that begins with the JVM's name. */
+    /** Describes the exit as the rest of a sentence whose subject is the JVM, such as "ran out of memory". */
     public String inWords() {
         if (limit.isPresent()) {
             return Texts.of("{0} and was ended ({1})", limit.get().words(), limit.get());

@@ -2,7 +2,7 @@ package quorumbook.repl.engine.jvm;
 
 import quorumbook.labs.text.Texts;
 
-/** Thrown when a JVM ends instead of replying. */
+/** Thrown when a JVM exits instead of replying to a command. */
 @SuppressWarnings("serial")
 public final class JvmExitedException extends Exception {
     private final transient JvmExit ending;

@@ -24,12 +24,12 @@ public interface JvmListener {
     /** The learner's code waits until this returns. May block. */
     default void report(ReportMessage report) {}
 
-    /** The JVM has ended while no command was waiting for its reply. */
+    /** Called when the JVM has exited while no command was waiting for its reply. */
     default void ended(JvmExit exit) {}
 
-    /** A call has ended in an instance. Only the JVMs of a fault search have instances. */
+    /** Called when a call has finished in a worker instance. Only the JVMs of a fault search have instances. */
     default void result(InstanceResult result) {}
 
-    /** Only the JVMs of workers have logs. */
+    /** Receives a part of a worker's log. Only the JVMs of workers have logs. */
     default void log(LogBatch batch) {}
 }

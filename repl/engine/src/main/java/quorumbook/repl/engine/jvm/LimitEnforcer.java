@@ -10,10 +10,10 @@ import quorumbook.repl.engine.launch.JvmLimits;
 
 /** Counts what a JVM sends, and kills it at the first limit that it exceeds. */
 final class LimitEnforcer {
-    /** In bytes. Every frame other than printed text costs work, however short it is. */
+    /** The bytes that are added to the size of every frame except printed text, because handling even a short frame takes work. */
     private static final int FRAME_COST = 1024;
 
-    /** The agent sends far less, however much a worker prints. */
+    /** The real agent sends far less log data than this, no matter how much a worker prints. */
     private static final long MAX_LOG_BYTES = 64L << 20;
 
     private final JvmLauncher launcher;
@@ -69,12 +69,12 @@ final class LimitEnforcer {
         return require(outputBytes <= limits.maxOutputBytes(), ResourceLimit.OUTPUT);
     }
 
-    /** Earlier output no longer counts towards the warning. It still counts towards the limit that is enforced. */
+    /** Resets the output count for the warning about the sandbox's limit. The count for the enforced limit is not reset. */
     void beginAttempt() {
         attemptBytes.set(0);
     }
 
-    /** Records a sandbox's limit without ending the JVM. */
+    /** Records that a sandbox's limit was reached, without killing the JVM. */
     void note(ResourceLimit reached) {
         launcher.limitReached(reached);
     }

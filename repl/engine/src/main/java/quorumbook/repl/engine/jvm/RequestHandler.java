@@ -10,8 +10,8 @@ import quorumbook.agent.protocol.ReportMessage;
 import quorumbook.labs.io.DaemonThreads;
 
 /**
- * Handles a JVM's reports and input requests, each on its own thread, because the listener may block for as long as the
- * program is to wait. The number of these threads is limited, since an untrusted JVM may send requests without end.
+ * Handles a JVM's reports and input requests, each on its own thread, because the listener may block in order to make the program wait. The
+ * number of these threads is limited, since an untrusted JVM may send any number of requests.
  */
 final class RequestHandler {
     private final FrameOutput frames;
@@ -101,7 +101,7 @@ final class RequestHandler {
             }
             Optional<String> line = listener.line();
             if (line.isEmpty() && isCancelled()) {
-                // The next read would get this end of input by mistake.
+                // Send nothing for a cancelled request, or the JVM's next read would get this end of input by mistake.
                 return;
             }
             try {
