@@ -11,19 +11,19 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/** Copies only the agent's classes into a jar, so that a sandbox gets no other code of ours. */
+/** Copies only the agent's classes into a jar, so that a sandbox gets none of Quorumbook's other code. */
 final class AgentJar {
     private static final List<String> FOLDERS = List.of("quorumbook/agent", "REPL");
     private static final String NAME = "quorumbook-agent.jar";
 
     private AgentJar() {}
 
-    /** The jar in that folder, made if it is not there; the same classes give the same bytes. */
+    /** Returns the agent's jar in the folder, and creates it if it is missing. The same classes always give the same bytes. */
     static Path of(Path folder) throws IOException {
         return of(folder, JvmSpec.agentPath());
     }
 
-    /** @param source the jar or folder that holds them */
+    /** @param source the jar or folder that contains the agent's classes */
     static synchronized Path of(Path folder, Path source) throws IOException {
         Path jar = folder.resolve(NAME);
         if (!Files.exists(jar)) {

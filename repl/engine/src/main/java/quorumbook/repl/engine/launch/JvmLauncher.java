@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import quorumbook.labs.sandbox.ResourceLimit;
 import quorumbook.labs.sandbox.SandboxedJvm;
 
-/** Starts JVMs, as processes of this user or in sandboxes, and collects what went wrong with them. */
+/** Starts JVMs, as processes of this user or in sandboxes, and records their failures and the limits that they reach. */
 public abstract class JvmLauncher {
     private final Set<ResourceLimit> reached = ConcurrentHashMap.newKeySet();
     private volatile Optional<String> trouble = Optional.empty();
@@ -20,7 +20,7 @@ public abstract class JvmLauncher {
     /** Counts bytes to and from the servers, and returns whether all its JVMs together are within the limit. */
     public abstract boolean allowsTraffic(long bytes);
 
-    /** Records that a JVM has reached a sandbox's limit. Outside a sandbox the JVM goes on. */
+    /** Records that a JVM has reached a sandbox's limit. Outside a sandbox the JVM keeps running. */
     public void limitReached(ResourceLimit limit) {
         reached.add(limit);
     }
@@ -41,7 +41,7 @@ public abstract class JvmLauncher {
         trouble = trouble.or(() -> Optional.of(reason));
     }
 
-    /** The first such failure. */
+    /** The reason of the first failure that was passed to {@link #failed}. */
     public Optional<String> trouble() {
         return trouble;
     }

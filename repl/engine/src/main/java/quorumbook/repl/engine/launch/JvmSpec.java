@@ -15,14 +15,14 @@ import quorumbook.labs.machine.OwnNameLookup;
 import quorumbook.labs.sandbox.SandboxSpec;
 
 /**
- * The command line of an agent JVM.
+ * Describes how to start an agent JVM, and builds its command line.
  *
  * @param javaHome the JDK or JRE
- * @param classPath what its code may use; the agent is added
- * @param heapMegabytes the limit of its heap
- * @param archive a class-data archive, used if it is there
- * @param options further options of {@code java}
- * @param launcher starts it
+ * @param classPath the libraries that its code may use; the agent is added
+ * @param heapMegabytes the maximum heap size
+ * @param archive a CDS archive, which is used if the file exists
+ * @param options further options for {@code java}
+ * @param launcher starts the JVM, as a process or in a sandbox
  */
 public record JvmSpec(
         Path javaHome,
@@ -38,15 +38,19 @@ public record JvmSpec(
     private static final int FINAL_FIELD_WARNING_SINCE = 26;
 
     /**
-     * A learner's code must behave the same at home as on the grader's machine. With two processors, half of them is not zero, and
-     * {@code CompletableFuture} gives each task a thread, so that tasks which block cannot exhaust the common pool.
+     * Options that make a learner's code behave the same at home and on the grader's machine. The processor count is two, so that half of
+     * it is not zero, and so that {@code CompletableFuture} starts a thread for each task. Blocking tasks then cannot exhaust the common
+     * pool.
      */
     private static final List<String> SAME_EVERYWHERE = List.of(
             "-Duser.timezone=UTC",
             "-XX:ActiveProcessorCount=2",
             "-XX:MaxDirectMemorySize=" + SandboxSpec.DIRECT_MEGABYTES + "m");
 
-    /** For every child JVM: a quick start, no crash files, and none of the JVM's own lines between our frames. */
+    /**
+     * Options for every child JVM. They speed up its start, prevent crash files, and keep the JVM's own messages off standard output, which
+     * carries the frames.
+     */
     public static final List<String> COMMON_OPTIONS = List.of(
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
@@ -62,7 +66,7 @@ public record JvmSpec(
         options = List.copyOf(options);
     }
 
-    /** As a process. */
+    /** Creates a spec for a JVM that runs as a plain process, without a sandbox. */
     public JvmSpec(
             Path javaHome, List<Path> classPath, int heapMegabytes, Optional<Path> archive, List<String> options) {
         this(javaHome, classPath, heapMegabytes, archive, options, new ProcessLauncher());
@@ -72,12 +76,12 @@ public record JvmSpec(
         return new JvmSpec(javaHome, classPath, heapMegabytes, archive, options, other);
     }
 
-    /** The JVM that this program runs on. */
+    /** The home folder of the JVM that runs this code. */
     public static Path ownJavaHome() {
         return Path.of(System.getProperty("java.home"));
     }
 
-    /** Where the agent's classes are. */
+    /** The jar or folder that contains the agent's classes. */
     public static Path agentPath() {
         try {
             return Path.of(Agent.class
@@ -99,15 +103,12 @@ public record JvmSpec(
         return all.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }
 
-    /**
-     * The option that uses an archive. From JDK 25 on it is an AOT cache, since the older kind conflicts with native
-     * access.
-     */
+    /** The option that loads an archive. From JDK 25 on the archive is an AOT cache, since a CDS archive conflicts with native access. */
     private static String useArchive() {
         return writesCaches() ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=";
     }
 
-    /** The option that has an archive written. */
+    /** The option that makes a JVM write an archive. The archive's path must be appended. */
     public static String writeArchive() {
         return writesCaches() ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=";
     }
@@ -116,14 +117,14 @@ public record JvmSpec(
         return Runtime.version().feature() >= CACHES_SINCE;
     }
 
-    /** The whole command line. */
     public List<String> command() {
         List<String> command = new ArrayList<>();
         command.add(javaHome.resolve("bin").resolve("java").toString());
         command.add("-Xmx" + heapMegabytes + "m");
         command.addAll(agentOptions(Runtime.version().feature() >= NATIVE_ACCESS_WARNING_SINCE));
         archive.filter(Files::isReadable).ifPresent(path -> command.add(useArchive() + path));
-        // Maps the archive at its own address. Relocating it would read and patch all of it first.
+        // Maps the archive at the address that it was written for. To relocate it, the JVM would first read and patch
+        // all of it.
         command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
         command.addAll(NativeCodecs.options());
         command.addAll(OwnNameLookup.options());
@@ -152,7 +153,7 @@ public record JvmSpec(
             // On earlier releases, the option would only slow the start.
             command.add("--enable-native-access=ALL-UNNAMED");
         }
-        // System.console() is null from 22 on as it was before.
+        // Makes System.console() return null on JDK 22 and later, as it does on earlier releases.
         command.add("-Djdk.console=java.base");
         command.addAll(FixedLocale.OPTIONS);
         command.addAll(SAME_EVERYWHERE);

@@ -45,7 +45,7 @@ public final class LifecycleLog {
         }
     }
 
-    /** @param how the end of a sentence about the JVM */
+    /** @param how the rest of a sentence whose subject is the JVM, such as "ran out of memory" */
     public void ended(String how) {
         ending.set(true);
         LOG.info("JVM {} for {} {}", id, purpose, how);

@@ -11,7 +11,7 @@ import quorumbook.labs.sandbox.ResourceLimit;
 
 /** Recognizes the exceptions that a sandbox's limits cause. The kernel reports most limits only to the program. */
 public final class LimitErrors {
-    /** The first match counts: a thread that cannot start is an OutOfMemoryError too. */
+    /** The order matters, because the first match wins, and a thread that cannot start also causes an OutOfMemoryError. */
     private static final List<Map.Entry<ResourceLimit, Pattern>> ERRORS = List.of(
             Map.entry(
                     ResourceLimit.PROCESSES,
@@ -37,7 +37,7 @@ public final class LimitErrors {
                 .findFirst();
     }
 
-    /** For a worker's exception, whether it was caught or not, and for its causes. */
+    /** The limits that explain a worker's logged exception, caught or not, or any of its causes. */
     public static Stream<ResourceLimit> causesOf(LogEntry entry) {
         return Stream.iterate(entry.thrown(), Optional::isPresent, each -> each.flatMap(RemoteThrowable::cause))
                 .flatMap(Optional::stream)
