@@ -11,7 +11,7 @@ import quorumbook.labs.machine.FixedLocale;
 import quorumbook.labs.machine.Suspension;
 import quorumbook.labs.sandbox.SandboxedJvm;
 
-/** A JVM as a process of this user: it may do whatever the user may. */
+/** A JVM that runs as a plain process of the current user. It is not sandboxed, so it has all of that user's permissions. */
 public final class ProcessJvm implements SandboxedJvm {
     private static final int KILLED = 128 + 9;
 
@@ -24,7 +24,7 @@ public final class ProcessJvm implements SandboxedJvm {
         this.process = process;
     }
 
-    /** Forks it and returns at once. */
+    /** Starts the process and returns at once. */
     public static ProcessJvm start(List<String> command) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().putAll(FixedLocale.ENVIRONMENT);
@@ -83,7 +83,10 @@ public final class ProcessJvm implements SandboxedJvm {
         return process.waitFor(time, unit);
     }
 
-    /** Java code cannot send itself SIGKILL, but a machine that is short of memory sends it to any process. */
+    /**
+     * A SIGKILL that this class did not send counts as an external kill. Java code cannot send itself SIGKILL, but a machine that is short
+     * of memory may send it to any process.
+     */
     @Override
     public End end() throws InterruptedException {
         int status = process.waitFor();
@@ -95,7 +98,7 @@ public final class ProcessJvm implements SandboxedJvm {
         return process.pid();
     }
 
-    /** The processor time that it has used, in milliseconds; 0 where the system does not say. */
+    /** The CPU time that the process has used, or 0 if the operating system does not report it. */
     public long cpuMillis() {
         return process.info().totalCpuDuration().map(Duration::toMillis).orElse(0L);
     }

@@ -19,13 +19,11 @@ import quorumbook.labs.sandbox.SandboxSpec;
 import quorumbook.labs.sandbox.SandboxedJvm;
 import quorumbook.labs.text.Texts;
 
-/**
- * Starts JVMs in sandboxes that have the agent and no other class of ours.
- */
+/** Starts JVMs in sandboxes that contain the agent but no other class of Quorumbook. */
 public final class SandboxLauncher extends JvmLauncher implements AutoCloseable {
     private static final long MAX_TRAFFIC = (long) Lab.TRAFFIC_MEGABYTES << 20;
     private static final long HARMLESS_TRAFFIC = MAX_TRAFFIC / 8;
-    /** The first start also copies the jars. */
+    /** The timeout is long because the first start also copies the jars. */
     private static final long TRY_OUT_SECONDS = 180;
 
     private final SandboxProvider provider;
@@ -59,7 +57,7 @@ public final class SandboxLauncher extends JvmLauncher implements AutoCloseable 
                 throw new ClusterException(Texts.of("The sandbox did not start within {0} s.", TRY_OUT_SECONDS));
             }
             if (jvm.end().status() != 0) {
-                // A JVM that cannot be created says why on its standard output.
+                // A JVM that cannot be created prints the reason on its standard output.
                 byte[] reason = new SequenceInputStream(jvm.errors(), jvm.output()).readAllBytes();
                 throw new IOException(new String(reason, StandardCharsets.UTF_8).strip());
             }
@@ -81,7 +79,7 @@ public final class SandboxLauncher extends JvmLauncher implements AutoCloseable 
         return provider.open(sandbox, run);
     }
 
-    /** Mounts one shared folder at that path in each later sandbox. */
+    /** Mounts one shared folder at the given path in every sandbox that is started later. */
     public Shelf share(Path folder) {
         close();
         Shelf shared = provider.shelf(folder, run);

@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** A workbook that runs only to have its classes written to an archive. */
+/** Runs a workbook process whose only purpose is to write the classes that it loads to a CDS archive. */
 public final class TrainingRun {
     private TrainingRun() {}
 
     /**
-     * Runs it on a terminal, and returns whether it succeeded in time.
+     * Runs the command on a terminal, and returns whether it succeeded in time.
      *
      * @param command the whole command line
-     * @param terminal the terminal's file
-     * @param environment the variables that differ from ours
+     * @param terminal the terminal's file, which becomes the standard input and output
+     * @param environment the variables to set in addition to those of this process
      */
     public static boolean run(List<String> command, Path terminal, Map<String, String> environment, Duration timeout)
             throws IOException, InterruptedException {

@@ -1,9 +1,9 @@
 /**
- * Starts a JVM as a process or in a sandbox, and defines the limits that apply there. The entry is {@link
- * quorumbook.repl.engine.launch.JvmLauncher}. The kernel's limits of a sandbox are in {@code labs.sandbox}.
+ * Starts a JVM as a process or in a sandbox, and defines the limits that apply there. The entry point is
+ * {@link quorumbook.repl.engine.launch.JvmLauncher}. The sandbox limits that the kernel enforces are in {@code labs.sandbox}.
  *
- * <p>Runs in the workbook, on any thread. Whoever starts a JVM ends it. The creator of a {@code SandboxLauncher} closes
- * it after its JVMs have ended.
+ * <p>Runs in the workbook, on any thread. The code that starts a JVM must also stop it. The creator of a {@code SandboxLauncher} closes it
+ * after its JVMs have exited.
  */
 @NullMarked
 package quorumbook.repl.engine.launch;
