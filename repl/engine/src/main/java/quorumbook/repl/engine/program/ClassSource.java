@@ -16,14 +16,14 @@ import quorumbook.agent.instrument.ProgramInstances;
 import quorumbook.agent.worker.WorkerLogs;
 import quorumbook.repl.engine.source.SourceCompiler;
 
-/** The source file of a program's class. It remembers which part each of its characters has come from. */
+/** The generated source file of a program's class. It maps each of its characters back to the {@link Part} that it was copied from. */
 final class ClassSource extends SimpleJavaFileObject {
     /** In the source that infers types, this method has the {@code var} fields as its local variables. */
     static final String INFERENCE_METHOD = "$inferTypes";
 
     private final StringBuilder text = new StringBuilder();
 
-    /** By their offsets in this source. Generated text has no origin. */
+    /** The origin of each piece of text, by its offset in this source. Generated text has no origin. */
     private final NavigableMap<Integer, Optional<Origin>> origins = new TreeMap<>();
 
     private final NavigableMap<Integer, Part> partsByFirstLine = new TreeMap<>();
@@ -38,12 +38,12 @@ final class ClassSource extends SimpleJavaFileObject {
     record PartLine(Part part, int index) {}
 
     /**
-     * What the class consists of.
+     * Describes the class to generate.
      *
-     * @param ownImports those of the learner, in which an error is reported like any other
-     * @param madeStatic the members that get that modifier
-     * @param setUp the lines after whose exceptions the program goes on, as it does in JShell
-     * @param earlyReferences the names that must be qualified, each with the field that it means
+     * @param ownImports the learner's imports, whose errors are reported like any other error
+     * @param madeStatic the members to which the modifier {@code static} is added
+     * @param setUp the set-up statements; if one of them throws, the program continues, as it does in JShell
+     * @param earlyReferences the field names that must be qualified, each with the field that it refers to
      * @param initializersMayThrow whether the initializers of instance fields may throw checked exceptions
      * @param alwaysHasInstance whether those initializers run even if only static methods are called
      */
@@ -67,9 +67,10 @@ final class ClassSource extends SimpleJavaFileObject {
         // An inner class refers to the program, whose fields must not be serialized with it.
         generate("private java.lang.Object writeReplace() { return new "
                 + ProgramInstances.Reference.class.getCanonicalName() + "(getClass()); }");
-        // An initializer may make a library create an inner class, which needs the instance before that is complete.
+        // An initializer may make a library instantiate an inner class, which needs the program's instance while it is
+        // still being built.
         generate("{ " + ProgramInstances.class.getName() + ".begin(this); }");
-        // With this, javac always writes a static initializer.
+        // The empty block makes javac always emit a static initializer.
         generate("static {}");
         if (layout.initializersMayThrow()) {
             generate(layout.simpleName() + "() throws Throwable {}");
@@ -79,7 +80,9 @@ final class ClassSource extends SimpleJavaFileObject {
     }
 
     /**
-     * @param types those of the fields that are declared with {@code var}, by their names
+     * Generates the source.
+     *
+     * @param types the inferred types of the {@code var} fields, by field name
      * @param guarded the fields that get their default values, with a warning, if their initializers throw
      */
     static ClassSource of(Layout layout, Map<String, String> types, Set<Part> guarded) {
@@ -130,7 +133,10 @@ final class ClassSource extends SimpleJavaFileObject {
                 .formatted(WorkerLogs.class.getName(), part.line().orElse(0) + 1));
     }
 
-    /** A switch is the only expression that can hold a try statement, and the field may be final. */
+    /**
+     * Wraps the field's initializer in a try statement. The field may be final, so the initializer must stay an expression, and only a
+     * switch expression can contain a try statement.
+     */
     private void guard(Part part, VariableTree field, NavigableMap<Integer, Edit> edits) {
         String type = typeOf(part, field);
         String defaultValue = SourceVersion.isKeyword(type) ? "(new " + type + "[1])[0]" : "null";
@@ -188,7 +194,8 @@ final class ClassSource extends SimpleJavaFileObject {
             next = edit.getKey() + edit.getValue().length();
         }
         copy(part, next, part.text().length());
-        // The prompt needs no semicolon after a variable or an import. The line break ends a comment.
+        // At the prompt, a variable or an import may lack its semicolon, so add one. The line break ends a trailing
+        // comment.
         generate(part.code().endsWith(";") ? "\n" : "\n;");
     }
 

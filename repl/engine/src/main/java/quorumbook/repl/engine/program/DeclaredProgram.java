@@ -3,9 +3,10 @@ package quorumbook.repl.engine.program;
 import java.util.List;
 
 /**
- * What has become of a program's text.
+ * Describes how a program's text was compiled.
  *
- * @param members the inputs and helpers in its class; none if it runs as snippets
+ * @param members the inputs and helpers that became members of its class; empty if the program runs as snippets
+ * @param trialLines the lines that are not part of the class
  */
 public record DeclaredProgram(List<String> members, List<TrialLine> trialLines) {
     public static final DeclaredProgram NONE = new DeclaredProgram(List.of(), List.of());

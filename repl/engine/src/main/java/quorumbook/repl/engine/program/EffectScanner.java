@@ -54,11 +54,11 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
     private static final Pattern UNDOES = Pattern.compile("take\\w*|acquire\\w*|interrupt|cancel");
     private static final Pattern CLOSES = Pattern.compile("close(?:\\p{Lu}\\w*)?|shutdown\\w*|stop|wakeup");
 
-    /** Any other method without a result is called for what it changes. */
+    /** The void methods that change nothing. Any other void method is assumed to change its object. */
     private static final Pattern ONLY_READS = Pattern.compile(
             "forEach\\w*|ifPresent\\w*|await\\w*|wait|sleep|print\\w*|list|store|trace|debug|info|warn|error");
 
-    /** These have called their callback when they return. */
+    /** The methods that run their callback before they return. */
     private static final Pattern RUNS_CALLBACK =
             Pattern.compile("forEach\\w*|ifPresent\\w*|map\\w*|flatMap|peek|filter|compute\\w*");
 
@@ -150,7 +150,8 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
         if (isOwn && isTaskMethod.test(method.getSimpleName().toString())) {
             effects.callsTask = true;
         } else if (is(method, CLOSES)) {
-            // Set-up may close a stream that it has opened itself.
+            // Set-up code may close a stream that it has opened itself, so a library's close counts only if it is
+            // called on a field.
             if (isOwn || !receiver.isEmpty()) {
                 effects.endings.add(method.getSimpleName().toString());
             }
@@ -174,7 +175,8 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
             boolean getsAField = !receiver.isEmpty() || passed.stream().anyMatch(each -> !each.isEmpty());
             Set<String> added = new HashSet<>(effects.changed);
             added.removeAll(before);
-            // The outermost call decides.
+            // Nested calls return here first, so the outermost call has the final say on whether a change is a side
+            // effect.
             if (isVoid(method) || getsAField) {
                 effects.changedAsSideEffect.removeAll(added);
             } else {
@@ -211,7 +213,7 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
         }
     }
 
-    /** In {@code curator.getChildren().forPath(path)}, the first call says what the request is. */
+    /** Finds the client's method in a call chain. In {@code curator.getChildren().forPath(path)}, the first call names the request. */
     private Optional<Element> methodOfClient(TreePath call) {
         return trees.getElement(call) instanceof ExecutableElement method && isOfClient(method)
                 ? Optional.of(method)
@@ -241,7 +243,7 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
                 || (isVoid(method) && !is(method, ONLY_READS));
     }
 
-    /** The fields whose objects the expression is, or is a part of. */
+    /** The fields that refer to the expression's value, or to an object that contains it. */
     private Set<String> fieldsBehind(TreePath expression) {
         Element element = trees.getElement(expression);
         Set<String> fields =
@@ -264,7 +266,7 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
         return fields;
     }
 
-    /** A variable may hold another one's object, and a method may return it. */
+    /** The fields whose objects this variable may hold, or this method may return. */
     private Set<String> aliasesOf(Element element) {
         Set<String> known = aliases.get(element);
         if (known != null) {
@@ -282,7 +284,7 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
         return fields;
     }
 
-    /** The part of that code from which its value comes. */
+    /** The subtree that provides the tree's value, such as a call's receiver or a variable's initializer. */
     private static Optional<TreePath> inner(TreePath path) {
         Tree tree = path.getLeaf();
         Tree inner = switch (tree.getKind()) {

@@ -53,7 +53,7 @@ final class InferredTypes {
         return byField;
     }
 
-    /** The fields for which a supertype stands for a type that has no name, such as an anonymous class. */
+    /** The fields whose real type has no name, such as an anonymous class, and which therefore get a supertype. */
     Set<String> approximated() {
         return approximated;
     }

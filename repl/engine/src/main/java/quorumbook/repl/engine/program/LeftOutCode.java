@@ -15,19 +15,19 @@ import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.input.JavaWords;
 import quorumbook.repl.page.look.ForeignText;
 
-/** What a verdict says first about the code of a program that the check has not run. */
+/** Builds the notes, shown first in a verdict, that quote the code of a program that the check did not run. */
 public final class LeftOutCode {
-    /** A hand-in has a statement that changes a variable of the program as a comment that begins like this. */
+    /** In a hand-in, a statement that changes a variable of the program is stored as a comment with this prefix. */
     public static final String MARK = "// left out: ";
 
     private static final String HEADING = "The check does not run this code, which changes a variable of your program:";
     private static final String HEADING_OF_OTHERS = "The check does not run this code above your methods:";
 
-    /** Results up to 1.11.0 have this in place of a reason. */
+    /** Results stored by versions up to 1.11.0 contain this note instead of a reason. */
     private static final String STORED_REMEDY =
             "If your methods need it, put it directly below that variable's declaration in your file, and move any request into a method.";
 
-    /** For one reason. */
+    /** The maximum number of lines that are quoted for each {@link SkipReason}. */
     private static final int MAX_QUOTED = 5;
 
     private static final int MAX_LENGTH = 66;
@@ -37,8 +37,8 @@ public final class LeftOutCode {
     private LeftOutCode() {}
 
     /**
-     * The code that changes a variable of the program. After a failure, also the variables that are declared twice, and the other code
-     * above the task's methods, because the check cannot know what those methods need.
+     * Notes on the skipped code that changes a variable of the program. After a failure they also cover the variables that are declared
+     * twice, and the other code above the task's methods, because the check cannot know what those methods need.
      *
      * @param typed see {@link #changes}
      */
@@ -47,7 +47,8 @@ public final class LeftOutCode {
             return changes(text, trialLines, typed);
         }
         List<String> lines = text.lines().toList();
-        // A learner who tries the methods may well use a name twice.
+        // Skip a second declaration in a trial line, because a learner who is trying out the methods may well use a
+        // name twice.
         List<String> fields = ProgramWarnings.variablesDeclaredTwice(text).stream()
                 .filter(later -> trialLines.stream().noneMatch(each -> each.line() == later.line()))
                 .map(LeftOutCode::withRemedy)
@@ -62,9 +63,9 @@ public final class LeftOutCode {
     }
 
     /**
-     * The code that changes a variable of the program. Empty if there is none.
+     * Notes on the skipped code that changes a variable of the program. Empty if there is none.
      *
-     * @param typed further statements, which are not in the text
+     * @param typed further statements that were typed at the prompt, and are not in the text
      */
     public static List<String> changes(String text, List<TrialLine> trialLines, List<String> typed) {
         List<String> lines = text.lines().toList();
@@ -82,7 +83,7 @@ public final class LeftOutCode {
         return section(HEADING, quotes);
     }
 
-    /** The lines with the same reason come together, and that reason follows them. */
+    /** Groups the quoted lines by their reason, and puts the reason after each group. */
     private static List<String> section(String heading, List<Quote> quotes) {
         Map<SkipReason, List<String>> byReason = new LinkedHashMap<>();
         quotes.forEach(each -> byReason.computeIfAbsent(each.reason(), any -> new ArrayList<>())
@@ -125,7 +126,7 @@ public final class LeftOutCode {
         return Texts.of("{0} {1}", declaredTwice.message(), SkipReason.Remedy.RENAME.text());
     }
 
-    /** A line such as <code>try {</code> says nothing without the next one. */
+    /** Quotes a line. A line that opens a block, such as <code>try {</code>, means little alone, so the next line is added. */
     private static String quote(List<String> lines, int line) {
         String code = lines.get(line - 1).replace(MARK, "").strip();
         boolean opensBlock = code.endsWith("{") && line < lines.size();

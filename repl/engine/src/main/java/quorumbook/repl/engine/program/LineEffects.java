@@ -6,29 +6,29 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What one statement or initializer does at once, also in the program's methods that it calls. It does not follow a call of the task's
- * methods, or a callback that is only stored.
+ * The immediate effects of one statement or initializer, including those of the program's methods that it calls. Calls of the task's
+ * methods, and callbacks that are only stored, are not followed.
  */
 final class LineEffects {
-    /** The program's fields, by name. A static field of one of its classes goes by the name of that class. */
+    /** The names of the program's fields that the line changes. A static field of a nested class is listed under that class's name. */
     final Set<String> changed = new HashSet<>();
 
-    /** Those among them that a helper changes while it computes a result, as {@code nextId()} does. */
+    /** The changed fields that a helper method changes while it computes a result, as {@code nextId()} does. */
     final Set<String> changedAsSideEffect = new HashSet<>();
 
-    /** The queues that it takes from and the threads that it interrupts, which undoes what earlier lines did. */
+    /** The queues that the line takes from and the threads that it interrupts. This undoes what earlier lines did. */
     final Set<String> undone = new HashSet<>();
 
-    /** The threads, executors and clients to which it gives work that goes on in the background. */
+    /** The threads, executors and clients on which the line starts background work. */
     final Set<String> started = new HashSet<>();
 
-    /** The predefined variables, such as {@code zk}, that it assigns or whose client it prepares. */
+    /** The predefined variables, such as {@code zk}, that the line assigns or whose client it prepares. */
     final Set<String> changedPredefined = new HashSet<>();
 
-    /** The methods that it calls to send a request or a report, by name and in their order. */
+    /** The names of the methods that the line calls to send a request or a report, in call order. */
     final List<String> requests = new ArrayList<>();
 
-    /** The same for the methods that close something, or cause {@link #undone}. */
+    /** The names of the methods that the line calls to close something or to cause {@link #undone}, in call order. */
     final List<String> endings = new ArrayList<>();
 
     boolean startsWork;

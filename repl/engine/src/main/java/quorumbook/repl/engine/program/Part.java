@@ -44,7 +44,7 @@ public final class Part {
         return input.text();
     }
 
-    /** Whether the snippet is this part. JShell adds a missing semicolon. */
+    /** Whether the snippet has this part's text. JShell may have added a missing semicolon. */
     public boolean is(String snippet) {
         String stripped = snippet.strip();
         return stripped.equals(text()) || stripped.equals(text() + ";");
@@ -76,7 +76,7 @@ public final class Part {
         return canBeInAClass() && parsed.members().stream().allMatch(BlockTree.class::isInstance);
     }
 
-    /** Whether it is no member, so that a class can have it only inside a block. */
+    /** Whether this part is not a member, so that a class can contain it only inside a block. */
     public boolean isStatement() {
         return isRecreation || !(canBeInAClass() || input.isDeclaration());
     }
@@ -85,7 +85,7 @@ public final class Part {
         return isRecreation;
     }
 
-    /** A {@link Recreation} as the statement that it becomes. */
+    /** Converts a {@link Recreation} to the assignment statement that replaces it. */
     Part asAssignment() {
         Set<String> uses = new HashSet<>(input.uses());
         uses.addAll(input.names());
@@ -101,7 +101,7 @@ public final class Part {
         return !isStatement() && parsed.members().stream().allMatch(Part::isStatic);
     }
 
-    /** Records, enums and interfaces are static without saying so. */
+    /** Records, enums and interfaces are implicitly static. */
     static boolean isStatic(Tree member) {
         if (member instanceof BlockTree block) {
             return block.isStatic();
@@ -135,7 +135,7 @@ public final class Part {
                 && text().substring(parsed.start(type), parsed.end(type)).equals("var");
     }
 
-    /** It compares names, so it also works for code that does not compile. */
+    /** Whether this part uses the other. It only compares names, so it also works for code that does not compile. */
     boolean needs(Part other) {
         return input.needs(other.input);
     }

@@ -17,15 +17,18 @@ import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.result.Result;
 
 /**
- * An error of javac's in a program's class.
+ * An error that javac reports in a program's class, with the part that it belongs to.
  *
- * @param problem with its position in the text of the part
+ * @param problem the error, with its position in the text of the part
  * @param isInLearnersText false if javac has marked generated text, in which case the position is only the nearest one
  */
 record PartError(Part part, CompileProblem problem, boolean isInLearnersText) {
     private static final Pattern STATIC_CONTEXT = Pattern.compile("non-static|enclosing instance");
 
-    /** JShell ignores the modifiers of a snippet, makes it static, and lets a later declaration replace an earlier one. */
+    /**
+     * The javac errors that JShell does not report for a declaration, because it ignores a snippet's modifiers, makes it static, and lets a
+     * later declaration replace an earlier one.
+     */
     private static final List<String> CODES_ABOUT_DECLARATIONS = List.of(
             "mod.not.allowed",
             "illegal.combination.of.modifiers",
@@ -39,7 +42,7 @@ record PartError(Part part, CompileProblem problem, boolean isInLearnersText) {
             "sealed",
             "invalid.permits");
 
-    /** @param first takes an error that belongs to no part */
+    /** @param first the part that gets an error which belongs to no part */
     static PartError of(Diagnostic<?> error, ClassSource source, Part first) {
         Optional<ClassSource.Origin> marked = source.originOf(error.getPosition());
         Part part = marked.map(ClassSource.Origin::part)
@@ -84,7 +87,7 @@ record PartError(Part part, CompileProblem problem, boolean isInLearnersText) {
                 && part.parsed().around(problem.from()).stream().anyMatch(LambdaExpressionTree.class::isInstance);
     }
 
-    /** Whether JShell does not have the rule that this error is about. */
+    /** Whether this error is about a rule that applies to a class but not to JShell's snippets. */
     boolean breaksOnlyARuleOfClasses() {
         List<Tree> around = part.parsed().around(problem.from());
         boolean isInABody = isInLearnersText

@@ -83,7 +83,7 @@ public final class ProgramClass {
         return skipped;
     }
 
-    /** The parts whose errors keep that call from being made; none if the class has the methods that it calls. */
+    /** The parts whose errors prevent the call. Empty if the class has the methods that the call needs. */
     public List<Part> brokenPartsBehind(String call) {
         Set<String> missing = new JavaWords(call).names().collect(Collectors.toSet());
         members.forEach(each -> missing.removeAll(each.input().methods()));
@@ -97,14 +97,15 @@ public final class ProgramClass {
         List<Part> reached = Dependencies.reachedFrom(called, excluded, Part::needs).stream()
                 .filter(broken::contains)
                 .toList();
-        // No name leads to an initializer block.
+        // An initializer block has no name, so the search by names cannot find it. If nothing was found, return all
+        // broken parts.
         return reached.isEmpty() && !called.isEmpty() ? broken : reached;
     }
 
     /**
-     * The class files to load, with the {@link PromptFacade}.
+     * The class files to load, including the {@link PromptFacade}.
      *
-     * @param clients for {@code zk} and {@code admin}, the name of the class in which the prompt has that variable
+     * @param clients maps {@code zk} and {@code admin} to the name of the snippet class that holds the prompt's variable
      */
     public List<ClassFile> classFiles(Map<String, String> clients) {
         String fileName = parts.draft().fileName();

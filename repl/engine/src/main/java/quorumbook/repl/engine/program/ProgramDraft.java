@@ -4,12 +4,12 @@ import java.util.List;
 import quorumbook.repl.engine.Connections;
 
 /**
- * Everything that decides what a program's class looks like.
+ * All inputs from which a program's class is generated.
  *
- * @param fileName what stack traces call the program; empty if it is not known
+ * @param fileName the file name that stack traces show for the program; empty if it is not known
  * @param text the program, followed by the other sections of a submission if it has any
  * @param taskMethods the names of the methods that a check calls; empty if the exercise does not state them
- * @param cluster decides which imports and predefined names there are
+ * @param cluster determines the imports and the predefined names
  */
 public record ProgramDraft(String fileName, String text, List<String> taskMethods, Connections cluster) {
     public ProgramDraft {

@@ -22,11 +22,11 @@ import quorumbook.repl.input.JavaFile;
 import quorumbook.repl.input.ParsedInput;
 
 /**
- * Compiles a program as the body of one class. If javac accepts the members as they are written, that is the class. Otherwise its
- * errors decide what is tried next; see {@link #adapt}. An instance compiles one program, once.
+ * Compiles a program as the body of one class. It first compiles the members as they are written. If javac rejects them, it changes the
+ * generated class according to the errors and tries again; see {@link #adapt}. An instance compiles one program, once.
  */
 public final class ProgramJavac {
-    /** Each round repairs or removes something, but a submission must not be able to ask for any number of them. */
+    /** Each round repairs or removes something, so the loop ends, but a submission must not be able to cause any number of rounds. */
     private static final int MAX_ROUNDS = 12;
 
     private final ProgramParts parts;
@@ -43,14 +43,16 @@ public final class ProgramJavac {
     private boolean initializersMayThrow;
 
     /**
+     * The result of compiling a program.
+     *
      * @param compiled empty if the program has to run as snippets, or has no members
-     * @param refusals why it has to run as snippets: javac's errors for its class
+     * @param refusals javac's errors for the class, which are the reason why the program has to run as snippets
      */
     public record Outcome(Optional<ProgramClass> compiled, List<Result.Rejected> refusals) {
         public static final Outcome NO_CLASS = new Outcome(Optional.empty(), List.of());
     }
 
-    /** @param sourceImports those of the classes in the learner's source files */
+    /** @param sourceImports the import statements for the classes in the learner's source files */
     public ProgramJavac(ProgramParts parts, String simpleName, SourceCompiler compiler, List<String> sourceImports) {
         this.parts = parts;
         this.simpleName = simpleName;
@@ -72,12 +74,12 @@ public final class ProgramJavac {
         return !parts.members(TrialLines.Decision.NONE).isEmpty();
     }
 
-    /** Complete after {@link #compile}. */
+    /** The lines that are not part of the class. The list is complete only after {@link #compile}. */
     public List<TrialLine> trialLines() {
         return parts.describe(decision);
     }
 
-    /** With the initializer blocks. Complete after {@link #compile}. */
+    /** The set-up lines, including the initializer blocks. The list is complete only after {@link #compile}. */
     public List<SetUpLine> setUpLines() {
         return parts.members(decision).stream()
                 .filter(each ->
@@ -89,7 +91,7 @@ public final class ProgramJavac {
                 .toList();
     }
 
-    /** The names of the variables that are no trial lines. Complete after {@link #compile}. */
+    /** The names of the variables that become fields. The list is complete only after {@link #compile}. */
     public List<String> fields() {
         return parts.members(decision).stream()
                 .flatMap(Part::variables)
@@ -112,13 +114,14 @@ public final class ProgramJavac {
             }
             return members.isEmpty() ? withClass(Optional.empty(), List.of()) : asSnippets();
         } catch (IllegalStateException | StackOverflowError e) {
-            // JShell meets the same code in smaller pieces, and can say which of them is too much for the compiler.
+            // Fall back to snippets: JShell compiles the same code in smaller pieces, and can report which piece javac
+            // fails on.
             Unexpected.log("javac failed on the class of a program.", e);
             return Outcome.NO_CLASS;
         }
     }
 
-    /** Such a line must run between the static fields, and also if nothing ever needs the program's instance. */
+    /** Whether the line sets up static state. It must then run between the static fields, even if the program is never instantiated. */
     private boolean setsUpStaticState(Part line) {
         Set<String> names = decision.setUp().getOrDefault(line, Set.of());
         return members.stream()
@@ -145,7 +148,7 @@ public final class ProgramJavac {
                 .toList());
     }
 
-    /** Empty if something was changed for another round. */
+    /** Runs one round. Returns empty if it changed something, so that another round is needed. */
     private Optional<Outcome> tryOnce() {
         ClassSource.Layout layout = layout(members);
         InferredTypes types = InferredTypes.of(layout, compiler);
@@ -171,7 +174,10 @@ public final class ProgramJavac {
         return Optional.empty();
     }
 
-    /** Only a valid class is compiled in this way, so that each error is about the learner's own text. */
+    /**
+     * Recompiles a class that has no errors, with try statements around the initializers of unused fields. They are added last, so that
+     * every reported error is about the learner's own text.
+     */
     private Optional<Outcome> withGuardedInitializers(ClassSource.Layout layout, InferredTypes types) {
         if (Collections.disjoint(members, decision.unusedFields())) {
             return Optional.empty();
@@ -183,7 +189,7 @@ public final class ProgramJavac {
                 : Optional.empty();
     }
 
-    /** Makes the first change that these errors call for, and tells whether there was one. Each allows what JShell allows. */
+    /** Makes the first change that these errors call for, and returns whether it made one. Each change permits code that JShell accepts. */
     private boolean adapt(List<PartError> found) {
         if (addImports(found) || qualifyEarlyReferences(found)) {
             return true;
@@ -217,7 +223,10 @@ public final class ProgramJavac {
         return earlyReferences.size() > before;
     }
 
-    /** The one decision for snippets. Any other error is one in JShell too, and only takes its member out of the class. */
+    /**
+     * Decides whether this error makes the program run as snippets. Any other error would be an error in JShell too, and only removes its
+     * member from the class.
+     */
     private boolean snippetsMayAccept(PartError error, InferredTypes types) {
         if (error.part().input().isImport()) {
             return false;
@@ -247,7 +256,7 @@ public final class ProgramJavac {
         return inUntyped.isEmpty() ? found : inUntyped;
     }
 
-    /** Takes these parts out of the class, with all that use them, so that the remaining methods can earn their points. */
+    /** Removes these parts from the class, with all parts that use them, so that the remaining methods can still earn points. */
     private void exclude(List<Part> broken) {
         List<Part> unusable = new ArrayList<>(broken);
         for (Part block : broken) {
@@ -283,7 +292,10 @@ public final class ProgramJavac {
                 taskMayBeStatic && hasInstanceSetUp);
     }
 
-    /** Static methods of the task do not use the instance, but a private field and the set-up of {@code zk} must run before them too. */
+    /**
+     * Whether the part is a private field or sets up {@code zk}. Such a part must run even if the task's methods are static, and so never
+     * create the instance.
+     */
     private boolean runsInEveryWorker(Part part) {
         boolean isOwnField = part.input().isVariable() && !part.isHelper() && TrialLines.isAlwaysAMember(part.input());
         return !part.isStatic()
@@ -291,7 +303,7 @@ public final class ProgramJavac {
                         || !Collections.disjoint(decision.setUp().getOrDefault(part, Set.of()), Predefined.NAMES));
     }
 
-    /** Static code may call a helper, and a serialized object should hold nothing but its own fields. */
+    /** Whether to make the part static. Static code may call a helper, and a serialized object should hold nothing but its own fields. */
     private boolean needsNoInstance(Part part, List<Part> included) {
         return isBetterStatic(part)
                 && Dependencies.reachedFrom(List.of(part), included, Part::needs).stream()

@@ -21,7 +21,7 @@ import quorumbook.repl.input.ProgramSource;
 import quorumbook.repl.input.ShellAssignment;
 import quorumbook.repl.input.SubmittedProgram;
 
-/** Sorts the inputs of a program by what becomes of them. It only parses. */
+/** Sorts the inputs of a program into imports, declarations, statements and source files. It parses them, but does not compile them. */
 public final class ProgramParts {
     private final ProgramDraft draft;
     private final Function<String, List<String>> snippets;
@@ -37,13 +37,13 @@ public final class ProgramParts {
     /** The text outside the class that may declare a variable. */
     private final List<String> outside = new ArrayList<>();
 
-    /** With the earlier versions of variables, which run too. */
+    /** The statements, including the earlier versions of redeclared variables, whose initializers run too. */
     private final List<Part> statements = new ArrayList<>();
 
-    /** The statements that a block can have. A bare expression such as {@code n + 1} is none. */
+    /** The statements that are legal inside a block. A bare expression such as {@code n + 1} is not. */
     private final Set<Part> inBlocks = new HashSet<>();
 
-    /** All of its Java, the helpers first. */
+    /** All Java parts of the program, the helpers first. */
     private final List<Part> inOrder = new ArrayList<>();
 
     private final int firstStatementLine;
@@ -129,7 +129,10 @@ public final class ProgramParts {
         }
     }
 
-    /** An earlier version stays a snippet if it has an effect: a variable's initializer runs, and so does a method that is tried. */
+    /**
+     * Removes the declarations that {@code latest} replaces. Such a declaration still runs as a snippet if it has an effect: it is a
+     * variable, whose initializer runs, or a method that a statement has used.
+     */
     private void removeVersionsBefore(ParsedInput latest, List<Part> parts) {
         List<Part> earlier = parts.stream()
                 .filter(each -> each.input().isDeclaration()
@@ -142,7 +145,7 @@ public final class ProgramParts {
                 .forEach(replaced::add);
     }
 
-    /** Only for a variable. */
+    /** Whether the part is a variable that is declared below the program's first statement. */
     boolean isBelowAStatement(Part part) {
         return part.input().isVariable() && part.line().orElse(0) > firstStatementLine;
     }
@@ -193,7 +196,9 @@ public final class ProgramParts {
                 .toList();
     }
 
-    /** The declarations and their set-up, without trial lines, and without the helpers that only other statements use. */
+    /**
+     * The declarations and their set-up statements, without any {@link TrialLine} and without the helpers that only other statements use.
+     */
     List<Part> members(TrialLines.Decision decision) {
         List<Part> rest = withStatements().stream()
                 .filter(each -> each.isStatement()
@@ -222,7 +227,7 @@ public final class ProgramParts {
         return statements.stream().map(Part::input).toList();
     }
 
-    /** The declarations with a syntax error. JShell reports that. */
+    /** The declarations with a syntax error. JShell reports these errors. */
     List<Part> unparsable() {
         return List.copyOf(unparsable);
     }
@@ -232,7 +237,7 @@ public final class ProgramParts {
         return List.copyOf(replaced);
     }
 
-    /** The trial lines, and the statements that are no set-up, in the order of the file. */
+    /** The trial lines, and the statements that are not set-up, in the order of the file. */
     List<TrialLine> describe(TrialLines.Decision decision) {
         Set<Part> loaded = Dependencies.reachedFrom(
                 declarations.stream().filter(each -> !each.isInitializer()).toList(), declarations, Part::needs);
@@ -263,7 +268,7 @@ public final class ProgramParts {
                 && part.input().methods().stream().anyMatch(draft::mayBeChecked);
     }
 
-    /** The class has only the last variable of a name, so javac cannot see what a line does to an earlier one. */
+    /** The class has only the last variable of each name, so javac cannot see what a line does to an earlier variable of that name. */
     private SkipReason whySkipped(Part line, TrialLines.Decision decision) {
         SkipReason inClass = decision.whySkipped().apply(line);
         return replacedVariableOf(line)
@@ -272,7 +277,7 @@ public final class ProgramParts {
                 .orElse(inClass);
     }
 
-    /** The variable that this line declares or uses, if a later declaration replaces that. */
+    /** The variable that this line declares or uses, if a later declaration replaces that variable. */
     private Optional<String> replacedVariableOf(Part line) {
         int index = inOrder.indexOf(line);
         return inOrder.subList(0, index + 1).stream()
@@ -284,12 +289,12 @@ public final class ProgramParts {
                 .map(SetUp::firstName);
     }
 
-    /** For a program without members. */
+    /** The trial lines of a program that has no members. */
     public List<TrialLine> describe() {
         return describe(TrialLines.Decision.NONE);
     }
 
-    /** In JShell, such a part sees the variable's earlier version, which may have another type. */
+    /** Whether the part uses a variable that is declared again. In JShell it sees the earlier version, which may have another type. */
     boolean usesRedeclaredVariable(Part part) {
         return part.isInitializer() && statements.stream().anyMatch(part::needs);
     }

@@ -19,12 +19,13 @@ import quorumbook.repl.engine.source.ClassFile;
 import quorumbook.repl.input.JavaFile;
 
 /**
- * Lets snippets use the members of a program's class by their plain names. A snippet is static code, and can import only static members.
+ * Lets snippets use the members of a program's class by their plain names, although a snippet is static code and can import only static
+ * members.
  *
- * <p>So a second class, the facade, has a static method for each method, which calls that on the program's one instance. It also has a
- * static field for each field. Those are only for javac: {@link #link} replaces each use of them by a call that reaches the real field.
- * An inner class gets constructors that need no enclosing instance, and is described to javac as static. The static initializers become a
- * method, which {@link ProgramInstances} runs.
+ * <p>It generates a second class, the facade, with a static method for each method of the program, which calls that method on the program's
+ * single instance. The facade also has a static field for each field. These fields exist only so that snippets compile: {@link #link}
+ * replaces each use of them with a call that reaches the real field. An inner class gets constructors that need no enclosing instance, and
+ * is described to javac as static. The static initializers become a method, which {@link ProgramInstances} runs.
  */
 public final class PromptFacade {
     private static final String SUFFIX = "A";
@@ -79,7 +80,7 @@ public final class PromptFacade {
         return writer.toByteArray();
     }
 
-    /** The program's classes as snippets need them, followed by the facade. */
+    /** Adapts the program's classes for use by snippets, and returns them followed by the facade. */
     List<ClassFile> addTo(List<ClassFile> compiled) {
         List<ClassFile> classes = new ArrayList<>();
         for (ClassFile each : compiled) {
@@ -104,10 +105,11 @@ public final class PromptFacade {
     }
 
     /**
-     * Writes a method that passes its arguments on.
+     * Writes a method that forwards its arguments.
      *
-     * @param firstSlot that of the first argument
-     * @param action uses them, with the program's instance below them on the stack unless the member is static
+     * @param firstSlot the local variable slot of the first argument
+     * @param action emits the instruction that uses the arguments; unless the member is static, the program's instance is below them on the
+     *     stack
      */
     private void forward(MethodVisitor code, String descriptor, int firstSlot, boolean isStatic, Runnable action) {
         code.visitCode();
@@ -158,7 +160,7 @@ public final class PromptFacade {
             super.visit(version, access | Opcodes.ACC_PUBLIC, className, signature, parent, interfaces);
             if (name.equals(program)) {
                 facade.visit(version, Opcodes.ACC_PUBLIC | Opcodes.ACC_SUPER, of(program), null, parent, null);
-                // A nestmate may use private members, which so keep their modifiers.
+                // As a nestmate, the facade may use the program's private members, so they can stay private.
                 facade.visitNestHost(program);
                 super.visitNestMember(of(program));
             }
@@ -194,7 +196,8 @@ public final class PromptFacade {
                 int write = isStatic ? Opcodes.PUTSTATIC : Opcodes.PUTFIELD;
                 addAccessor(SETTER + field, "(" + type + ")V", isStatic, write, field, type);
             }
-            // The JVM lets only its own static initializer assign a final field.
+            // The JVM lets only a static initializer assign a static final field. The initializer becomes a method, so
+            // remove "final".
             boolean isAssignedLate = name.equals(program) && has(access, Opcodes.ACC_STATIC) && constant == null;
             return super.visitField(
                     isAssignedLate ? access & ~Opcodes.ACC_FINAL : access, field, type, signature, constant);

@@ -10,13 +10,17 @@ import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ParsedMembers;
 
 /**
- * A second {@code Properties props = new Properties();} of a script, after a client was made from the first. A class cannot have both
- * declarations, so the second becomes an assignment.
+ * Recognizes a variable that a script declares again with a new object, such as a second {@code Properties props = new Properties();} after
+ * a client was created from the first. A class cannot have both declarations, so the second becomes an assignment.
  */
 public final class Recreation {
     private Recreation() {}
 
-    /** @param earlier the inputs before it, in their order */
+    /**
+     * Whether this declaration of a variable is such a second declaration.
+     *
+     * @param earlier the inputs before it, in their order
+     */
     public static boolean isOne(ParsedInput variable, List<ParsedInput> earlier) {
         Optional<ParsedInput> previous =
                 earlier.stream().filter(variable::redefines).reduce((upper, lower) -> lower);
@@ -50,7 +54,7 @@ public final class Recreation {
         return variable.getInitializer() instanceof NewClassTree created ? Optional.of(created) : Optional.empty();
     }
 
-    /** The offset of {@code final} in a declaration that could be created again, which that modifier would forbid. */
+    /** The offset of {@code final} in a declaration that may be repeated later. That modifier would forbid the later assignment. */
     static OptionalInt finalIn(Part declaration) {
         return onlyVariable(declaration.input())
                 .filter(each ->
@@ -59,7 +63,7 @@ public final class Recreation {
                 .orElse(OptionalInt.empty());
     }
 
-    /** The offset at which the assignment begins in such a declaration. */
+    /** The offset at which the declaration's type ends, and so the assignment begins. */
     public static int endOfType(String declaration) {
         ParsedMembers parsed = ParsedMembers.ofSnippets(declaration);
         return parsed.end(parsed.first(VariableTree.class).orElseThrow().getType());

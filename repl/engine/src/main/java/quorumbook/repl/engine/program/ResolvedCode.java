@@ -43,13 +43,13 @@ import quorumbook.repl.input.Declaration;
 import quorumbook.repl.input.JavaFile;
 import quorumbook.repl.input.JavaParsing;
 
-/** What each part of a program uses and does, from the names and types that javac has resolved. The program may have errors. */
+/** Records what each part of a program uses and does, from the names and types that javac has resolved. The program may have errors. */
 final class ResolvedCode {
     private static final Set<String> EXECUTORS = Set.of("java.util.concurrent.Executor", "java.util.Timer");
 
-    /** What code does, with the members of the JDK and the predefined methods that do it. */
+    /** A kind of thing that code does. Each constant lists the names of the JDK members and predefined methods that cause it. */
     enum Effect {
-        /** Has a value of a client's type. Standard input counts too, because a worker has none. */
+        /** Uses a value of a client type. Standard input counts too, because a worker has no standard input. */
         USES_CLIENT("in"),
         REPORTS("report"),
         /** A watcher that is registered with a client counts too, because the client's thread runs it. */
@@ -69,9 +69,9 @@ final class ResolvedCode {
         /** Calls a functional interface, or passes one to a library that may call it. */
         RUNS_CALLBACK,
         CALLS,
-        /** Has a loop that counts nothing, and so may go on for as long as the program runs. */
+        /** Has a loop other than a {@code for} with a condition, and so may continue for as long as the program runs. */
         LOOPS,
-        /** Declares a variable for an object that can change, other than a client or an executor. */
+        /** Declares a field for a mutable object other than a client or an executor. */
         HOLDS_OBJECT;
 
         private static final Set<String> OWNERS = Set.of(
@@ -98,7 +98,10 @@ final class ResolvedCode {
         }
     }
 
-    /** The names are those of the program's members. A method's name ends with an opening parenthesis, and stands for all its overloads. */
+    /**
+     * The members of the program that some code uses and assigns, its string literals and its effects. A method's name ends with an opening
+     * parenthesis, and stands for all its overloads.
+     */
     record Facts(Set<String> used, Set<String> assigned, Set<String> strings, Set<Effect> effects) {
         private Facts() {
             this(new HashSet<>(), new HashSet<>(), new HashSet<>(), EnumSet.noneOf(Effect.class));
@@ -149,7 +152,8 @@ final class ResolvedCode {
                 .filter(each -> each.getKind() == Diagnostic.Kind.ERROR)
                 .map(each -> PartError.of(each, source, first))
                 .toList();
-        // javac leaves names unresolved around an error, so there the parser's names count too.
+        // javac leaves names unresolved around an error, so for a part with an error, add the names that the parser
+        // found.
         errors.stream()
                 .filter(each -> !each.isUncaughtException())
                 .map(PartError::part)
@@ -163,7 +167,9 @@ final class ResolvedCode {
         return whole.computeIfAbsent(part, any -> new Facts());
     }
 
-    /** Without its lambdas, method references and the methods of anonymous classes, which run only if something calls them. */
+    /**
+     * The facts of the part without its lambdas, method references and methods of anonymous classes, which run only when they are called.
+     */
     Facts immediate(Part part) {
         return immediate.computeIfAbsent(part, any -> new Facts());
     }
@@ -191,7 +197,7 @@ final class ResolvedCode {
                 : memberAround(owner);
     }
 
-    /** Whether it is one of these types, or a subtype. */
+    /** Whether the type is one of the named types, or a subtype of one. */
     static boolean isAmong(@Nullable TypeMirror type, Set<String> names, Types types) {
         return type != null
                 && type.getKind() == TypeKind.DECLARED

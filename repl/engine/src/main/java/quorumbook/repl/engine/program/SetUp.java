@@ -18,8 +18,9 @@ import quorumbook.repl.engine.program.SkipReason.Kind;
 import quorumbook.repl.input.Dependencies;
 
 /**
- * Finds the lines that set up a variable of the program, and those that change one but are left out. Set-up stands above one of the task's
- * methods, or below its variable with no such method in between. A line that tries the program or the cluster is never set-up.
+ * Finds the set-up lines, which prepare a variable of the program and so run in every worker. It also finds the lines that change a
+ * variable but are left out. A set-up line is above one of the task's methods, or below its variable with no such method in between. An
+ * experiment, which is a line that tries out the program or the cluster, is never set-up.
  */
 final class SetUp {
     private final ProgramParts parts;
@@ -45,7 +46,7 @@ final class SetUp {
                 .toList();
     }
 
-    /** The set-up of these members, and of the variables that this set-up uses. Each line comes with the names that it sets up. */
+    /** The set-up lines of these members, and of the variables that those lines use. Each line maps to the names that it sets up. */
     Map<Part, Set<String>> of(Collection<Part> members) {
         Set<Part> needed = new HashSet<>(members);
         Map<Part, Set<String>> found = new HashMap<>();
@@ -59,14 +60,14 @@ final class SetUp {
         return found;
     }
 
-    /** The members of the task, with what their set-up uses. */
+    /** The members of the task, and the members that their set-up lines use. */
     Set<Part> neededByTask() {
         Set<Part> needed = new HashSet<>(ofTask);
         needed.addAll(reachedFrom(of(ofTask).keySet()));
         return needed;
     }
 
-    /** The other lines that change what the task's methods use. */
+    /** The lines that change something that the task's methods use, but are not set-up. */
     List<Part> leftOut(Map<Part, Set<String>> setUp, Set<Part> needed) {
         return candidates.stream()
                 .filter(line -> !setUp.containsKey(line) && !triesHelper(line))
@@ -87,7 +88,7 @@ final class SetUp {
         return isInPlace(line, needed) && objection(line, needed).isEmpty();
     }
 
-    /** For a line that is no set-up. Its place is the reason only if nothing else is, so that moving it helps. */
+    /** Explains why a line is not set-up. Its position is given as the reason only if there is no other, so that moving the line helps. */
     SkipReason whySkipped(Part line, Set<Part> needed) {
         boolean prepares = prepares(line, needed);
         if (!prepares && line.input().isVariable()) {
@@ -114,13 +115,14 @@ final class SetUp {
         List<Part> changed = changedBy(line, needed);
         LineEffects effects = code.effects(line);
         boolean onlyStartsWork = !sharedBy(line).isEmpty() && effects.started.containsAll(effects.changed);
-        // A predefined variable is declared above the whole file, so nothing below the task is directly below it.
+        // A predefined variable counts as declared above the whole file, so its set-up must be above the task's
+        // methods.
         return changed.isEmpty() || onlyStartsWork
                 ? startsWorkInPlace(line) || (changesPredefined(line, needed) && isAboveTask(line))
                 : changed.stream().allMatch(variable -> isAboveTask(line) || isDirectlyBelow(line, variable));
     }
 
-    /** What keeps the line from being set-up in any place. */
+    /** The reason why the line cannot be set-up, wherever it is in the file. Empty if there is none. */
     private Optional<SkipReason> objection(Part line, Set<Part> needed) {
         LineEffects effects = code.effects(line);
         boolean onlyAsksHelper = !changedBy(line, needed).isEmpty()
@@ -150,7 +152,7 @@ final class SetUp {
                 .anyMatch(each -> !Collections.disjoint(each.input().uses(), code.effects(line).changedPredefined));
     }
 
-    /** Below the methods, a thread without a loop only feeds or stops a call that the learner tries. */
+    /** Below the task's methods, a thread without a loop is not set-up: it only supplies data to a test call, or stops that call. */
     private boolean startsWorkInPlace(Part line) {
         if (sharedBy(line).isEmpty()) {
             return false;
@@ -167,7 +169,10 @@ final class SetUp {
         return code.effects(line).startsWork ? sharedWithBackground.apply(line) : List.of();
     }
 
-    /** A line above a variable's declaration has changed an earlier version, which matters only if a field was made from that. */
+    /**
+     * The needed variables that the line changes. A line above a variable's declaration changes an earlier version of the variable, which
+     * matters only if a field was initialized from that version.
+     */
     private List<Part> changedBy(Part line, Set<Part> needed) {
         return declaring(code.effects(line).changed)
                 .filter(needed::contains)
@@ -188,7 +193,10 @@ final class SetUp {
         return names;
     }
 
-    /** What precedes a call of the task's methods is its test data, also between two of those methods. */
+    /**
+     * Whether a task method is declared below the line, before any call of one. A line that precedes such a call is test data for the call,
+     * even between two task methods.
+     */
     private boolean isAboveTask(Part line) {
         return inOrder.stream()
                 .skip(inOrder.indexOf(line) + 1L)
@@ -202,13 +210,14 @@ final class SetUp {
         Part latest = between(variable, line)
                 .filter(each -> (each.isRecreation() && each.needs(variable)) || givesFirstObject(each, variable))
                 .reduce(variable, (upper, lower) -> lower);
-        // Settings are no test data, so only a call of the task's methods ends their set-up.
+        // Client settings are never test data, so their set-up ends only at a call of a task method, and not at its
+        // declaration.
         return between(latest, line)
                 .noneMatch(each ->
                         code.holdsSettings(variable) ? code.effects(each).callsTask : declaresOrCallsTask(each));
     }
 
-    /** Until this line the variable is null, and the task's methods cannot work with it. So the line is no test data. */
+    /** Whether the line gives a null variable its first object. The task's methods cannot work without that, so it is not test data. */
     private boolean givesFirstObject(Part line, Part variable) {
         return variable.variables()
                 .filter(field -> isLeftUnassigned(field) && !(field.getType() instanceof PrimitiveTypeTree))
@@ -221,7 +230,7 @@ final class SetUp {
         return code.effects(part).callsTask || parts.declaresTask(part);
     }
 
-    /** With both of them. */
+    /** The parts from {@code upper} to {@code lower}, both included. */
     private Stream<Part> between(Part upper, Part lower) {
         return inOrder.stream().limit(inOrder.indexOf(lower) + 1L).skip(inOrder.indexOf(upper));
     }
@@ -234,7 +243,7 @@ final class SetUp {
                         || error.breaksOnlyARuleOfClasses());
     }
 
-    /** An element that is added and then taken must not stay in the workers' queues. */
+    /** Whether a line above the task undoes this one. An element that is added and then taken must not stay in the workers' queues. */
     private boolean isUndoneAboveTask(Part line) {
         Set<String> names = namesSetUpBy(line);
         return candidates.stream()
@@ -255,7 +264,7 @@ final class SetUp {
                         .map(name -> new SkipReason(Kind.REQUEST, name)));
     }
 
-    /** Without this line, a field of the task would have no value at all. */
+    /** Whether a field of the task would have no value at all without this line. */
     private boolean givesOnlyValue(Part line) {
         return ofTask.stream()
                 .flatMap(Part::variables)
@@ -276,7 +285,9 @@ final class SetUp {
         return users.stream().anyMatch(each -> code.whole(each).assigned().contains(field));
     }
 
-    /** The task's methods call that helper too, so the workers make the same change by themselves. */
+    /**
+     * Whether the line sends a request through a helper that the task's methods call too. The workers then make the same change themselves.
+     */
     private boolean triesHelper(Part line) {
         return !code.effects(line).requests.isEmpty()
                 && ofTask.stream()

@@ -36,7 +36,7 @@ public record SkipReason(Kind kind, String name) {
         }
     }
 
-    /** {@code SkippedCodeIT} applies each of them. */
+    /** What the learner can do to have the line run. {@code SkippedCodeIT} tests that each remedy works. */
     enum Remedy {
         RENAME("Rename one of the two, also in the lines that use it."),
         MAKE_PRIVATE("If your methods rely on it, write private before it to make it a field."),

@@ -8,13 +8,13 @@ import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.ProgramSource;
 
 /**
- * Java in a program's file that is not part of its class, so that no worker runs it.
+ * Java in a program's file that is not part of its class, so that no worker runs it. Usually the learner wrote it to try out the program.
  *
  * @param line its first line, counted from 1
- * @param variables the names of those that it declares
+ * @param variables the names of the variables that it declares
  * @param runsWithStatements whether it runs in its place among the file's statements, and not when the program is loaded
  * @param changesProgram whether it changes a variable that the task's methods use
- * @param isAboveTask whether one of those methods stands below it, so that the learner may take it for set-up
+ * @param isAboveTask whether one of those methods is declared below it, so that the learner may mistake it for set-up
  */
 public record TrialLine(
         int line,
@@ -47,7 +47,9 @@ public record TrialLine(
         return reason.kind() == SkipReason.Kind.NO_FIELD && !changesProgram;
     }
 
-    /** What a failed check says last, about the first variables among the lines that {@link LeftOutCode} has not named. */
+    /**
+     * The notes at the end of a failed check, about the first few variables that are not fields and that {@link LeftOutCode} does not name.
+     */
     public static List<String> notes(List<TrialLine> lines) {
         return lines.stream()
                 .filter(each -> each.isPlainVariable() && !each.isAboveTask)

@@ -18,18 +18,18 @@ import quorumbook.repl.input.Dependencies;
 import quorumbook.repl.input.ParsedInput;
 
 /**
- * The one place that tells a field, which is initialized in every worker, from a trial line, which stays outside the class and runs once.
- *
+ * Decides whether a variable is a field, which is initialized in every worker, or a {@link TrialLine}, which stays outside the class and
+ * runs once.
  * <ol>
- *   <li>A variable is a field if the task's methods use it, if it starts background work or sets up a field for them, or if it is private.
- *   <li>Otherwise it is a trial line if it calls those methods, only sends a request, or stands below a statement.
- *   <li>Any other variable is a field, unless it stores a call's result, has no modifier, and is used by no method.
+ * <li>A variable is a field if the task's methods use it, if it starts background work or sets up a field for them, or if it is private.
+ * <li>Otherwise it is a trial line if it calls those methods, only sends a request, or is declared below a statement.
+ * <li>Any other variable is a field, unless it stores a call's result, has no modifier, and is used by no method.
  * </ol>
  *
- * {@link SetUp} decides the same for statements. Whatever uses the variable of a trial line stays outside the class too.
+ * <p>{@link SetUp} decides the same for statements. Code that uses the variable of a trial line stays outside the class too.
  */
 public final class TrialLines {
-    /** A local variable cannot have these. */
+    /** The modifiers that only a field can have. */
     private static final Set<Modifier> OF_FIELDS =
             EnumSet.of(Modifier.PRIVATE, Modifier.PROTECTED, Modifier.PUBLIC, Modifier.VOLATILE, Modifier.TRANSIENT);
 
@@ -55,10 +55,12 @@ public final class TrialLines {
     }
 
     /**
-     * @param unusedFields those that the task does not rely on, and whose initializers may therefore fail
-     * @param setUp the lines that are members because they set up the variables of these names
-     * @param leftOut the statements and trial lines that change what the task uses
-     * @param whySkipped for a statement or a trial line
+     * The classification of a program's lines.
+     *
+     * @param unusedFields the fields that the task does not rely on, and whose initializers may therefore fail
+     * @param setUp the lines that are members because they set up variables, each with the names of those variables
+     * @param leftOut the statements and trial lines that change something that the task uses
+     * @param whySkipped gives the reason why a statement or a trial line is not run
      */
     record Decision(
             Set<Part> trialLines,
@@ -70,14 +72,14 @@ public final class TrialLines {
                 new Decision(Set.of(), Set.of(), Map.of(), List.of(), any -> SkipReason.NOT_IN_PLACE);
     }
 
-    /** @param code runs javac, so it is asked only if there is something to decide */
+    /** @param code runs javac, so it is called only if there is something to decide */
     static Decision among(ProgramParts parts, Supplier<ResolvedCode> code) {
         return parts.withStatements().stream().anyMatch(each -> each.isInitializer() || each.isStatement())
                 ? new TrialLines(parts, code.get()).find()
                 : Decision.NONE;
     }
 
-    /** Whether only a class can have this variable or block, whatever the rest of the program is. */
+    /** Whether this variable or block is valid only as a member of a class, whatever the rest of the program is. */
     public static boolean isAlwaysAMember(ParsedInput input) {
         return isAlwaysAMember(new Part(input, OptionalInt.of(0)));
     }
@@ -91,7 +93,8 @@ public final class TrialLines {
     private Decision find() {
         Set<Part> members =
                 reachedFrom(select(each -> usedByTask.contains(each) || servesTask(each) || isAlwaysAMember(each)));
-        // A variable may seem to set up a field that it only reads. One that sends a request is known to assign it.
+        // An initializer that seems to set up a field may only read it, so it may fail. One that sends a request is
+        // known to assign the field.
         Set<Part> mustSucceed = reachedFrom(select(each -> usedByTask.contains(each)
                 || (servesTask(each)
                         && (each.isBlock() || startsBackgroundWork(each) || sendsRequest(each, codeRunBy(each))))));
@@ -130,7 +133,9 @@ public final class TrialLines {
                 : part.input().isMethod() && declaresAny(part, CALLED_IMPLICITLY);
     }
 
-    /** The work must share data with the task's methods, or report. A thread that calls them only tries them. */
+    /**
+     * The work must share data with the task's methods, or call {@code report}. A thread that calls those methods is only a test of them.
+     */
     private boolean startsBackgroundWork(Part line) {
         List<Facts> starting =
                 facts(line, code::immediate, each -> !each.input().isVariable() && !needsArguments(each));
@@ -147,7 +152,7 @@ public final class TrialLines {
         return facts(line, code::whole, each -> !task.contains(each) && (repeats || !needsArguments(each)));
     }
 
-    /** For a line that starts a thread. A thread that calls the task's methods just once only tries them. */
+    /** The task's mutable fields that the line's thread uses. Empty if the thread calls the task's methods only once, which is a test. */
     private List<Part> sharedWithBackground(Part line) {
         boolean repeats = code.whole(line).effects().contains(Effect.REPEATS);
         List<Facts> work = backgroundWork(line, repeats);
@@ -157,7 +162,7 @@ public final class TrialLines {
                 : fieldsOfTask(work).filter(this::canChange).toList();
     }
 
-    /** A line that calls such a helper of the task with its own arguments tries that helper. */
+    /** Whether the part is a helper of the task that has parameters. A line that calls it with its own arguments is only a test of it. */
     private boolean needsArguments(Part part) {
         return usedByTask.contains(part)
                 && part.input().declarations().stream()
@@ -171,7 +176,7 @@ public final class TrialLines {
                                 code.whole(each).assigned(), field.input().names()));
     }
 
-    /** A request counts only if it gives a field its first value. */
+    /** A line that sends a request counts only if it gives a field its first value. */
     private boolean setsUpAField(Part line) {
         List<Facts> run = codeRunBy(line);
         if (callsTask(run) || parts.isBelowAStatement(line)) {
@@ -196,21 +201,23 @@ public final class TrialLines {
                 || (calls && (callsTask(run) || sendsRequest(line, run) || !looksLikeAMember));
     }
 
-    /** A block that javac accepts in a class is an initializer, so only a checked exception counts there. */
+    /**
+     * A block that javac accepts in a class is a valid initializer, so a block counts as a request only if it throws a checked exception.
+     */
     private boolean sendsRequest(Part line, List<Facts> run) {
         return line.isBlock()
                 ? code.errors().stream().anyMatch(each -> each.part().equals(line) && each.isUncaughtException())
                 : has(run, Effect.USES_CLIENT) || has(run, Effect.REPORTS);
     }
 
-    /** Without the callbacks that it only stores. */
+    /** The facts of the code that the line runs, without the callbacks that it only stores. */
     private List<Facts> codeRunBy(Part line) {
         List<Facts> immediate = facts(line, code::immediate, any -> true);
         boolean runsCallbacks = has(immediate, Effect.RUNS_CALLBACK) || has(immediate, Effect.STARTS_THREAD);
         return runsCallbacks ? facts(line, code::whole, any -> true) : immediate;
     }
 
-    /** Those of the line, and of the selected parts that it reaches. */
+    /** The facts of the line, and of the selected parts that it uses directly or indirectly. */
     private List<Facts> facts(Part line, Function<Part, Facts> view, Predicate<Part> selected) {
         return Dependencies.reachedFrom(
                         List.of(line),

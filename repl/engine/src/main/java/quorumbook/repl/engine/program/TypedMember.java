@@ -16,17 +16,17 @@ import quorumbook.repl.input.Declaration;
 import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ParsedMembers;
 
-/** What the prompt says about a member of a program, in the words that JShell has for a snippet. */
+/** Builds the prompt's feedback for a member of a program, with the wording that JShell uses for a snippet. */
 public final class TypedMember {
     private static final Pattern SYMBOL = Pattern.compile("symbol:\\s+(.*)");
 
     private TypedMember() {}
 
     /**
-     * The member is rejected unless declarations that may still come would correct all of its errors.
+     * The member is rejected, unless later declarations could correct all of its errors.
      *
-     * @param change created or modified
-     * @param errors those that javac has found in the member, with their positions in its text
+     * @param change "created" or "modified"
+     * @param errors the errors that javac has found in the member, with their positions in its text
      */
     public static Evaluation evaluation(ParsedInput member, String change, List<CompileProblem> errors) {
         List<CompileProblem> causes = Advice.causes(errors, List.of());
