@@ -13,14 +13,14 @@ import quorumbook.repl.page.Part;
  *
  * @param message one or more lines
  * @param isError false for a warning
- * @param from offset of its first character in the whole source
- * @param to offset after the last
- * @param line number of the line of {@code from}, from 1
- * @param column of {@code from} in that line, from 1
- * @param lineText that line
+ * @param from the offset of the first marked character in the whole source
+ * @param to the offset after the last marked character
+ * @param line the number of the line that contains {@code from}, counted from 1
+ * @param column the column of {@code from} in that line, counted from 1
+ * @param lineText the text of that line
  * @param file the name of the source file; empty for a snippet
- * @param code javac's key of the message without its prefix, such as {@code cant.resolve}; empty for a message of ours
- * @param advice the explanation and the repair, translatable; empty if there is none
+ * @param code javac's key of the message without its prefix, such as {@code cant.resolve}; empty for Quorumbook's own messages
+ * @param advice a translatable text that explains the problem and how to fix it; empty if there is none
  */
 public record CompileProblem(
         String message,
@@ -54,7 +54,7 @@ public record CompileProblem(
                 message, isError, start, end, line, start - lineStart + 1, text.replace('\r', ' '), "", "", "");
     }
 
-    /** @param index that of the line, counted from 0 */
+    /** @param index the index of the line, counted from 0 */
     public static CompileProblem warningAtLine(String text, int index, String message) {
         int start = Stream.of(text.split("\n", -1))
                 .limit(index)
@@ -87,12 +87,12 @@ public record CompileProblem(
                 .withAdvice(advice);
     }
 
-    /** Whether javac's parser found it. The errors after such a one mostly follow from it. */
+    /** Whether javac's parser reported this problem. Most errors that follow a syntax error are caused by it. */
     public boolean isSyntaxError() {
         return SYNTAX_CODE.matcher(code).matches();
     }
 
-    /** The name that javac could not find. It takes the unknown class in {@code Unknown.member.other} for a package. */
+    /** The name that javac could not find. In {@code Unknown.member.other}, javac reports the unknown class as a package. */
     public Optional<String> unresolvedName() {
         return code.startsWith("cant.resolve") || code.equals("doesnt.exist")
                 ? UNRESOLVED
@@ -103,7 +103,7 @@ public record CompileProblem(
                 : Optional.empty();
     }
 
-    /** The marked text, as far as it is in its first line. */
+    /** The marked text. If it spans several lines, only the part in the first line. */
     public String marked() {
         int start = Math.min(lineText.length(), column - 1);
         return lineText.substring(start, Math.min(lineText.length(), start + to - from));
@@ -116,7 +116,7 @@ public record CompileProblem(
         }
         String text =
                 code.equals("cant.apply.symbols") ? message.lines().findFirst().orElse("") : message;
-        // The packages are what tells ambiguous classes apart.
+        // Keep the package names for an ambiguous reference, because only they distinguish the classes.
         return (code.equals("ref.ambiguous") ? text : PACKAGE.matcher(text).replaceAll(""))
                 .replace(" in class Program ", " ")
                 .replace(" in class ", " ")
@@ -125,14 +125,14 @@ public record CompileProblem(
                 .replaceAll("\\s+", " ");
     }
 
-    /** For a reader who has the source at hand. */
+    /** The line number, the summary and the advice, without the line's text. It is meant for a reader who can see the source. */
     public String withLineAndAdvice() {
         return advice.isEmpty()
                 ? Texts.of("Line {0}: {1}", line, summary())
                 : Texts.of("Line {0}: {1}. {2}", line, summary(), advice);
     }
 
-    /** What {@code jshell} prints above the line. */
+    /** The lines that {@code jshell} prints above the source line. */
     public List<String> heading() {
         return ResultFormat.heading(this);
     }
@@ -155,7 +155,7 @@ public record CompileProblem(
                 .filter(CompileProblem::isError)
                 .findFirst()
                 .map(CompileProblem::message)
-                // A message of ours is one line already, and changing it would lose its template.
+                // Quorumbook's own messages already have one line, and a changed string could no longer be translated.
                 .map(message -> Texts.sourceOf(message).isPresent() ? message : onOneLine(message))
                 .orElse("the compiler does not take it");
     }
@@ -167,7 +167,7 @@ public record CompileProblem(
                 .map(line -> line.replaceFirst("^symbol: +", "").replaceFirst(";$", ""))
                 .collect(Collectors.joining(": "))
                 .replace("java.lang.", "")
-                // JShell's wrapper class has no name that the learner would know.
+                // Remove the name of the generated wrapper class, which the learner would not know.
                 .replace(" in class Program ", " ")
                 .replace(" in class ", " ")
                 .replaceAll(" +", " ");

@@ -12,7 +12,7 @@ public record Evaluation(List<Result> results) {
         return results.stream().allMatch(Result::succeeded);
     }
 
-    /** JShell accepts a declaration that uses an unknown name, and does not compile what follows a failure. */
+    /** Success is not enough: JShell accepts a declaration that uses an unknown name. It does not compile the snippets after a failure. */
     public boolean isFullyCompiled() {
         return succeeded()
                 && results.stream()

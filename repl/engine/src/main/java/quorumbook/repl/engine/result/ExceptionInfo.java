@@ -5,10 +5,10 @@ import java.util.Optional;
 import quorumbook.labs.text.Texts;
 
 /**
- * An exception that a snippet ended with.
+ * An exception that a snippet threw and did not catch.
  *
- * @param className its class
- * @param stack frames of the learner's code and what it called, {@code "at f (#3:1)"}; none of ours
+ * @param className the name of the exception's class
+ * @param stack the frames of the learner's code and of the code that it called, such as {@code "at f (#3:1)"}, without Quorumbook's frames
  */
 public record ExceptionInfo(
         String className, Optional<String> message, List<String> stack, Optional<ExceptionInfo> cause) {
@@ -16,7 +16,7 @@ public record ExceptionInfo(
         stack = List.copyOf(stack);
     }
 
-    /** Class and message. */
+    /** The class name and the message. */
     public String headline() {
         return message.map(text -> Texts.of("{0}: {1}", className, text)).orElse(className);
     }

@@ -29,12 +29,12 @@ public sealed interface Result {
     }
 
     /**
-     * It declared a method or a type.
+     * The snippet declared a method or a type.
      *
      * @param kind method, class, interface, enum, record or annotation interface
-     * @param name with the parameter types of a method
+     * @param name for a method, including its parameter types
      * @param change created, modified or replaced
-     * @param missing what must be declared before it can be used
+     * @param missing the names that must be declared before it can be used
      */
     record Declared(String source, String kind, String name, String change, List<String> missing) implements Result {
         public Declared {
@@ -72,7 +72,7 @@ public sealed interface Result {
         }
     }
 
-    /** It ran, and there is nothing to show: a statement, an import. */
+    /** The snippet ran and has nothing to show, like a statement or an import. */
     record Done(String source) implements Result {
 
         @Override
@@ -81,7 +81,7 @@ public sealed interface Result {
         }
     }
 
-    /** Not a snippet's result, but something that the learner should know about the one before. */
+    /** A remark for the learner about the previous result. It has no snippet of its own. */
     record Note(String sentence) implements Result {
         @Override
         public String source() {
@@ -97,7 +97,7 @@ public sealed interface Result {
     /** An outcome that ends the evaluation of its input. */
     sealed interface Failure extends Result {}
 
-    /** It threw. */
+    /** The snippet threw an exception. */
     record Thrown(String source, ExceptionInfo failure) implements Failure {
 
         @Override
@@ -107,9 +107,9 @@ public sealed interface Result {
     }
 
     /**
-     * It does not compile.
+     * The snippet does not compile.
      *
-     * @param lostVariable the variable that it would have declared again, whose earlier value JShell has dropped
+     * @param lostVariable the variable that it would have redeclared, whose earlier value JShell has dropped
      */
     record Rejected(String source, List<CompileProblem> problems, Optional<String> lostVariable) implements Failure {
         public Rejected {
@@ -129,10 +129,10 @@ public sealed interface Result {
     }
 
     /**
-     * It was aborted.
+     * The snippet was aborted.
      *
-     * @param sentence what happened, and what became of the earlier definitions
-     * @param restarted whether the learner's JVM is a new one, where variables have their default values
+     * @param sentence explains what happened, and what became of the earlier definitions
+     * @param restarted whether the learner's JVM was replaced with a new one, where variables have their default values
      */
     record Ended(String source, Cause cause, String sentence, boolean restarted) implements Failure {
 

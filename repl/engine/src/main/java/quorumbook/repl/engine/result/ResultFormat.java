@@ -36,7 +36,8 @@ final class ResultFormat {
         if (!problem.file().isEmpty()) {
             lines.add("|  " + problem.file() + ":" + problem.line());
         }
-        // Splitting a message of ours would lose its template.
+        // Split only a message with several lines, because Quorumbook's own messages can be translated only as the same
+        // String object.
         String message = problem.message();
         (message.contains("\n") ? message.lines() : Stream.of(message))
                 .forEach(line -> lines.add(Texts.of("|  {0}", line)));

@@ -1,6 +1,6 @@
 /**
- * What an evaluation returns, and its text in the format of {@code jshell}. The entry is {@link
- * quorumbook.repl.engine.result.Result}.
+ * The results of evaluating Java, and their text in the format of {@code jshell}. The entry point is
+ * {@link quorumbook.repl.engine.result.Result}.
  *
  * <p>These immutable values are used in the workbook and in a compiler JVM, on any thread. Nothing needs closing.
  */
