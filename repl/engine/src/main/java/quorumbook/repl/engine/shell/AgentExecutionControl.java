@@ -22,9 +22,9 @@ import quorumbook.agent.protocol.Wire;
 import quorumbook.repl.engine.program.PromptFacade;
 
 /**
- * JShell's execution engine: it turns JShell's calls into commands for the agent. It extends the JDK's local engine
- * because, from JDK 20 on, that inserts stop checks into the classes. It never tells JShell that the JVM has ended,
- * since JShell would then close itself.
+ * JShell's execution engine, which turns JShell's calls into commands for the agent. It extends the JDK's local engine, because from JDK 20
+ * on that engine inserts stop checks into the classes. It never reports an exit of the agent JVM to JShell, since JShell would then close
+ * itself.
  */
 final class AgentExecutionControl extends LocalExecutionControl {
     private final AgentLink link;
@@ -45,17 +45,17 @@ final class AgentExecutionControl extends LocalExecutionControl {
         return new AgentExecutionControl(new RemoteLoader(link), link);
     }
 
-    /** While {@code keep} is set, invocations are repeated after each restart of the JVM. */
+    /** Sets whether the invocations that follow are saved, and repeated after each restart of the agent JVM. */
     void keepInvocations(boolean keep) {
         keepsInvocations = keep;
     }
 
-    /** Until {@link #endCapture}, commands are collected there instead of sent, and appear to succeed. */
+    /** Until {@link #endCapture}, adds commands to {@code capture} instead of sending them. To JShell they appear to succeed. */
     void capture(CapturedCommands capture) {
         loader.capturing = Optional.of(capture);
     }
 
-    /** The stack of the latest exception of the learner's code. */
+    /** The stack trace of the latest exception that the learner's code threw. */
     List<StackTraceElement> lastThrown() {
         return lastThrown;
     }
@@ -69,7 +69,7 @@ final class AgentExecutionControl extends LocalExecutionControl {
         observer = Optional.of(next);
     }
 
-    /** Returns the names that the current classes have in the learner's JVM. See {@link RetiredClasses}. */
+    /** Retires all other classes, and returns the names that the current ones have in the learner's JVM. See {@link RetiredClasses}. */
     Set<String> retireAllBut(Supplier<Set<String>> current) {
         currentClasses = current;
         loadReused();
@@ -81,7 +81,7 @@ final class AgentExecutionControl extends LocalExecutionControl {
         return classes.stream().map(retired::inJvm).collect(Collectors.toSet());
     }
 
-    /** Even while a call is captured, because they belong to the learner's snippets. */
+    /** Loads the retired classes that are in use again. They belong to the learner's snippets, so they are sent even during a capture. */
     private void loadReused() {
         Optional<CapturedCommands> capturing = loader.capturing;
         loader.capturing = Optional.empty();
@@ -184,24 +184,24 @@ final class AgentExecutionControl extends LocalExecutionControl {
                 Wire.writeText(out, name);
             }));
         } catch (UserException e) {
-            // The object's toString has thrown.
+            // The object's toString has thrown an exception.
             return "?";
         }
     }
 
     @Override
     public void addToClasspath(String path) {
-        // The JVM was started with it.
+        // The agent JVM was started with the whole class path.
     }
 
     @Override
     public void stop() {
-        // LearnerJava.interrupt does it.
+        // LearnerJava.interrupt stops the running snippet.
     }
 
     @Override
     public void close() {
-        // LearnerJava.close does it.
+        // LearnerJava.close closes the agent JVM.
     }
 
     private String perform(byte[] command) throws RunException, InternalException {
@@ -287,7 +287,7 @@ final class AgentExecutionControl extends LocalExecutionControl {
 
         @Override
         public void addToClasspath(String path) {
-            // The JVM was started with it.
+            // The agent JVM was started with the whole class path.
         }
 
         @Override

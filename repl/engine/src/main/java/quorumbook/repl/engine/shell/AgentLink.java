@@ -14,6 +14,6 @@ public interface AgentLink {
     /** Defines classes, and returns the reply. */
     byte[] load(byte[] load);
 
-    /** Has an invocation repeated in each later JVM, after the classes are defined. */
+    /** Registers an invocation to be repeated in each later JVM, after the classes are defined. */
     void repeatAfterRestart(byte[] invocation);
 }

@@ -46,7 +46,9 @@ record CallbackVariable(String declaration, String assignment, String eagerCode)
                 });
     }
 
-    /** A lambda that is passed to a method is none, since the method may run it at once. */
+    /**
+     * The lambdas and anonymous methods in the value. A lambda that is passed to a method is left out, since the method may run it at once.
+     */
     private static Stream<? extends Tree> callbacks(Tree value) {
         if (value instanceof NewClassTree creation) {
             return Stream.<Tree>concat(

@@ -7,7 +7,7 @@ import java.util.List;
 import jdk.jshell.MethodSnippet;
 import jdk.jshell.Snippet;
 
-/** What a shell had declared at one time. Returning to it is much faster than declaring all of that in a new shell. */
+/** The declarations that a shell had at one point in time. Restoring them is much faster than declaring them again in a new shell. */
 record Checkpoint(List<Snippet> active, List<String> sources, boolean hadWaiting) {
     static Checkpoint of(LearnerCode code) {
         return new Checkpoint(
@@ -19,7 +19,10 @@ record Checkpoint(List<Snippet> active, List<String> sources, boolean hadWaiting
                 !code.waiting().all().isEmpty());
     }
 
-    /** Drops what was declared since. Returns false if that is not enough, because something of its own has been replaced. */
+    /**
+     * Drops what was declared since the checkpoint. Returns false if that does not restore it, because one of its declarations was
+     * replaced.
+     */
     boolean restore(LearnerCode code) {
         // JShell may compile overloads into one class, where a dropped one would stay visible.
         if (hadWaiting || !Collections.disjoint(methodNames(active), methodNames(addedLastFirst(code)))) {

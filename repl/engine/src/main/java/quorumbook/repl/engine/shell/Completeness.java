@@ -1,12 +1,12 @@
 package quorumbook.repl.engine.shell;
 
-/** Whether Java typed so far can be run. */
+/** Whether the Java that has been typed so far is complete enough to run. */
 public enum Completeness {
     COMPLETE,
     /** More text must follow, or may, as after an {@code if} without {@code else}. */
     INCOMPLETE,
-    /** Nothing but blanks and comments. */
+    /** Only whitespace and comments. */
     EMPTY,
-    /** Not Java; running it will say why. */
+    /** Not valid Java. Evaluating it reports the error. */
     UNKNOWN
 }
