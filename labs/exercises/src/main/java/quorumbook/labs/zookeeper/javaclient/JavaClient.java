@@ -117,7 +117,8 @@ public final class JavaClient extends Exercise {
         trial.phase(OVERWRITE);
         String old = Znodes.create(trial.bench(), app + "/old", "", CreateMode.PERSISTENT);
         String repeated = text(trial);
-        // If the first claim failed, lost spaces or line breaks may be the cause. Plain texts avoid counting that mistake twice.
+        // If the first claim failed, lost spaces or line breaks may be the cause. Plain texts avoid counting that
+        // mistake twice.
         List<String> texts =
                 trial.hasFailed(CREATES) ? List.of("tea", "tea", "") : List.of(repeated, repeated, "", twoLines(trial));
         for (String text : texts) {
@@ -166,10 +167,7 @@ public final class JavaClient extends Exercise {
         trial.bench().zooKeeper().setData(path, text.getBytes(UTF_8), -1);
     }
 
-    /**
-     * Calls put, and returns whether the znode then holds the text. The checks judge only the last put of a phase, so the caller must stop
-     * after a wrong one.
-     */
+    /** Returns whether the znode holds the text after put. The checks judge a phase's last put, so no put may follow a wrong one. */
     private static boolean put(Trial trial, Worker client, String path, String text) throws Exception {
         trial.note(TEXT, text);
         client.call(Call.of("put", path, text));
