@@ -29,10 +29,7 @@ import quorumbook.labs.observe.Zxid;
 import quorumbook.labs.probe.EnsembleProbe;
 import quorumbook.labs.zookeeper.laterelection.LaterElection.Decider;
 
-/**
- * Judges each server's epoch and last zxid before the election, the winner, and whether the learner predicted the winner for the right
- * reason.
- */
+/** Judges each server's epoch and last zxid before the election, the winner, and the learner's predicted winner and reasons. */
 record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standing> standings) {
     static final String NOT_JOINED_YET = "these servers have not joined yet: {0}";
     static final String NONE_MISSED_YET = "zk3 leads, and zk4 and zk5 have not missed a write yet";
@@ -113,10 +110,7 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
                 : wrongLag(failure);
     }
 
-    /**
-     * The last three arguments of the message are for the headline, which names the first server that has missed too many or too few
-     * transactions.
-     */
+    /** The last three arguments are for the headline, which names the first server that has missed too many or too few transactions. */
     private Verdict wrongLag(Failure failure) {
         Object[] lags = IntStream.rangeClosed(1, 5)
                 .mapToObj(server -> Math.max(0, standing(server).behind(standing(3))))

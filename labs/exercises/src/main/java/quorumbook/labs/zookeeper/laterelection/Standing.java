@@ -35,10 +35,7 @@ record Standing(NodeId server, long epoch, Zxid zxid) {
         return zxid.epoch() < best.zxid.epoch() ? best.zxid.counter() : Math.max(-1, best.zxid.bits() - zxid.bits());
     }
 
-    /**
-     * Returns the epoch that ended when zk3 went down. It is read from zk3's vote if zk3 runs again, otherwise from its disk. Empty if zk3
-     * never ran.
-     */
+    /** The epoch that ended when zk3 went down: read from zk3's vote if it runs again, else from its disk. Empty if zk3 never ran. */
     static Optional<Long> thirdEpoch(History history) {
         boolean isBack = running(history).contains(THIRD);
         return new Elections(Evidence.of(history))
@@ -103,8 +100,8 @@ record Standing(NodeId server, long epoch, Zxid zxid) {
         if (!truncated) {
             return voted.or(() -> of(history, server, sight.lastZxid()));
         }
-        // The server's log is truncated and begins during that election or later. Its next leader has logged the server's last zxid,
-        // though.
+        // The server's log is truncated and begins during that election or later. Its next leader has logged the
+        // server's last zxid, though.
         Note<Zxid> found = EnsembleProbe.FOUND_BY_LEADER.of(server);
         return voted.filter(standing -> standing.epoch() == epoch)
                 .or(() -> Evidence.of(history).events(found).stream()
