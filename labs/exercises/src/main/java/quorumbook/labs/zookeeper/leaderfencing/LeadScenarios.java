@@ -21,10 +21,7 @@ import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
-/**
- * The fault search that follows {@link LeadScript}. A leader is blocked inside its first write, which keeps the reported counterexamples
- * short.
- */
+/** The fault search that follows {@link LeadScript}. A leader is blocked inside its first write, which keeps failure reports short. */
 final class LeadScenarios {
     private static final String WRITE = "write";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -37,10 +34,7 @@ final class LeadScenarios {
     /** The task accepts two writes a second. */
     private static final Duration MAX_INTERVAL = Duration.ofMillis(600);
 
-    /**
-     * A token that is this close to the current time in milliseconds is a timestamp. No ZooKeeper counter reaches such a value in an
-     * exercise.
-     */
+    /** A token this close to the current time in milliseconds is a timestamp. No ZooKeeper counter gets that high in an exercise. */
     private static final Duration CLOCK_RANGE = Duration.ofDays(1);
 
     private final Case run;
@@ -342,7 +336,8 @@ final class LeadScenarios {
                     "the old leader had {0} and the new one has {1}",
                     token(earlier),
                     token);
-            // All candidates share this machine's clock, so no fault could show that a timestamp is a bad token. It is rejected directly.
+            // All candidates share this machine's clock, so no fault could show that a timestamp is a bad token. It is
+            // rejected directly.
             run.expect(
                     !isTimeOfDay(token),
                     expected,

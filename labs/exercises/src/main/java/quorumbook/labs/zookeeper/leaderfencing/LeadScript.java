@@ -11,9 +11,7 @@ import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 
-/**
- * The scripted trial, with three terms: the first leader is paused in the middle of a write and loses its session, and the second crashes.
- */
+/** A script with three terms: the first leader is paused in the middle of a write and loses its session, and the second crashes. */
 final class LeadScript {
     static final String ALONE = "one candidate runs";
     static final String JOINED = "two more candidates join";
@@ -30,10 +28,7 @@ final class LeadScript {
     private static final Duration START = Duration.ofSeconds(20);
 
     private static final Duration TAKE_OVER = Duration.ofSeconds(8);
-    /**
-     * How often the trial waits for the old leader to stop writing. That leader learns of the expiry only when it has reconnected, which
-     * takes up to two seconds.
-     */
+    /** How often to wait for the old leader to stop. It learns of the expiry only after reconnecting, which takes up to two seconds. */
     private static final int SILENCES = 5;
 
     private final Trial trial;
@@ -100,8 +95,8 @@ final class LeadScript {
         storage.deliver();
         awaitSilence(first);
 
-        // Order matters: the first two candidates must not write after the phase has begun, and the third cannot lead before the second's
-        // session expires.
+        // Order matters: the first two candidates must not write after the phase has begun, and the third cannot lead
+        // before the second's session expires.
         first.crash();
         second.get().kill();
         storage.ignore(first, second.get());
