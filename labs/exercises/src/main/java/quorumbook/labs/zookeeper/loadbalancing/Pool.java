@@ -21,10 +21,7 @@ import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.workload.TreeWalk;
 
-/**
- * The instances of one case, with their job counts. The pool reads the counts before it changes them itself, so it knows what the program
- * did in between.
- */
+/** The instances of one case and their job counts. The counts are read before each own change, to learn what the program did. */
 final class Pool {
     private final Case run;
     private final String root;
@@ -99,9 +96,7 @@ final class Pool {
         }
     }
 
-    /**
-     * Whether the worker has written to a znode other than the counts. That may be a lock, which the exercise's own client would ignore.
-     */
+    /** Whether the worker has written to a znode other than the counts. That may be a lock, which the exercise's client ignores. */
     synchronized boolean mayUseLock(Worker worker) {
         List<String> instances = counts.keySet().stream().map(this::path).toList();
         return run.requests(worker).stream()
