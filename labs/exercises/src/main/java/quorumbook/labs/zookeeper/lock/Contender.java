@@ -15,10 +15,7 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
-/**
- * One worker that competes for the lock, with the expectations on it. The worker is blocked inside {@code report("acquired")} until the
- * scenario lets it continue.
- */
+/** One worker that competes for the lock. It is blocked inside {@code report("acquired")} until the scenario lets it continue. */
 final class Contender {
     static final String ACQUIRED = "acquired";
     static final String USE = "use";
@@ -45,10 +42,7 @@ final class Contender {
         return worker;
     }
 
-    /**
-     * A disturbance that drops the connection at the create of this worker's znode, and runs {@code meanwhile} before the worker
-     * reconnects.
-     */
+    /** Drops the connection at the create of this worker's znode, and runs {@code meanwhile} before the worker reconnects. */
     Disturbance lostCreate(String description, Trial.Action meanwhile) {
         return Disturbance.disconnection(description, () -> {
                     lostACreate = true;
@@ -154,7 +148,8 @@ final class Contender {
     }
 
     private Position position() throws Exception {
-        // Read the queue last. A worker that acted correctly on an earlier state of the queue is then not judged wrong for a later state.
+        // Read the queue last. A worker that acted correctly on an earlier state of the queue is then not judged wrong
+        // for a later state.
         boolean acquired = has(ACQUIRED);
         List<String> watched = List.copyOf(worker.watches());
         List<LockQueue.Place> places = queue.places();
@@ -233,10 +228,7 @@ final class Contender {
         run.expect(!has(USE), "{0} skips its work", "it reported use without holding the lock", worker.name());
     }
 
-    /**
-     * Expects that the worker waits while another holds the lock. Unlike {@link #awaitPlace}, this allows a znode of its old session to
-     * remain.
-     */
+    /** Expects the worker to wait while another holds the lock. Unlike {@link #awaitPlace}, allows a znode of its old session. */
     void expectToWait() throws Exception {
         run.bench()
                 .patience()
@@ -313,10 +305,7 @@ final class Contender {
                 .toList();
     }
 
-    /**
-     * Returns the znodes of this worker's sessions, and all persistent znodes. Those have no owner, so they fail the first worker that
-     * joins.
-     */
+    /** The znodes of this worker's sessions, and all persistent znodes. Those have no owner, so they fail the first worker to join. */
     private List<LockQueue.Place> own(List<LockQueue.Place> places) {
         List<Long> sessions =
                 worker.link().handshakes().stream().map(Handshake::granted).toList();

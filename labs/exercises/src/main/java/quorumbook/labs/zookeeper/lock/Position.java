@@ -16,9 +16,7 @@ record Position(String lock, boolean acquired, List<String> watched, List<String
     /** A mistake that no later step of the worker can correct, with the claim that it breaks. */
     record Violation(Claim claim, String expected, String actual) {}
 
-    /**
-     * Whether the worker does what its place requires: the first in the queue has acquired the lock, and any other watches its predecessor.
-     */
+    /** Whether the worker acts as its place requires: the first has acquired the lock, and any other watches its predecessor. */
     boolean isInPlace() {
         return own.size() == 1 && (place() == 0 ? acquired : watched.contains(queue.get(place() - 1)));
     }
