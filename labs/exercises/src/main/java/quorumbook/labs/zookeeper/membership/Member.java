@@ -16,9 +16,7 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
 
-/**
- * One member that runs the learner's program. The scenario and its disturbances use it from different threads, so calls are synchronized.
- */
+/** One member that runs the learner's program. The scenario and its disturbances both use it, so its calls are synchronized. */
 final class Member {
     private static final List<String> STATUSES = List.of("warming", "ready", "busy", "draining", "paused");
 
@@ -31,10 +29,7 @@ final class Member {
     private boolean hasJoined;
     private boolean inWalk;
 
-    /**
-     * Waits for the end of the action that a walk has begun, if any. A member has one action at a time, because the task promises that only
-     * a connected member is called.
-     */
+    /** Waits for the end of an action that a walk has begun. One runs at a time, because the task calls only a connected member. */
     private Optional<Trial.Action> unfinished = Optional.empty();
 
     /**
@@ -69,7 +64,8 @@ final class Member {
             hasJoined = true;
             call(Call.of("join", group, name));
             if (run.hasFailed(Membership.LISTED)) {
-                // The claim may have failed because of a wrong first status. Setting a status avoids counting that mistake twice.
+                // The claim may have failed because of a wrong first status. Setting a status avoids counting that
+                // mistake twice.
                 changeStatus();
             }
         }
@@ -133,10 +129,7 @@ final class Member {
         unfinished = Optional.empty();
     }
 
-    /**
-     * Waits until the member has a znode in its new session. The monitor's last report cannot show this, since it may be from before the
-     * old znode was deleted.
-     */
+    /** Reads the tree directly, because the monitor's last report may be from before the old znode was deleted. */
     void awaitNewZnode() throws Exception {
         run.charge(
                 Membership.REJOINS,
@@ -175,10 +168,7 @@ final class Member {
         run.settle();
     }
 
-    /**
-     * Cuts the connection, and returns when the member's clients have reconnected. The task promises that only a connected member is
-     * called.
-     */
+    /** Returns when the member's clients have reconnected, because the task promises that only a connected member is called. */
     void disconnectBriefly() throws Exception {
         int connections = worker.link().handshakes().size();
         worker.cutOff(() -> {});
