@@ -26,9 +26,7 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.ZooKeeperFaults;
 import quorumbook.labs.workload.WatchQueue;
 
-/**
- * The learner predicts which events a watch delivers for changes during a disconnection, and writes a mirror that does not rely on them.
- */
+/** The learner predicts the watch events for changes during a disconnection, and writes a mirror that does not rely on them. */
 public final class MissedEvents extends Exercise {
     private static final Question<Long> SET_TWICE = new Question<>(
             "set-twice",
