@@ -52,10 +52,7 @@ final class Bank {
         return balances.getOrDefault(account, 0);
     }
 
-    /**
-     * Simulates another client's payment. Adds to the balance in the znode and not to the expected one, since the program's transaction may
-     * have been applied already.
-     */
+    /** Simulates another client's payment. Reads the balance from the znode, since the program's transaction may already be applied. */
     synchronized void pay(String account, int amount) throws KeeperException, InterruptedException {
         ZooKeeper client = run.bench().zooKeeper();
         Optional<Znode> found = TreeWalk.read(client, root + "/" + account)
