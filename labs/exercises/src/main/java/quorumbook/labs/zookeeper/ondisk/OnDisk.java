@@ -75,7 +75,8 @@ public final class OnDisk extends Exercise {
         if (bench.cluster().condition(Accident.SERVER) != Condition.RUNNING) {
             return List.of(RUNS.event(bench.clock().instant(), false));
         }
-        // Use a new client: a server restored to an earlier zxid refuses the client of an earlier check, which has seen a later one.
+        // Use a new client: a server restored to an earlier zxid refuses the client of an earlier check, which has seen
+        // a later one.
         try (ZooKeeper client = new ZooKeeper(bench.cluster().connectString(), 10_000, event -> {})) {
             return List.of(
                     RUNS.event(bench.clock().instant(), true),
@@ -128,6 +129,7 @@ public final class OnDisk extends Exercise {
                         .actual("the snapshot has a different number of orders; later changes are only in the log");
     }
 
+    /** Checks the oldest order, because the accident deleted it first. The snapshot contains that order too. */
     private static Verdict accidentWasUndone(Evidence evidence) {
         if (!evidence.get(RUNS)) {
             return evidence.expected("zk1 runs with the recovered orders")
