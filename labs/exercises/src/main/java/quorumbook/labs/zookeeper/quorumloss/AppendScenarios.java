@@ -24,9 +24,9 @@ import quorumbook.labs.program.Reach;
 import quorumbook.labs.workload.TreeWalk;
 
 /**
- * The fault search that follows a real outage. To a client, a longer outage is more lost requests.
+ * The fault search that follows the real outage. It simulates longer outages, which a client sees only as more lost requests.
  *
- * @param reader a client of the leader, which the workers use too, so that no read is stale
+ * @param reader a client of the leader, which the workers also connect to, so that no read is stale
  */
 record AppendScenarios(NodeId leader, ZooKeeper reader) {
     /** More than the usual limits of 3, 5, 10 and 20 attempts. */
@@ -34,7 +34,7 @@ record AppendScenarios(NodeId leader, ZooKeeper reader) {
 
     static final String ID = "order-1";
 
-    /** Both contain {@link #ID}, which exposes a search for a part of a name or a value. */
+    /** Both of these ids contain {@link #ID}, which exposes a program that looks for its entry by a substring of a name or value. */
     private static final String EARLIER_ID = "order-10";
 
     private static final String RIVAL_ID = "reorder-1";
@@ -61,7 +61,7 @@ record AppendScenarios(NodeId leader, ZooKeeper reader) {
         expectOnce(run, log, ID);
     }
 
-    /** For partial credit, when the program has not got through the real outage. */
+    /** Loses one request or reply. This is for partial credit, when the program has failed in the real outage. */
     void loseOnce(Case run, Disturbance loss) throws Exception {
         String log = createLog(run);
         Worker client = worker(run, "client 1");
@@ -79,7 +79,7 @@ record AppendScenarios(NodeId leader, ZooKeeper reader) {
         AtomicBoolean rivalStarted = new AtomicBoolean();
         Trial.Action rivalAppends = () -> {
             rivalStarted.set(true);
-            // The rival may have to wait for a lock that the client holds.
+            // Client 2 may have to wait for a lock that client 1 holds, so its call need not end here.
             rival.start(Call.of("append", log, RIVAL_ID)).awaitEnd(run.bench().patience(), Polling.SILENCE);
         };
         run.disturb(

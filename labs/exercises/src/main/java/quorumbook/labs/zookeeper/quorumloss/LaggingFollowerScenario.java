@@ -18,8 +18,9 @@ import quorumbook.labs.kit.Worker;
 import quorumbook.labs.program.Halt;
 
 /**
- * The client loses its connection to the leader during a write, and reconnects to a follower that lacks it. An isolated follower would
- * not let the session in, and one that does has received all earlier commits. So the commit itself is delayed, by pausing the other two.
+ * The client loses its connection to the leader during a write, and reconnects to a follower that lacks the write. Isolating that follower
+ * would not work: an isolated follower does not accept the session, and one that accepts it has received all earlier commits. So the commit
+ * itself is delayed, by pausing the other two followers.
  */
 final class LaggingFollowerScenario {
     /** After {@code syncLimit} ticks the leader steps down, and the follower closes its connections. */
@@ -77,7 +78,7 @@ final class LaggingFollowerScenario {
         AppendScenarios.withCurrentLeader(run).expectOnce(run, log, AppendScenarios.ID);
     }
 
-    /** It sees each request before the server does, so it also notes the later ones that wait for the leader. */
+    /** This predicate sees each request before the server does, so it also notes when a later request has to wait for the leader. */
     private boolean isFirstWrite(ClientRequest request) {
         boolean writes = request.is(RequestKind.WRITE);
         if (firstWrite.isDone() && (writes || request.operation().equals("sync"))) {

@@ -31,8 +31,8 @@ import quorumbook.labs.program.Reach;
 import quorumbook.labs.workload.TreeWalk;
 
 /**
- * Takes the majority away twice: for the predictions, and for the learner's program. Followers are paused and not killed, because the
- * leader then goes on for {@code syncLimit} ticks and logs a write that it cannot commit.
+ * Causes two losses of the majority: one for the predictions, and one for the learner's program. Followers are paused and not killed,
+ * because the leader then continues for {@code syncLimit} ticks and logs a write that it cannot commit.
  */
 final class OutageScript {
     static final String EXPERIMENT = "one server fails, and then a second";
@@ -120,7 +120,7 @@ final class OutageScript {
         });
     }
 
-    /** A program that opens a session for each call gets no write in flight here. {@link AppendScenarios} loses its reply instead. */
+    /** A program that opens a session for each call has no write in flight here. {@link AppendScenarios} tests it with a lost reply. */
     private void interruptWrites(NodeId leader, String log, Worker first, Worker second) throws Exception {
         trial.during(
                 new Fault.Pause(follower(leader, 0)),

@@ -24,7 +24,7 @@ import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
-/** Four servers lose their majority: what still works, and a client whose writes neither vanish nor double. */
+/** Four servers lose their majority. The learner predicts what still works, and writes a client that stores each write exactly once. */
 public final class QuorumLoss extends Exercise {
     private static final Question<Long> TOLERATED = new Question<>(
             "tolerated", "How many of four servers can fail without stopping writes?", AnswerType.number());
@@ -78,7 +78,7 @@ public final class QuorumLoss extends Exercise {
                         (run, faults) -> AppendScenarios.withCurrentLeader(run).survives(run, faults))));
     }
 
-    /** The starter stores an entry while all servers run, so that alone earns nothing. */
+    /** The starter code already stores an entry while all servers run, so that claim alone earns no points. */
     @Override
     protected Optional<PartialCredit> partialCredit() {
         return Optional.of(new PartialCredit()
