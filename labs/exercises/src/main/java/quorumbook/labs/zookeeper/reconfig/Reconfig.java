@@ -37,7 +37,7 @@ import quorumbook.labs.observe.ServerSight;
 import quorumbook.labs.probe.EnsembleProbe;
 import quorumbook.labs.probe.MembersProbe;
 
-/** The learner replaces two of three servers, including the leader, and keeps the ensemble able to lose a voter. */
+/** The learner replaces two of three servers, including the leader. After each step the ensemble must still tolerate one failure. */
 public final class Reconfig extends Exercise {
     private static final Ensemble SERVERS = Ensemble.of(3).reconfigurable(2).stopped();
     private static final NodeId LEADER = NodeId.zk(2);
@@ -86,7 +86,7 @@ public final class Reconfig extends Exercise {
     private static List<Event> inspect(Bench bench) throws InterruptedException {
         MembersProbe.Settled settled = MembersProbe.await(bench.cluster());
         if (settled.observation().leader().isPresent()) {
-            // So that the last gap is over, and is counted.
+            // Wait for a write, so that the last gap between writes has ended and is counted.
             Load.of(bench).awaitWrite(Duration.ofSeconds(5));
         }
         Instant now = bench.clock().instant();
@@ -166,7 +166,7 @@ public final class Reconfig extends Exercise {
         return firstRisk(evidence).orElseGet(() -> pass("more than a majority of the voters ran after each step"));
     }
 
-    /** The failure for the first step after which no voter could be spared. */
+    /** Returns a failure for the first step after which the ensemble could not have lost another voter. Empty if there was none. */
     private static Optional<Verdict> firstRisk(Evidence evidence) {
         Members members = Members.atFirst(SERVERS);
         Set<NodeId> running = new HashSet<>(members.voters());
