@@ -43,7 +43,7 @@ import quorumbook.labs.workload.Counter;
 
 /** The learner restarts three servers, one at a time and the leader last, while a client writes. */
 public final class RollingRestart extends Exercise {
-    /** The same in every attempt, because a submission names its servers. Not the last by number, so that the order matters. */
+    /** Fixed for every attempt, because a submission names its servers. Not zk3, so that restarting in numeric order is wrong. */
     private static final NodeId LEADER = NodeId.zk(2);
 
     private static final List<NodeId> SERVERS = List.of(NodeId.zk(1), LEADER, NodeId.zk(3));
@@ -85,7 +85,7 @@ public final class RollingRestart extends Exercise {
         return verbs.equals(List.of(Verb.RESTARTED)) || verbs.equals(List.of(Verb.STOPPED, Verb.STARTED));
     }
 
-    /** Whether the learner moved on to another server, and only ever after bringing the previous one back. */
+    /** Whether the learner acted on more than one server, and each time brought the previous one back up before moving on. */
     private static boolean tookSeveralInTurn(Evidence evidence) {
         Actions actions = evidence.actions();
         List<Integer> changes = IntStream.range(1, actions.all().size())
@@ -126,7 +126,7 @@ public final class RollingRestart extends Exercise {
         List<Event> seen = new ArrayList<>(EnsembleProbe.earlierLeaders(bench));
         seen.addAll(EnsembleProbe.inspect(bench));
         if (SERVERS.stream().allMatch(server -> bench.cluster().condition(server) == Condition.RUNNING)) {
-            // So that the gap of the last election is over, and is counted.
+            // Wait for a write, so that the gap between writes that the last election caused has ended and is counted.
             Load.of(bench).awaitWrite(Duration.ofSeconds(5));
         }
         seen.addAll(Load.of(bench).totals(bench.clock().instant()));
@@ -256,7 +256,7 @@ public final class RollingRestart extends Exercise {
                         .actual("the order was {0}, which can force a second election", order);
     }
 
-    /** A follower that joined the first epoch again was back while the first leader still had its majority. */
+    /** If a follower rejoined in the first epoch, it was back in service while the first leader still had its majority. */
     private static Verdict majorityWasKept(Evidence evidence) {
         Elections elections = new Elections(evidence);
         elections.requireSettled();
