@@ -3,7 +3,7 @@ package quorumbook.labs.zookeeper.scheduler;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Polling;
 
-/** One master, and no worker dies while it runs. */
+/** The scenarios of the first stage: there is one master, and no worker dies while the master runs. */
 final class AssignScenarios extends SchedulerScenario {
     AssignScenarios(Case run) throws Exception {
         super(run);

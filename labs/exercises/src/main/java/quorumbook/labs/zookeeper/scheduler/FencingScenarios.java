@@ -6,7 +6,7 @@ import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Worker;
 
-/** The first master is paused and replaced by the second. Cases share JVMs, so a pause holds the master's traffic in both directions. */
+/** Scenarios in which the first master is paused and replaced. Cases share JVMs, so a pause only blocks the master's traffic, both ways. */
 final class FencingScenarios extends SchedulerScenario {
     /** How the paused master loses its znode in the election. */
     enum Loss {
@@ -59,7 +59,7 @@ final class FencingScenarios extends SchedulerScenario {
         masters.expectInElection(second);
     }
 
-    /** The successor gets no work done, so that nothing but fencing can make the late request fail. */
+    /** The successor is killed before it assigns a task, so that only fencing can make the paused master's late request fail. */
     private Disturbance pause() {
         return Disturbance.change(
                         "{0} pauses, with its next request on the way",
@@ -97,7 +97,8 @@ final class FencingScenarios extends SchedulerScenario {
         try {
             first.link().pass();
         } catch (ClusterException e) {
-            // The link passes again, and says that it held nothing: the only request waits in the disturbance instead.
+            // The link forwards again, but throws because it held nothing back: the only request is waiting in the
+            // disturbance instead.
         }
     }
 

@@ -18,7 +18,7 @@ import org.apache.zookeeper.ZooDefs;
 import quorumbook.labs.Bench;
 import quorumbook.labs.kit.Znodes;
 
-/** The scheduler's clients and workers, which the lab's own ZooKeeper client plays. */
+/** Simulates the scheduler's clients and workers with the exercise's own ZooKeeper client. */
 final class Jobs {
     static final String TASKS = "tasks";
     static final String WORKERS = "workers";
@@ -38,7 +38,7 @@ final class Jobs {
         this.root = root;
     }
 
-    /** All stages have all znodes, so that a solution of a later stage passes the earlier ones. */
+    /** Every stage gets the znodes of all stages, so that a solution of a later stage passes the earlier ones. */
     void createLayout() throws KeeperException, InterruptedException {
         apply(Stream.of(TASKS, WORKERS, ASSIGN, DONE, ELECTION, "epoch")
                 .map(name -> create(path(name), "", CreateMode.PERSISTENT))
@@ -53,7 +53,7 @@ final class Jobs {
         return root + "/" + String.join("/", names);
     }
 
-    /** Sorted; empty if the znode does not exist. */
+    /** Returns the sorted names of the znode's children, or an empty list if the znode does not exist. */
     List<String> children(String... names) throws KeeperException, InterruptedException {
         try {
             return bench.zooKeeper().getChildren(path(names), false).stream()
@@ -85,7 +85,7 @@ final class Jobs {
         return Map.copyOf(commands);
     }
 
-    /** Whether a worker made this change. */
+    /** Whether one of the simulated workers made this change. */
     boolean caused(WatchedEvent event) {
         return ownChanges.contains(new Change(event.getType(), event.getPath()));
     }
@@ -109,7 +109,7 @@ final class Jobs {
         }
     }
 
-    /** The worker finishes its oldest task, if it lives and has one. */
+    /** The worker finishes its oldest task, if it is alive and has one. */
     synchronized void finishTask(String worker) throws KeeperException, InterruptedException {
         List<String> tasks = children(ASSIGN, worker);
         if (tasks.isEmpty() || !children(WORKERS).contains(worker)) {
@@ -122,8 +122,8 @@ final class Jobs {
                     Op.delete(path(TASKS, task), -1),
                     create(path(DONE, task), worker, CreateMode.PERSISTENT));
         } catch (KeeperException.NoNodeException e) {
-            // Only a wrong master causes this, for example by assigning a task twice. The worker must get to its next
-            // task.
+            // Only a wrong master causes this, for example by assigning a task twice. Delete the assignment, so that
+            // the worker can go on.
             Znodes.delete(bench, path(ASSIGN, worker, task));
         }
     }

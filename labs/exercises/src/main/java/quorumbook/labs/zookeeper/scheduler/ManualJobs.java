@@ -88,7 +88,7 @@ final class ManualJobs implements AutoCloseable {
     }
 
     private String countTasks() throws KeeperException, InterruptedException {
-        // No worker finishes a task between these reads.
+        // The lock ensures that no worker finishes a task between these reads.
         synchronized (jobs) {
             Set<String> waiting = new HashSet<>(jobs.children(Jobs.TASKS));
             Map<String, Integer> running = new TreeMap<>();
@@ -103,7 +103,7 @@ final class ManualJobs implements AutoCloseable {
         }
     }
 
-    /** The learner may have stopped the server. */
+    /** Logs a failure instead of throwing it, because the learner may have stopped the server. */
     private static void attempt(Trial.Action action) {
         try {
             action.run();
@@ -114,7 +114,7 @@ final class ManualJobs implements AutoCloseable {
         }
     }
 
-    /** The workers' znodes belong to the lab's session, which lives on. */
+    /** Deletes the workers' znodes explicitly, because they belong to the exercise's session, which stays open. */
     @Override
     public void close() {
         timer.shutdownNow();

@@ -11,7 +11,7 @@ import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.WalkAction;
 import quorumbook.labs.kit.Worker;
 
-/** What may happen to the masters in a random walk, and the rule that only one of them writes. */
+/** The actions that a random walk may apply to the masters, and the rule that only one master writes. */
 final class MasterActions {
     private static final int MAX_RUNNING = 3;
 
@@ -21,7 +21,7 @@ final class MasterActions {
     private final Set<Worker> removedByOperator = new HashSet<>();
     private Map<Worker, Seen> lastSeen = Map.of();
 
-    /** @param isActive whether it has changed an assignment while it owned those election znodes */
+    /** A master's state at one call of {@link #expectOneWriter}. It is active if it has changed an assignment while owning these znodes. */
     private record Seen(List<Masters.ElectionZnode> owned, int requests, boolean isActive) {}
 
     private interface Condition {
@@ -89,12 +89,12 @@ final class MasterActions {
         return election.stream().anyMatch(znode -> znode.belongsTo(master));
     }
 
-    /** The lesson does not require a standby to notice that its znode was deleted. */
+    /** Only the first master's znode is ever deleted, because the lesson does not require a standby to notice such a deletion. */
     private boolean isFirst(Worker master, List<Masters.ElectionZnode> election) {
         return election.stream().limit(1).anyMatch(znode -> znode.belongsTo(master));
     }
 
-    /** A paused master may be the elected one, and one whose znode was deleted need not have noticed that. */
+    /** Whether any master must work. A paused master may be the elected one, and one whose znode was deleted may not have noticed. */
     boolean isWorkExpected() throws Exception {
         boolean someoneCanWork = false;
         for (Worker master : masters.running()) {
@@ -107,7 +107,7 @@ final class MasterActions {
         return someoneCanWork;
     }
 
-    /** Replies to different masters are recorded in no certain order, so this compares with what the previous call has seen. */
+    /** Replies to different masters are recorded in no defined order, so this compares with the state at the previous call. */
     void expectOneWriter() throws Exception {
         Map<Worker, Integer> requests = new HashMap<>();
         masters.running()

@@ -20,11 +20,11 @@ import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.probe.SessionProbe;
 import quorumbook.labs.text.WorkerNames;
 
-/** The copies of the learner's program in one case. The kit calls each a {@link Worker}; the scheduler's workers are in {@link Jobs}. */
+/** The instances of the learner's program in one case. Each is a {@link Worker} of the kit; the scheduler's workers are in {@link Jobs}. */
 final class Masters {
     private static final Set<String> WRITES = Set.of("create", "delete", "setData", "multi");
 
-    /** A master that takes itself for the active one writes within this time. */
+    /** A master that believes it is the active one writes within this time. */
     private static final Duration TIME_TO_WRITE = Idle.MOMENT.multipliedBy(2);
 
     private final Case run;
@@ -43,7 +43,7 @@ final class Masters {
         this.jobs = jobs;
     }
 
-    /** One more copy, which is not started yet. */
+    /** Creates another master, without starting it. */
     Worker add() throws Exception {
         String name = nextName();
         count++;
@@ -63,7 +63,7 @@ final class Masters {
         return List.copyOf(running);
     }
 
-    /** Returns when it has set a watch or sent a few requests, so that its start-up does not count against the next timeout. */
+    /** Returns when the master has set a watch or sent a few requests, so that its start-up does not count against the next timeout. */
     Worker start(Worker master) throws Exception {
         launch(master);
         run.bench()
@@ -77,7 +77,7 @@ final class Masters {
         return master;
     }
 
-    /** An exception of this master fails the case only after {@link #expectToRun}, where it can count against another claim. */
+    /** Ignores an exception of this master until {@link #expectToRun} is called, where it can count against another claim. */
     void excuse(Worker master) {
         running.remove(master);
     }
@@ -91,7 +91,7 @@ final class Masters {
         return running.contains(master);
     }
 
-    /** Its session lives on, so no other master may take over yet. */
+    /** Kills the master. Its session stays alive, so no other master may take over yet. */
     void kill(Worker master) throws Exception {
         if (running.remove(master)) {
             run.step("{0} is killed, and its session has not ended yet", master::kill, master.name());
@@ -157,7 +157,7 @@ final class Masters {
                 .anyMatch(path -> path.startsWith(jobs.path(Jobs.ELECTION, "")));
     }
 
-    /** Gives the standby time to write, and fails if a request after its first {@code skipped} has changed anything. */
+    /** Gives the standby time to write, and fails if it changed anything with a request after the first {@code skipped} requests. */
     void expectNoChange(Worker standby, int skipped, Worker active) throws Exception {
         Waited waited = run.bench()
                 .patience()
@@ -180,7 +180,7 @@ final class Masters {
         });
     }
 
-    /** Judges the standby's requests in that range of indexes. */
+    /** Fails if the standby changed anything outside the election with its requests from index {@code from} up to {@code to}. */
     void expectNoWrite(Worker standby, int from, int to, Worker active) {
         firstChange(standby, from, to)
                 .filter(path -> !standby.equals(active))
@@ -209,7 +209,7 @@ final class Masters {
         return master.link().handshakes().stream().allMatch(each -> alive.contains(each.granted()));
     }
 
-    /** A multi has either reads or writes, and its path is that of its first operation that is no check. */
+    /** A multi has either reads or writes, and its recorded path is that of its first operation that is not a check. */
     private Stream<String> writtenPaths(Worker master, int from, int to) {
         return run.requests(master).stream()
                 .limit(to)

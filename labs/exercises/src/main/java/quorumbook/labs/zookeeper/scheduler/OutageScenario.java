@@ -9,7 +9,7 @@ import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.ZooKeeperFaults;
 import quorumbook.labs.zookeeper.scheduler.SchedulerWalk.Stage;
 
-/** The extended check of all stages. A master loses requests or its session, and must keep working, or throw and block no successor. */
+/** The extended check of all stages. A master loses requests or its session, and must keep working, or throw without blocking others. */
 final class OutageScenario extends SchedulerScenario {
     private final ZooKeeperFaults faults;
     private final Stage stage;
@@ -25,7 +25,8 @@ final class OutageScenario extends SchedulerScenario {
         if (stage.compareTo(Stage.TAKE_OVER) < 0) {
             return outages;
         }
-        // The ordinary check promises that the first master is active before a second one starts.
+        // Only the extended check tests this: the ordinary check promises that the first master is active before a
+        // second one starts.
         Search overtaking = Claim.EXTENDED
                 .holdsWhen("two masters start at the same time", run -> new OlderSessionScenario(run).play())
                 .independent()
@@ -59,7 +60,7 @@ final class OutageScenario extends SchedulerScenario {
         }
     }
 
-    /** The exposed master is the last one alive, so no other master can hide that it has silently stopped. */
+    /** The master that suffers the faults is the last one alive, so no other master can hide that it has silently stopped. */
     private void standbyThenActive() throws Exception {
         join("w3");
         then(() -> masters.start(first));

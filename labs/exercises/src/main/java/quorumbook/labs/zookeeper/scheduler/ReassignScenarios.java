@@ -4,7 +4,7 @@ import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
 
-/** One master, whose workers die and finish tasks between its requests. */
+/** The scenarios of the second stage: there is one master, and workers die and finish tasks between its requests. */
 final class ReassignScenarios extends SchedulerScenario {
     ReassignScenarios(Case run) throws Exception {
         super(run);

@@ -61,7 +61,7 @@ abstract class SchedulerScenario {
         return Disturbance.change("worker {0} joins", () -> jobs.addWorker(worker), worker);
     }
 
-    /** Runs the action, and waits until every task runs and the masters are idle. The next change could hide a missed event. */
+    /** Runs the action, and waits until all tasks are assigned and the masters are idle. A further change could hide a missed event. */
     final void then(Trial.Action action) throws Exception {
         action.run();
         do {

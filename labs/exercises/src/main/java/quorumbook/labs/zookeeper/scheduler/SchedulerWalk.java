@@ -8,7 +8,7 @@ import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.WalkAction;
 
-/** What clients and workers may do in a random walk, and what must hold. Each stage allows more than the one before it. */
+/** A random walk over the actions of clients and workers, with its invariants. Each stage allows more than the one before it. */
 final class SchedulerWalk extends SchedulerScenario {
     enum Stage {
         ASSIGN,
