@@ -4,25 +4,32 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Where a copy of the learner's program stands still, inside of its report, until a trial lets it go on. */
+/**
+ * A point at which a trial blocks a worker. The sink of the worker's reports calls {@link #standStill}, so the worker's {@code report} call
+ * does not return until the trial calls {@link #goOn}. A halt can be released only once. Thread-safe.
+ */
 public final class Halt {
-    /** Longer than a trial: nobody stands still for ever. */
+    /** Longer than any trial. It prevents a worker from being blocked forever. */
     private static final Duration LONGEST = Duration.ofMinutes(3);
 
     private final CountDownLatch mayGoOn = new CountDownLatch(1);
 
-    /** Returns when it may go on; tells whether it was let go, or has stood still for too long. */
+    /**
+     * Blocks until {@link #goOn} is called, for at most three minutes.
+     *
+     * @return false if the wait timed out; true if the halt was released or the thread was interrupted
+     */
     public boolean standStill() {
         try {
             return mayGoOn.await(LONGEST.toSeconds(), TimeUnit.SECONDS);
         } catch (InterruptedException e) {
-            // Whoever ends the copy ends its report too.
+            // Stopping the worker interrupts this thread, and must also end the wait inside its report.
             Thread.currentThread().interrupt();
             return true;
         }
     }
 
-    /** Lets it go on, now or as soon as it comes here. */
+    /** Releases the blocked worker. If the worker has not reached {@link #standStill} yet, it will not block there. */
     public void goOn() {
         mayGoOn.countDown();
     }

@@ -1,6 +1,9 @@
 package quorumbook.labs.program;
 
-/** What the learner has defined cannot be called so; the message is a clause without full stop, for the learner. */
+/**
+ * Thrown when the learner's code cannot be called in the way that the exercise requires. The message is shown to the learner, and is a
+ * clause without a full stop.
+ */
 public final class NotRunnableException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -7,37 +7,42 @@ import quorumbook.labs.output.ClientSettings;
 import quorumbook.labs.output.ProgramLog;
 import quorumbook.labs.text.Texts;
 
-/** One copy of the learner's program, in a JVM of its own. */
+/** A worker: one running instance of the learner's program. It has its own JVM, unless a {@link SharedJvm} started it. */
 public interface Program extends AutoCloseable {
+    /** The worker's name in the history, such as {@code "worker 1"}. */
     String client();
 
-    /** The id of its process. */
+    /** The process id of the worker's JVM. */
     long pid();
 
-    /** How its call has ended; empty while it runs. */
+    /** The result of the worker's call; empty while the call is running. */
     Optional<End> end();
 
     /**
-     * Begins another call in the same JVM, once the previous one has ended. {@link #end} is about this call from now on.
+     * Starts another call in the same JVM, after the previous call has ended. From then on, {@link #end} refers to the new call.
      *
-     * @throws NotRunnableException if the learner has defined nothing that can be called so
+     * @param java a Java expression or statement that uses the learner's definitions
+     * @throws NotRunnableException if the learner's definitions do not allow this call
      */
     default void call(String java) throws NotRunnableException {
         throw new NotRunnableException("this program can be called only once");
     }
 
-    /** Waits for its end, at most so long. */
+    /** Waits until the call ends, and returns its result; empty if the call is still running after the timeout. */
     Optional<End> awaitEnd(Duration patience) throws InterruptedException;
 
-    /** The last lines that it has printed, up to 64 KiB. */
+    /** The last lines that the worker has printed, up to 64 KiB. */
     String printed();
 
-    /** Its output and exceptions so far. It may wait for the program's JVM; if that does not answer, the end is missing. */
+    /**
+     * The worker's output and exceptions so far. This may wait for the worker's JVM. If that JVM does not answer, the last entries are
+     * missing.
+     */
     default ProgramLog log() {
         return ProgramLog.EMPTY;
     }
 
-    /** The settings of the Kafka clients that it has created so far. */
+    /** The settings of the Kafka clients that the worker has created so far. */
     default List<ClientSettings> kafkaClients() throws InterruptedException {
         return List.of();
     }
@@ -51,30 +56,30 @@ public interface Program extends AutoCloseable {
     /** Makes the report that is being handled throw an exception in the program. Only an instance in a {@link SharedJvm} does this. */
     default void failReport() {}
 
-    /** Kills its JVM by SIGKILL; returns when the process is gone. */
+    /** Kills the worker's JVM with SIGKILL, and returns when the process has exited. */
     void kill() throws InterruptedException;
 
-    /** Freezes its JVM by SIGSTOP; returns when it stands still. */
+    /** Pauses the worker's JVM with SIGSTOP, and returns when the process is paused. */
     void pause() throws InterruptedException;
 
-    /** Lets it go on. */
+    /** Resumes the worker's JVM after {@link #pause}. */
     void resume() throws InterruptedException;
 
-    /** Ends its JVM in good order, its sessions too; kills it if that takes long. */
+    /** Shuts the worker's JVM down cleanly, which closes its sessions. Kills the JVM if the shutdown takes too long. */
     @Override
     void close();
 
-    /** How a call ended. */
+    /** The result of a call: it returned, it threw an exception, or its JVM exited. */
     sealed interface End {
-        /** In words, a clause: {@code "returned 3"}, {@code "threw NullPointerException"}. */
+        /** Describes the result in a clause, such as {@code "returned 3"} or {@code "threw NullPointerException"}. */
         String words();
 
-        /** The same without the message of an exception. */
+        /** Like {@link #words}, but without the message of an exception. */
         default String inBrief() {
             return words().split(": ", 2)[0];
         }
 
-        /** The call returned; {@code value} is its text, empty for none. */
+        /** The call returned. {@code value} is the text of its return value, or empty if it has none. */
         record Returned(String value) implements End {
             @Override
             public String words() {
@@ -82,7 +87,7 @@ public interface Program extends AutoCloseable {
             }
         }
 
-        /** The call ended by an exception of the program's. */
+        /** The learner's program threw an exception. */
         record Threw(String exception) implements End {
             @Override
             public String words() {
@@ -95,7 +100,7 @@ public interface Program extends AutoCloseable {
             }
         }
 
-        /** Its JVM is gone: killed, {@code System.exit}, out of memory. */
+        /** The JVM exited during the call, for example because it was killed, called {@code System.exit} or ran out of memory. */
         record JvmGone(String how) implements End {
             @Override
             public String words() {

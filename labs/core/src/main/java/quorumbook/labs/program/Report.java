@@ -3,12 +3,13 @@ package quorumbook.labs.program;
 import java.time.Instant;
 
 /**
- * What a program said by {@code report(what, value)}.
+ * One call of {@code report(what, value)} in the learner's program.
  *
- * @param at when it reached us, on the clock of the bench
- * @param value empty if it said none
- * @param overlaps how many of the reports directly before it had not returned when another thread made this one; the
- *     program has not fixed the order of such reports
+ * @param at when the trial received the report, by the clock of the bench
+ * @param client the worker's name in the history
+ * @param value empty if the program gave no value
+ * @param overlaps how many of the directly preceding reports had not returned when another thread made this one. The program does not
+ *     determine the order of such reports.
  */
 public record Report(Instant at, String client, String what, String value, int overlaps) {
     /** A report that overlaps no other. */

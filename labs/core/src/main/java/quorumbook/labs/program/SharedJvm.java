@@ -5,7 +5,10 @@ package quorumbook.labs.program;
  * It cannot be paused, and {@link Program#kill} only stops its code: disconnect it first to make that a crash.
  */
 public interface SharedJvm extends Programs, AutoCloseable {
-    /** A full JVM is usually replaced. All programs that the result starts run in the JVM of its first one, which must outlive them. */
+    /**
+     * Returns a view that starts all its workers in the same JVM as its first one. That first worker must outlive the others. Without this
+     * view, a JVM that is full is usually replaced by a new one.
+     */
     default Programs pinned() {
         return this;
     }

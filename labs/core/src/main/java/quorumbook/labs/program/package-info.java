@@ -1,6 +1,6 @@
 /**
- * The learner's own program as a lab runs it: copies in JVMs of their own, what they say, how they end. Knows nothing of how
- * they are compiled and started; whoever runs the attempt lends that.
+ * The interface through which an exercise runs the learner's program: workers, their reports and the results of their calls. It does not
+ * depend on how workers are compiled and started. The code that runs the attempt provides the implementation.
  */
 @NullMarked
 package quorumbook.labs.program;
