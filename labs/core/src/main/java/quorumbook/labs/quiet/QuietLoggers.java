@@ -4,8 +4,8 @@ import java.util.ResourceBundle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loggers that say nothing, for {@link System#getLogger}. Found by {@code ServiceLoader}: without it, the first logger that is
- * asked for would have the JVM open every jar of the class path in search of one.
+ * Provides loggers for {@link System#getLogger} that discard everything. {@code ServiceLoader} finds this class. Without it, the first
+ * request for a logger would make the JVM open every jar on the class path to search for a provider.
  */
 public final class QuietLoggers extends System.LoggerFinder {
     @Override

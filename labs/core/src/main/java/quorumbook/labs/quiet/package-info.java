@@ -1,4 +1,4 @@
-/** Keeps what the JDK's own libraries log away from the screen. Knows nothing of clusters and labs. */
+/** Keeps the log output of the JDK's own libraries off the screen. It does not depend on clusters or exercises. */
 @NullMarked
 package quorumbook.labs.quiet;
 
