@@ -39,16 +39,19 @@ public final class BrokerRecovery {
         this.before = before;
     }
 
-    /** Remembers how an attempt begins: call it before the learner's first line. Empty for any other shape. */
+    /** Records the initial state of the znodes. Call it before the learner's first line. Empty unless Kafka runs in ZooKeeper mode. */
     public static Optional<BrokerRecovery> from(Bench bench) throws KeeperException, InterruptedException {
         return bench.cluster().spec() instanceof KafkaOnZooKeeper
                 ? Optional.of(new BrokerRecovery(bench, tree(bench)))
                 : Optional.empty();
     }
 
-    /** Once the attempt is over and the learner's clients are closed; closes ours too. Epochs go on from where they are. */
+    /**
+     * Recovers the cluster. Call it when the attempt is over and the learner's clients are closed. It also closes the bench's clients.
+     * Epochs are not reset.
+     */
     public ResetResult recover() throws InterruptedException {
-        // The attempt's watches end with its clients, and its history with them.
+        // Closing the bench's clients removes the attempt's watches, so no more events are added to its history.
         bench.close();
         try (Bench own = new Bench(cluster, bench.given(), bench.clock())) {
             Optional<String> blocker = ReuseBlockers.beyondEndedBrokers(bench);
@@ -65,13 +68,16 @@ public final class BrokerRecovery {
         }
     }
 
-    /** A controller forgets a topic only when each broker that has a replica has obeyed it (TopicDeletionManager). */
+    /**
+     * Starts the stopped brokers, and then deletes the topics. A controller completes a deletion only after every broker with a replica has
+     * deleted that replica (TopicDeletionManager).
+     */
     private List<String> startAndEmpty(Bench own) throws ExecutionException, InterruptedException, NotEmptyException {
         brokers(Condition.STOPPED).forEach(broker -> cluster.start(broker.id()));
         Readiness.confirm(cluster, STARTING);
         Set<Integer> brokers = runningBrokers();
         Levels levels = Levels.of(own.admin(), brokers);
-        // Not those that a broker lists: one that has just started knows of none.
+        // Use the topics from ZooKeeper, because a broker that has just started does not list any.
         KafkaCleaner.dropTopics(own.admin(), before.topics());
         if (!Eventually.holds(DELETING, () -> hasNoTopic(own.zooKeeper()))) {
             throw new NotEmptyException("a topic was still in the tree after " + DELETING.toSeconds() + " s");

@@ -46,7 +46,11 @@ final class KafkaCleaner {
 
     private KafkaCleaner() {}
 
-    /** @param faulted whether anything was done to a server: then each broker has to show that it replicates again */
+    /**
+     * Cleans the cluster, and returns the evidence that it is clean.
+     *
+     * @param faulted whether any action was applied to a server. If so, each broker must show that it replicates again.
+     */
     static List<String> make(Admin admin, Cluster cluster, boolean faulted)
             throws ExecutionException, InterruptedException, NotEmptyException {
         Set<Integer> brokers = brokers(cluster);
@@ -56,7 +60,8 @@ final class KafkaCleaner {
         Set<String> topics = faulted ? Set.of() : topicsKnownToAll(admin, brokers);
         dropGroups(admin, groups.get());
         if (topics.isEmpty()) {
-            // This also makes a topic to delete: the proof below needs one more change.
+            // This also creates a topic. Its deletion is the additional metadata change that the verification below
+            // needs.
             letEveryBrokerCatchUp(admin, brokers);
             topics = topics(admin);
         }
@@ -65,7 +70,8 @@ final class KafkaCleaner {
         dropGroupSettings(admin);
         dropTopics(admin, topics);
         dropQuotas(admin, quotas.get());
-        // A broker tells of a change before it acts on it. Once it tells of ours, it has acted on all of the learner's.
+        // A broker reports a change before it applies it. When it reports our last change, it has applied all of the
+        // learner's.
         awaitMetadata(admin, brokers);
         Settings settings = Settings.of(admin, brokers);
         proveNoReplicas(admin, brokers);
@@ -76,7 +82,7 @@ final class KafkaCleaner {
                 "no groups, no open transactions, no quotas, no changed settings, features or loggers");
     }
 
-    /** Asks what {@link #make} asks, for nothing but the practice: a new broker takes ten times as long over its settings. */
+    /** Sends the queries of {@link #make} only as a warm-up, because a new broker takes ten times as long to describe its settings. */
     static void rehearse(Admin admin, Cluster cluster) {
         Set<Integer> brokers = brokers(cluster);
         for (int i = 0; i < REHEARSALS; i++) {
@@ -98,8 +104,9 @@ final class KafkaCleaner {
     }
 
     /**
-     * One that was started a moment ago is let in only when the controller has given up the process before. Whoever is asked
-     * for groups until then does not know of those that it keeps, and to ask it itself takes as long as an answer may.
+     * Waits until all brokers are registered. A restarted broker is accepted only after the controller has given up on its previous
+     * process. Until then, a list of groups lacks the groups that this broker coordinates, and a request to the broker itself waits for the
+     * whole request timeout.
      */
     private static void awaitEveryBroker(Admin admin, Set<Integer> brokers)
             throws InterruptedException, NotEmptyException {
@@ -140,15 +147,16 @@ final class KafkaCleaner {
             throws ExecutionException, InterruptedException {
         List<String> ids = groups.stream().map(GroupListing::groupId).toList();
         if (!ids.isEmpty()) {
-            // A group that still has a living member refuses: then the cluster is not clean, and the exception says so.
+            // Kafka refuses to delete a group that has a live member. The exception then reports that the cluster is
+            // not clean.
             admin.deleteConsumerGroups(ids).all().get();
         }
     }
 
     /**
-     * A topic made a moment ago may be unknown yet to the broker that lists the topics. Metadata is one log: a broker with a
-     * replica of a topic made now has heard of all before it. One that was down a moment ago is there again once it is in
-     * sync.
+     * Creates a topic with a replica on every broker, and waits until all replicas are in sync. Without this, the broker that lists the
+     * topics might not know a topic that was created a moment ago. The metadata is a single log, so a broker that has a replica of the new
+     * topic knows all earlier topics. A broker that was down has recovered when its replica is in sync.
      */
     private static void letEveryBrokerCatchUp(Admin admin, Set<Integer> brokers)
             throws ExecutionException, InterruptedException, NotEmptyException {
@@ -215,7 +223,7 @@ final class KafkaCleaner {
             try {
                 deletion.get();
             } catch (ExecutionException e) {
-                // The broker that listed it has not heard of its end.
+                // The topic is already deleted, but the broker that listed it did not know that yet.
                 if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
                     throw e;
                 }
@@ -235,7 +243,7 @@ final class KafkaCleaner {
         dropSettings(admin, resources, ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG);
     }
 
-    /** They outlive their group, and can exist without one. */
+    /** Deletes the settings of groups. They outlive their group, and can exist without one. */
     private static void dropGroupSettings(Admin admin) throws ExecutionException, InterruptedException {
         Collection<ConfigResource> groups = admin.listConfigResources(
                         Set.of(ConfigResource.Type.GROUP), new ListConfigResourcesOptions())
@@ -258,7 +266,8 @@ final class KafkaCleaner {
                             .get();
                 }
             } catch (ExecutionException e) {
-                // A topic is gone already, or its deletion fails for the same reason.
+                // Ignore this for a topic: either the topic is already deleted, or its deletion will fail for the same
+                // reason.
                 if (described.getKey().type() != ConfigResource.Type.TOPIC) {
                     throw e;
                 }
@@ -282,7 +291,7 @@ final class KafkaCleaner {
                 .get();
     }
 
-    /** Each broker answers for its own disk: a deleted topic has left it only when this broker has heard of it. */
+    /** Queries each broker's log directories, because a broker removes a deleted topic only after it has learned of the deletion. */
     static void proveNoReplicas(Admin admin, Set<Integer> brokers) throws InterruptedException, NotEmptyException {
         Eventually.Sight<Set<String>> left = Eventually.look(PATIENCE, () -> replicas(admin, brokers), Set::isEmpty);
         if (!left.satisfied()) {

@@ -18,18 +18,18 @@ import quorumbook.labs.history.Znode;
  * stored there, so comparing two snapshots shows whether anything but brokers and controllers has changed.
  */
 record KafkaZnodes(SortedMap<String, Znode> znodes) {
-    /** Where a topic has its znodes, until it is deleted altogether. */
+    /** The parents of a topic's znodes, which exist until the topic is completely deleted. */
     static final List<String> OF_TOPICS = List.of("/brokers/topics", "/config/topics", "/admin/delete_topics");
 
     private static final String CONTROLLER = "/controller";
     private static final String EPOCH = "/controller_epoch";
     private static final String BROKERS = "/brokers/ids";
 
-    /** They go with the session of a broker. */
+    /** The ephemeral znodes, which are deleted when a broker's session ends. */
     private static final Pattern OF_A_SESSION = Pattern.compile("/controller|/brokers/ids/\\d+");
-    /** Their children come and go with those. */
+    /** The parents of the ephemeral znodes. Their lists of children may change. */
     private static final Set<String> PARENTS = Set.of("/", BROKERS);
-    /** A controller writes to them in the course of its work. */
+    /** The znodes that a controller updates during its normal work. */
     private static final Pattern REWRITTEN =
             Pattern.compile("/controller_epoch|/latest_producer_id_block|/brokers/topics/[^/]+/partitions/\\d+/state");
 
@@ -42,9 +42,9 @@ record KafkaZnodes(SortedMap<String, Znode> znodes) {
     }
 
     /**
-     * The first thing here that no election and no end of a broker explains: a clause without full stop.
+     * Describes the first change that neither an election nor a stopped broker explains, as a clause without a full stop.
      *
-     * @param running the ids of the brokers that run now
+     * @param running the ids of the brokers that are running
      */
     Optional<String> blockerSince(KafkaZnodes before, Set<Integer> running) {
         Set<String> paths = new TreeSet<>(znodes.keySet());
@@ -66,7 +66,7 @@ record KafkaZnodes(SortedMap<String, Znode> znodes) {
                 .collect(Collectors.toSet());
     }
 
-    /** What has to stay of a znode; nothing if there is none. */
+    /** The versions and zxids of a znode that must not change; empty if the znode does not exist. */
     private List<Number> kept(String path) {
         Znode znode = znodes.get(path);
         if (znode == null) {

@@ -15,18 +15,18 @@ import org.apache.kafka.common.config.ConfigResource;
 import quorumbook.labs.reset.Reset.NotEmptyException;
 
 /**
- * The levels of features and of loggers, which Kafka's own tools change while brokers run. With other features they elect,
- * group and commit otherwise, and may have other voters; with a talkative logger they are slow. Nobody has shown that nothing
- * stays of it once a level is put back, so whoever finds one changed needs other brokers.
+ * The levels of Kafka's features and loggers, which Kafka's tools can change while brokers run. Different feature levels change elections,
+ * groups and commits, and possibly the voters. A verbose logger makes a broker slow. It is not proven that restoring a level undoes all its
+ * effects, so a cluster with a changed level is not reused.
  */
 record Levels(KafkaFuture<FeatureMetadata> features, KafkaFuture<Map<ConfigResource, Config>> loggers) {
-    /** At 0 as long as the voters stand in the configuration; a new cluster has every other feature at its highest level. */
+    /** This feature is at level 0 while the voters are listed in the configuration. A new cluster has all others at their highest level. */
     private static final String OF_THE_QUORUM = "kraft.version";
 
-    /** Those in the log configuration with which brokers start. */
+    /** The levels that occur in the log configuration with which brokers start. */
     private static final Set<String> OF_LOGGERS = Set.of("INFO", "WARN");
 
-    /** Asks for them, and does not wait. */
+    /** Sends the requests for the levels, without waiting for the replies. */
     static Levels of(Admin admin, Set<Integer> brokers) {
         List<ConfigResource> loggers = brokers.stream()
                 .map(id -> new ConfigResource(ConfigResource.Type.BROKER_LOGGER, Integer.toString(id)))
@@ -36,7 +36,7 @@ record Levels(KafkaFuture<FeatureMetadata> features, KafkaFuture<Map<ConfigResou
                 admin.describeConfigs(loggers).all());
     }
 
-    /** @throws NotEmptyException if one is not as a new cluster has it */
+    /** @throws NotEmptyException if a level differs from that of a new cluster */
     void proveUntouched() throws ExecutionException, InterruptedException, NotEmptyException {
         Optional<String> feature = changed(features.get());
         Optional<String> logger = changed(loggers.get().values());

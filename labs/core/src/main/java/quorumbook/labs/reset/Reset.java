@@ -11,13 +11,15 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.ClusterSpec;
 
 /**
- * Empties the cluster of a finished attempt in a twentieth of the time that a new one takes. Whatever cannot be undone or
- * proved to be undone makes the cluster not reusable: a new attempt never begins in the leftovers of an old one.
+ * Empties the cluster of a finished attempt, in a twentieth of the time that starting a new cluster takes. If a change cannot be undone, or
+ * the result cannot be verified, the cluster is not reusable. So a new attempt never sees the data of an earlier one.
  */
 public final class Reset {
     private Reset() {}
 
-    /** Cleans up after the attempt of that bench. Close the learner's sessions and clients first: they might write on. */
+    /**
+     * Cleans up after the attempt that used this bench. Close the learner's sessions and clients first, because they might keep writing.
+     */
     public static ResetResult clean(Bench bench) throws InterruptedException {
         Optional<String> failedCleanUp = CleanUp.awaitLatest(bench);
         bench.stopBackground();
@@ -44,24 +46,26 @@ public final class Reset {
         }
     }
 
-    /** Lets new brokers practise for their first cleaning while the attempt goes on. Changes nothing, and does not wait. */
+    /** Warms new brokers up for their first reset while the attempt is running. It changes nothing, and does not wait. */
     public static void rehearse(Bench bench) {
         if (!bench.cluster().bootstrapServers().isEmpty() && blocker(bench).isEmpty()) {
             KafkaCleaner.rehearse(bench.admin(), bench.cluster());
         }
     }
 
-    /** Why the cluster cannot be cleaned any more, if that is known already: a clause without full stop. */
+    /** The reason why the cluster can no longer be reset, if one is already known, as a clause without a full stop. */
     public static Optional<String> blocker(Bench bench) {
         return ReuseBlockers.first(bench);
     }
 
-    /** Why no cluster of that shape can be cleaned, if so: every attempt gets a new one. A clause without full stop. */
+    /**
+     * The reason why no cluster with this spec can be reset, as a clause without a full stop. If present, each attempt gets a new cluster.
+     */
     public static Optional<String> blocker(ClusterSpec shape) {
         return ReuseBlockers.inborn(shape);
     }
 
-    /** Something is left that should not be; the message says what. */
+    /** Thrown when something remains in the cluster after a reset. The message says what remains. */
     static final class NotEmptyException extends Exception {
         private static final long serialVersionUID = 1L;
 

@@ -7,7 +7,7 @@ public sealed interface ResetResult {
     /**
      * The cluster is as empty as a new one.
      *
-     * @param evidence what shows it, a sentence each without full stop
+     * @param evidence the observations that show this, each a sentence without a full stop
      */
     record Clean(List<String> evidence) implements ResetResult {
         public Clean {
@@ -15,6 +15,6 @@ public sealed interface ResetResult {
         }
     }
 
-    /** The cluster has to be replaced by a new one, and why: a clause without full stop. */
+    /** The cluster must be replaced by a new one. The reason is a clause without a full stop. */
     record NotReusable(String why) implements ResetResult {}
 }

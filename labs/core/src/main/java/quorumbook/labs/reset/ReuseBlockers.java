@@ -20,8 +20,8 @@ import quorumbook.labs.history.History;
 /** Finds the changes of an attempt that a reset cannot undo, and that therefore forbid reusing the cluster. */
 final class ReuseBlockers {
     /**
-     * Servers get over these once they run again, with the data that they had: what is left of the attempt is in those data,
-     * and can be removed. Of anything else that was done to them nobody has shown it.
+     * The actions after which a server runs again with the data that it had. Everything that remains of the attempt is in that data, and
+     * can be removed. For other actions this has not been shown.
      */
     private static final Set<Verb> GOT_OVER =
             Set.of(Verb.KILLED, Verb.STOPPED, Verb.PAUSED, Verb.STARTED, Verb.RESTARTED, Verb.RESUMED);
@@ -30,7 +30,7 @@ final class ReuseBlockers {
 
     private ReuseBlockers() {}
 
-    /** The first that is known, if any: a clause without full stop. */
+    /** The first known reason against reuse, as a clause without a full stop. */
     static Optional<String> first(Bench bench) {
         return inborn(bench.cluster().spec())
                 .or(() -> changedFiles(bench))
@@ -40,8 +40,8 @@ final class ReuseBlockers {
     }
 
     /**
-     * The first that stays when brokers are started again. Whatever else was done may have brought a broker's session to the
-     * brink, and it would end in the next attempt.
+     * The first reason against reuse that remains after the stopped brokers are started again. Any action other than stopping or starting a
+     * broker may have brought a broker's session close to its timeout, so that it would expire during the next attempt.
      */
     static Optional<String> beyondEndedBrokers(Bench bench) {
         return unproved(bench.history())
@@ -64,7 +64,7 @@ final class ReuseBlockers {
         return node.kind() == NodeId.Kind.KAFKA;
     }
 
-    /** Why no cluster of that shape can be cleaned, whatever was done to it. */
+    /** The reason why no cluster with this spec can be reset, regardless of what the attempt did. */
     static Optional<String> inborn(ClusterSpec shape) {
         if (shape.isReconfigurable()) {
             return Optional.of("the members of the ensemble can change");
@@ -81,7 +81,7 @@ final class ReuseBlockers {
         return history.last(Event.Unproved.class).map(Event.Unproved::fault);
     }
 
-    /** Whether anything was done to a server, even what it gets over. */
+    /** Whether any action was applied to a server, even one from which it recovers. */
     static boolean wasFaulted(History history) {
         return proofs(history).findAny().isPresent();
     }

@@ -17,12 +17,12 @@ import org.apache.kafka.common.config.ConfigResource;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.reset.Reset.NotEmptyException;
 
-/** What was set while the cluster ran: for all brokers together, and for each. */
+/** The dynamic broker settings that were changed while the cluster ran: both the cluster-wide defaults and those of each broker. */
 record Settings(Admin admin, Set<Integer> brokers, KafkaFuture<Map<ConfigResource, Config>> described) {
-    /** Kafka 4 keeps this one at cluster level from the beginning, at this value (KIP-966). */
+    /** Kafka 4 sets this value at cluster level when the cluster is created (KIP-966). */
     private static final Map<String, String> FROM_THE_BEGINNING = Map.of("min.insync.replicas", "1");
 
-    /** Asks for them, and does not wait. */
+    /** Sends the request for the settings, without waiting for the reply. */
     static Settings of(Admin admin, Set<Integer> brokers) {
         Set<ConfigResource> resources = brokers.stream()
                 .map(id -> new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(id)))
@@ -31,7 +31,7 @@ record Settings(Admin admin, Set<Integer> brokers, KafkaFuture<Map<ConfigResourc
         return new Settings(admin, brokers, admin.describeConfigs(resources).all());
     }
 
-    /** @throws NotEmptyException if one is still there after that time */
+    /** @throws NotEmptyException if a changed setting still exists after the timeout */
     void drop(Duration patience) throws ExecutionException, InterruptedException, NotEmptyException {
         Map<ConfigResource, Collection<AlterConfigOp>> removals = new HashMap<>();
         changed()

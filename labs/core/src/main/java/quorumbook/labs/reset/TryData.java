@@ -18,7 +18,7 @@ import org.apache.zookeeper.ZooKeeper;
 import quorumbook.labs.Bench;
 import quorumbook.labs.await.Eventually;
 
-/** Deletes what the lessons' lines to try create: the znodes, topics and groups that are called {@code try} or begin with {@code try-}. */
+/** Deletes the data that the lessons' example lines create: the znodes, topics and groups that are named {@code try} or {@code try-…}. */
 public final class TryData {
     private static final Pattern NAME = Pattern.compile("try(-.*)?");
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -26,9 +26,10 @@ public final class TryData {
     private TryData() {}
 
     /**
-     * It repeats the deletion, because a client of the last run may still be writing, or a restarted server may not answer yet.
+     * Repeats the deletion until nothing is found, because a client of the last run may still be writing, or a restarted server may not
+     * answer yet.
      *
-     * @return what has stayed, or why it has; empty if all is gone
+     * @return the names that remain, or the reason why the deletion failed; empty if everything is deleted
      */
     public static Optional<String> delete(Bench bench) throws InterruptedException {
         Eventually.Sight<List<String>> left = Eventually.look(TIMEOUT, () -> deleteOnce(bench), List::isEmpty);
@@ -62,8 +63,8 @@ public final class TryData {
                 .filter(group -> NAME.matcher(group.groupId()).matches())
                 .toList();
         for (GroupListing group : groups) {
-            // A static member, or one that was killed, stays until its session times out. No request removes a share
-            // group's.
+            // A static or killed member stays until its session times out. No request can remove the members of a share
+            // group.
             boolean hasMembers = !group.groupState().equals(Optional.of(GroupState.EMPTY));
             if (hasMembers && !group.type().equals(Optional.of(GroupType.SHARE))) {
                 admin.removeMembersFromConsumerGroup(group.groupId(), new RemoveMembersFromConsumerGroupOptions())

@@ -28,7 +28,7 @@ final class ZooKeeperCleaner {
     private static final Duration RECONNECTING = Duration.ofSeconds(10);
     private static final Duration ANSWER = Duration.ofMillis(500);
 
-    /** As a new server counts: the root under its two names, /zookeeper, its config and its quota. */
+    /** The count that a new server reports: the root under its two names, /zookeeper, /zookeeper/config and /zookeeper/quota. */
     private static final int ZNODES_OF_A_NEW_SERVER = 5;
 
     private ZooKeeperCleaner() {}
@@ -48,14 +48,14 @@ final class ZooKeeperCleaner {
         return List.of("every server counts " + proveCounts(cluster) + " znodes, as a new one does");
     }
 
-    /** What cannot be deleted stays. */
+    /** Deletes a subtree, and skips the znodes that cannot be deleted. */
     static void deleteTree(ZooKeeper client, String root) throws KeeperException, InterruptedException {
         List<String> paths = new ArrayList<>();
         listChildrenFirst(client, root, paths);
         deleteEach(client, paths);
     }
 
-    /** Our connection may be to a server that was killed and runs again, and nobody has told us yet. */
+    /** Lists the root's children with retries: the client may not have noticed yet that its server was killed and restarted. */
     private static List<String> children(ZooKeeper client) throws InterruptedException, NotEmptyException {
         Eventually.Sight<List<String>> children =
                 Eventually.look(RECONNECTING, () -> client.getChildren(ROOT, false), seen -> true);
@@ -66,21 +66,21 @@ final class ZooKeeperCleaner {
         return children.value();
     }
 
-    /** In one transaction, if nothing stands against it. */
+    /** Deletes the znodes in one transaction, or separately if the transaction fails. */
     private static void delete(ZooKeeper client, List<String> doomed) throws KeeperException, InterruptedException {
         try {
             client.multi(doomed.stream().map(each -> Op.delete(each, -1)).toList());
         } catch (KeeperException refused) {
-            // Somebody has taken one away meanwhile, or it cannot be deleted: that must not save the others.
+            // One of the znodes is already deleted or cannot be deleted. The others must still be deleted.
             deleteEach(client, doomed);
         }
     }
 
-    /** All of them on the way at once. */
+    /** Sends all delete requests at once, and then waits for the replies. */
     private static void deleteEach(ZooKeeper client, List<String> doomed) throws KeeperException, InterruptedException {
         CountDownLatch deleted = new CountDownLatch(doomed.size());
         doomed.forEach(each -> client.delete(each, -1, (code, gone, context) -> deleted.countDown(), null));
-        // What could not be deleted is found by the proof.
+        // Errors are ignored here, because the verification afterwards finds the znodes that remain.
         boolean inTime = deleted.await(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
         if (!inTime) {
             throw new KeeperException.OperationTimeoutException();
@@ -94,14 +94,15 @@ final class ZooKeeperCleaner {
                 listChildrenFirst(client, path + "/" + child, paths);
             }
         } catch (KeeperException.NoAuthException | KeeperException.NoNodeException e) {
-            // Whether its children may be listed says nothing of whether it can be deleted: the proof will tell.
+            // A znode whose children cannot be listed may still be deletable. The verification afterwards shows whether
+            // it was.
             paths.add(path);
             return;
         }
         paths.add(path);
     }
 
-    /** One request: what a server makes itself is there by no transaction, and untouched; nothing else is. */
+    /** Verifies in one request that the server's built-in znodes are unchanged (their czxid is 0), and that the root has no other child. */
     private static void provePristine(ZooKeeper client)
             throws KeeperException, InterruptedException, NotEmptyException {
         List<Op> looks = OWN.stream().map(Op::getData).collect(Collectors.toCollection(ArrayList::new));

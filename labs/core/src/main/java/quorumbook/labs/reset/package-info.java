@@ -1,6 +1,6 @@
 /**
- * Brings a cluster whose servers run, whatever they went through, back to empty between two attempts, and proves it. Knows
- * nothing of labs' contents, and nothing of how a cluster that cannot be cleaned is replaced.
+ * Empties a running cluster between two attempts, even after faults, and verifies the result. It does not depend on the content of
+ * exercises, or on how a cluster that cannot be reset is replaced.
  */
 @NullMarked
 package quorumbook.labs.reset;
