@@ -11,7 +11,7 @@ public enum ResourceLimit {
     OUTPUT("printed more than it may"),
     TIME("ran longer than it may"),
     COMPILATION("took longer or more memory to compile than it may"),
-    /** By what it sends to the lab's servers, and has them send back. */
+    /** Counts both the data that the program sends to the exercise's servers and the data that it requests from them. */
     TRAFFIC("exchanged more with the servers than it may"),
     FILES("used files, but each JVM in a sandbox has only its own empty /tmp"),
     NETWORK("used the network, but a JVM in a sandbox reaches only the servers of the exercise"),
@@ -25,7 +25,7 @@ public enum ResourceLimit {
         this.words = words;
     }
 
-    /** What the program did, to go after its name. */
+    /** Describes what the program did, as a phrase that follows the program's name. */
     public String words() {
         return words;
     }
@@ -35,7 +35,7 @@ public enum ResourceLimit {
         return Texts.of("{0} ({1})", this, words);
     }
 
-    /** As it stands in a result: {@code "limit: memory"}. */
+    /** The form that appears in a result, such as {@code "limit: memory"}. */
     @Override
     public String toString() {
         return Texts.of("limit: {0}", name().toLowerCase(Locale.ROOT));

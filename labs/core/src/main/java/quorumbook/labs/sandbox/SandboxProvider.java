@@ -9,40 +9,40 @@ import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Run;
 
 /**
- * Starts JVMs in sandboxes, where a program cannot read this machine's files, reach a network or exceed its resource limits.
- * It communicates only through its standard streams.
+ * Starts JVMs in sandboxes, where a program cannot read this machine's files, reach a network or exceed its resource limits. The program
+ * communicates only through its standard streams.
  */
 public interface SandboxProvider {
-    /** Why there can be none here and what to do about it, a sentence or two; empty if there can. */
+    /** Explains in a sentence or two why sandboxes cannot run on this machine, and what to do about it. Empty if they can run. */
     Optional<String> missing();
 
     /**
-     * Pulls their image if it is missing. The first use does that too, but shows no progress.
+     * Pulls the sandbox image if it is missing. The first use of a sandbox also does that, but shows no progress.
      *
      * @throws ClusterException if the pull fails
      */
     void pull(Progress progress);
 
-    /** The release of Java that runs in them; the first question may take a second. */
+    /** The Java release that runs in a sandbox. The first call may take a second. */
     int java(Run run);
 
     /**
-     * Starts a JVM and returns at once. Whatever goes wrong on the way ends it, with the reason on its standard error. It
-     * ends with this program, however that ends.
+     * Starts a JVM and returns at once. If the start fails, the returned JVM ends, with the reason on its standard error. The JVM exits
+     * when this process exits for any reason.
      */
     SandboxedJvm open(SandboxSpec spec, Run run);
 
     /**
-     * Makes a shelf for sandboxes that are opened later: an empty folder, with the path that it would have on this machine.
+     * Creates an empty folder that sandboxes opened later can share. In them, it has the path that it would have on this machine.
      *
-     * @throws ClusterException if there can be none
+     * @throws ClusterException if the folder cannot be created
      */
     Shelf shelf(Path folder, Run run);
 
     /**
-     * Those that this installation has.
+     * Returns the installed provider, after checking that its sandboxes can run on this machine.
      *
-     * @throws ClusterException if it has none, or they cannot be had here
+     * @throws ClusterException if no provider is installed, or its sandboxes cannot run
      */
     static SandboxProvider need() {
         SandboxProvider provider = installed();
@@ -52,7 +52,7 @@ public interface SandboxProvider {
         return provider;
     }
 
-    /** The same, whether or not they can run here. */
+    /** Returns the installed provider, without checking that its sandboxes can run on this machine. */
     static SandboxProvider installed() {
         return ServiceLoader.load(SandboxProvider.class)
                 .findFirst()

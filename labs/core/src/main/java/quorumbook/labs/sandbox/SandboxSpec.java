@@ -6,13 +6,12 @@ import java.util.Optional;
 import quorumbook.labs.cell.Shelf;
 
 /**
- * The program to run in a sandbox, and what it is given.
+ * The program to run in a sandbox, and its resources.
  *
- * @param jars its class path, jars of this machine with different names, copied in once
- * @param options of {@code java}, without its class path
- * @param mainClass what it runs
- * @param heapMegabytes the limit of its heap; the sandbox's own limit leaves room for what a JVM needs beside that
- * @param shelf which it shares with others
+ * @param jars the class path: jars on this machine, with distinct file names. They are copied for the sandbox only once.
+ * @param options the options of {@code java}, without the class path
+ * @param heapMegabytes the heap limit. The sandbox's memory limit is higher, because a JVM also needs memory outside its heap.
+ * @param shelf the folder that this sandbox shares with other sandboxes
  */
 public record SandboxSpec(
         List<Path> jars, List<String> options, String mainClass, int heapMegabytes, Optional<Shelf> shelf) {
@@ -24,7 +23,7 @@ public record SandboxSpec(
         options = List.copyOf(options);
     }
 
-    /** Without a shelf. */
+    /** Creates a spec without a shared folder. */
     public SandboxSpec(List<Path> jars, List<String> options, String mainClass, int heapMegabytes) {
         this(jars, options, mainClass, heapMegabytes, Optional.empty());
     }

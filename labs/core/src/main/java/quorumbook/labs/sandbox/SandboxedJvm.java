@@ -8,43 +8,43 @@ import java.util.concurrent.TimeUnit;
 
 /** A running child JVM with its standard streams, in a sandbox or as a plain process. */
 public interface SandboxedJvm {
-    /** What it writes to its standard output; ends when it does. */
+    /** The JVM's standard output. The stream ends when the JVM exits. */
     InputStream output();
 
-    /** What it writes to its standard error. */
+    /** The JVM's standard error. */
     InputStream errors();
 
-    /** Its standard input. Whoever closes it asks the program to end. */
+    /** The JVM's standard input. Closing it asks the program to exit. */
     OutputStream input();
 
     boolean isAlive();
 
-    /** Ends it without asking; returns at once. */
+    /** Kills the JVM, and returns without waiting for it to exit. */
     void kill();
 
-    /** Freezes it; returns when it stands still or is gone. */
+    /** Pauses the JVM, and returns when it is paused or has exited. */
     void pause() throws IOException, InterruptedException;
 
-    /** Lets it go on. */
     void resume() throws IOException, InterruptedException;
 
     boolean isPaused();
 
-    /** Tells whether it ended within that time. */
+    /** Returns whether the JVM exited within the timeout. */
     boolean awaitEnd(long time, TimeUnit unit) throws InterruptedException;
 
-    /** How it ended; waits for the end. */
+    /** Waits until the JVM exits, and returns how it exited. */
     End end() throws InterruptedException;
 
-    /** The id of its process, 0 where it has none on this machine. */
+    /** The JVM's process id, or 0 if it has no process on this machine. */
     long pid();
 
     /**
-     * How it ended.
+     * Describes how a JVM exited.
      *
-     * @param status its exit status, 128 + n when signal n ended it
-     * @param limit what it ran into, where whoever holds it knows
-     * @param seen whether whoever held it until then saw it end; else it may have been taken away, by no doing of its own
+     * @param status the exit status, which is 128 + n if signal n terminated the JVM
+     * @param limit the resource limit that the JVM exceeded, if the sandbox can determine that
+     * @param seen whether the sandbox observed an exit of the JVM itself. If false, an outside cause may have stopped it, for which the
+     *     program is not to blame.
      */
     record End(int status, Optional<ResourceLimit> limit, boolean seen) {}
 }

@@ -1,6 +1,6 @@
 /**
- * The interface of the sandbox: JVMs for untrusted code that can be paused, killed and asked why they ended. It knows
- * nothing of what runs in them, or of Docker.
+ * The interface of the sandbox: JVMs for untrusted code, which can be paused and killed, and which report why they exited. It does not
+ * depend on the code that runs in them, or on Docker.
  */
 @NullMarked
 package quorumbook.labs.sandbox;
