@@ -7,8 +7,8 @@ import java.io.OutputStream;
 import java.util.function.BooleanSupplier;
 
 /**
- * Bytes from any thread to any other, so many at once. The JDK's own pipe takes the end of the thread that wrote last for
- * the end of what is written.
+ * A thread-safe pipe of bytes with a bounded buffer. The JDK's {@code PipedInputStream} is not suitable, because it treats the exit of the
+ * last writing thread as the end of the data.
  */
 final class BytePipe {
     private static final int ROOM = 1 << 16;
@@ -20,13 +20,13 @@ final class BytePipe {
     private boolean ended;
     private boolean broken;
 
-    /** Nothing more is written; what was is still read. */
+    /** Closes the writing side. The bytes that are already in the buffer can still be read. */
     synchronized void end() {
         ended = true;
         notifyAll();
     }
 
-    /** Nobody reads any more; whoever writes is told. */
+    /** Closes the reading side and discards the buffer. Writers get an {@code IOException}. */
     synchronized void breakOff() {
         ended = true;
         broken = true;

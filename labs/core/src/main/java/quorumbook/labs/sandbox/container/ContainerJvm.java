@@ -26,8 +26,8 @@ import quorumbook.labs.sandbox.ResourceLimit;
 import quorumbook.labs.sandbox.SandboxedJvm;
 
 /**
- * A JVM in its own container, which is created and removed in the background. We attach before it starts, so its standard
- * input closes, and it exits, when this program ends in any way.
+ * A JVM in its own container, which is created and removed in the background. The streams are attached before the container starts. So when
+ * this process exits for any reason, the JVM's standard input closes, and the JVM exits too.
  */
 final class ContainerJvm implements SandboxedJvm {
     private static final Logger LOG = LoggerFactory.getLogger(ContainerJvm.class);
@@ -50,7 +50,7 @@ final class ContainerJvm implements SandboxedJvm {
         this.engine = engine;
     }
 
-    /** @param creation is asked on a thread of the sandbox's own how it is created */
+    /** @param creation supplies the command that creates the container. It is called on the sandbox's background thread. */
     static ContainerJvm open(Engine engine, Supplier<Function<DockerClient, CreateContainerCmd>> creation) {
         ContainerJvm jvm = new ContainerJvm(engine);
         DaemonThreads.start("quorumbook-cell", () -> jvm.live(creation));
@@ -85,7 +85,7 @@ final class ContainerJvm implements SandboxedJvm {
         }
     }
 
-    /** Attaches, then starts it; false if it was ended before. */
+    /** Attaches the streams and then starts the container. Returns false if the JVM was killed before it started. */
     private boolean begin(SandboxContainer container, SandboxStreams.Attached attached) {
         if (isUnwanted()) {
             return false;
@@ -103,8 +103,8 @@ final class ContainerJvm implements SandboxedJvm {
     }
 
     /**
-     * A program can end itself with the status of one that was killed. So a kill is believed only if the engine tells that
-     * memory was short, or else the kernel has killed something meanwhile.
+     * Waits for the container to exit. Untrusted code can exit with the same status as a killed process. So that status counts as a kill
+     * only if the engine reports that memory ran out, or if the kernel has killed some process for lack of memory in the meantime.
      */
     private End await(SandboxContainer container, long killsBefore) throws InterruptedException {
         ContainerState state = container.awaitEnd();
@@ -142,7 +142,7 @@ final class ContainerJvm implements SandboxedJvm {
         return streams.errors();
     }
 
-    /** Closing it lets go of the sandbox: the client that we use has no other way to end what the sandbox reads. */
+    /** Closing this stream detaches from the container, because docker-java has no other way to close a container's standard input. */
     @Override
     public OutputStream input() {
         return streams.input(this::letGo);
@@ -156,7 +156,7 @@ final class ContainerJvm implements SandboxedJvm {
         if (attached.filter(SandboxStreams.Attached::hasSpoken).isPresent()) {
             attached.get().detach();
         } else {
-            // The client cannot let go of a connection that it has not quite made.
+            // docker-java cannot close a connection that is not fully established yet.
             kill();
         }
     }
@@ -177,21 +177,24 @@ final class ContainerJvm implements SandboxedJvm {
             paused = false;
             container = running;
         }
-        // What it still says is nobody's any more.
+        // Discard any further output of the JVM.
         streams.breakOff();
         container.ifPresent(each -> {
             DaemonThreads.start("quorumbook-cell-kill", () -> killNow(each));
         });
     }
 
-    /** An engine that has much to do may be late; one that refuses or does not answer must not hold up whoever waits for the end. */
+    /**
+     * Kills the container, with retries because a busy engine may answer late. If the engine keeps refusing or does not answer, the JVM is
+     * marked as killed anyway, so that threads that wait for its exit are not blocked.
+     */
     private void killNow(SandboxContainer container) {
         for (int attempt = 0; attempt < ATTEMPTS && isAlive(); attempt++) {
             try {
                 container.kill();
                 return;
             } catch (NotFoundException | ConflictException e) {
-                // It has ended meanwhile.
+                // The container has already exited.
                 return;
             } catch (ClusterException | DockerException e) {
                 LOG.warn("a cell was not ended, and is tried again", e);

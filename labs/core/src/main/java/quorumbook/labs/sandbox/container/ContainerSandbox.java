@@ -37,7 +37,7 @@ public final class ContainerSandbox implements SandboxProvider {
     // Guarded by this.
     private Optional<Ready> ready = Optional.empty();
 
-    /** What is there once the engine was spoken to. */
+    /** The objects that are created on the first connection to the engine. */
     private record Ready(
             Engine engine, Labels labels, ImageInfoCache cache, SandboxJars jars, ImageStore.Found image) {}
 
@@ -124,7 +124,8 @@ public final class ContainerSandbox implements SandboxProvider {
             Engine engine = Engine.connect(address);
             Labels labels = Labels.of(run);
             ImageInfoCache cache = ImageInfoCache.of(run);
-            // A program of its own, such as a proof, may not have looked for what a run that died has left.
+            // Remove the leftovers of killed runs here too, because a standalone command, such as prove, may not have
+            // done that.
             new Sweep(engine, labels, run).dead().forEach(LOG::info);
             ImageStore.Found image = new ImageStore(engine).need(name(), SETTING, Progress.silent());
             ready = Optional.of(new Ready(engine, labels, cache, new SandboxJars(engine, labels, cache), image));

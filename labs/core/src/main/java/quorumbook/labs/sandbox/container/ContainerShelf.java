@@ -26,17 +26,17 @@ import quorumbook.labs.cluster.container.Labels;
 import quorumbook.labs.cluster.container.Tar;
 
 /**
- * A shelf in memory, which is there as long as any container has it: one that does nothing else holds it, and sandboxes take it
- * over from that one.
+ * A shared folder on an in-memory volume, which exists as long as any container mounts it. An idle holder container keeps the volume alive,
+ * and sandboxes mount the volume from that container.
  *
- * @param id of the container that holds it
+ * @param id the id of the holder container
  */
 record ContainerShelf(Engine engine, String id, String folder) implements Shelf {
-    /** The folder can be deleted and made again, as on any disk: so it lies on the shelf, and is not the shelf itself. */
+    /** The volume's options. The volume is mounted at the folder's parent, so that a program can delete and recreate the folder. */
     private static final Map<String, String> IN_MEMORY =
             Map.of("type", "tmpfs", "device", "tmpfs", "o", "size=8m,nr_inodes=200,mode=0777,noexec,nosuid,nodev");
 
-    /** Longer than any submission runs. Whoever holds a shelf of a program that died ends by themselves then. */
+    /** The lifetime of the holder container: longer than any submission runs. If this process dies, the holder exits after this time. */
     private static final Duration HELD = Duration.ofHours(2);
 
     private static final int READINGS = 5;
@@ -61,7 +61,7 @@ record ContainerShelf(Engine engine, String id, String folder) implements Shelf 
         }
     }
 
-    /** As a program in a sandbox finds it by the name that it has here: one of Windows' it looks for where it was started. */
+    /** The path at which a sandboxed program finds the folder. A Windows path is relative there, so it is below the working directory. */
     private static String inSandbox(Path folder) {
         String path = folder.toString().replace('\\', '/');
         return path.startsWith("/") ? path : SandboxImage.HOME + "/" + path;
@@ -99,7 +99,7 @@ record ContainerShelf(Engine engine, String id, String folder) implements Shelf 
                         .exec());
     }
 
-    /** A program that writes at this very moment can break off what the engine gives out: what was read twice is whole. */
+    /** Reads the folder until two reads agree, because a concurrent write can truncate the archive that the engine returns. */
     @Override
     public Map<String, byte[]> files() {
         Map<String, byte[]> before = read();
@@ -129,7 +129,7 @@ record ContainerShelf(Engine engine, String id, String folder) implements Shelf 
                 }
             });
         } catch (NotFoundException e) {
-            // They have taken the folder away.
+            // The untrusted program has deleted the folder.
             return Map.of();
         } catch (DockerException e) {
             throw new ClusterException("Nobody can read what a stranger's program has written: " + e.getMessage(), e);

@@ -6,14 +6,14 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Processes that the kernel of this machine has killed because memory was short. */
+/** Counts the processes that this machine's kernel has killed for lack of memory. */
 final class KernelKills {
     private static final Path COUNTS = Path.of("/proc/vmstat");
     private static final Pattern KILLS = Pattern.compile("(?m)^oom_kill (\\d+)$");
 
     private KernelKills() {}
 
-    /** How many since it started; always 0 where it does not count them. */
+    /** The count since the machine started; always 0 if the kernel does not report it. */
     static long soFar() {
         try {
             return Files.isReadable(COUNTS) ? in(Files.readString(COUNTS)) : 0;

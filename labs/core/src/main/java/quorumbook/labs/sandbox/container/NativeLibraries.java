@@ -23,7 +23,7 @@ import java.util.zip.ZipFile;
 record NativeLibraries(String architecture, boolean musl) {
     private static final String ZSTD = "libzstd-jni.so";
 
-    /** lz4-java and Netty search the library path, and the other two have properties of their own. */
+    /** lz4-java and Netty search the library path. Snappy and zstd each have their own system property. */
     static final List<String> OPTIONS = List.of(
             "-Djava.library.path=" + SandboxImage.JARS,
             "-Dorg.xerial.snappy.lib.path=" + SandboxImage.JARS,
@@ -31,7 +31,7 @@ record NativeLibraries(String architecture, boolean musl) {
 
     private static final Map<String, String> SPELLINGS = Map.of("amd64", "amd64|x86_64", "aarch64", "aarch_?64|arm64");
 
-    /** Writes those for this image into the folder, and returns them. */
+    /** Extracts the libraries that fit this image into the folder, and returns their paths. */
     List<Path> unpack(List<Path> jars, Path folder) throws IOException {
         Map<String, Path> unpacked = new TreeMap<>();
         for (Path jar : jars) {
@@ -60,7 +60,7 @@ record NativeLibraries(String architecture, boolean musl) {
                 && path.matches(".*[/_-](?:" + SPELLINGS.getOrDefault(architecture, architecture) + ")[/.-].*");
     }
 
-    /** Only zstd's has a version in its name. */
+    /** The file name under which the library is stored. Only zstd's library has a version in its name, which is removed. */
     private static String fileName(ZipEntry entry) {
         String name = entry.getName().substring(entry.getName().lastIndexOf('/') + 1);
         return name.startsWith("libzstd-jni") ? ZSTD : name;

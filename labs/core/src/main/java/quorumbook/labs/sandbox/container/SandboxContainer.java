@@ -33,7 +33,7 @@ record SandboxContainer(Engine engine, String id) {
         return new SandboxContainer(engine, created.getId());
     }
 
-    /** Connects those streams; returns when they are. */
+    /** Attaches the streams to the container, and returns when they are connected. */
     void attach(SandboxStreams.Attached attached) {
         try {
             attach(attached, command -> command.withStdIn(attached.standardInput()));
@@ -45,7 +45,7 @@ record SandboxContainer(Engine engine, String id) {
         }
     }
 
-    /** docker-java drops the text of the engine's refusal, unless the request is without standard input. */
+    /** Repeats the request without standard input to get the engine's error message, which docker-java drops otherwise. */
     private void throwRefusalToAttach() {
         SandboxStreams.Attached unused = new SandboxStreams().new Attached();
         try {
@@ -71,7 +71,7 @@ record SandboxContainer(Engine engine, String id) {
         engine.ask("starting a cell", docker -> docker.startContainerCmd(id).exec());
     }
 
-    /** The id of its process, if the engine runs on this machine and not in a virtual one; 0 if not. */
+    /** The id of the container's process, or 0 unless the engine runs directly on this machine (not in a virtual machine). */
     long pid() {
         long pid = Optional.ofNullable(engine.ask(
                         "looking at a cell",
@@ -86,7 +86,7 @@ record SandboxContainer(Engine engine, String id) {
         }
     }
 
-    /** Waits for its end; what is left of it then. */
+    /** Waits until the container exits, and returns its final state. */
     ContainerState awaitEnd() throws InterruptedException {
         WaitContainerResultCallback waiting = engine.ask(
                 "waiting for a cell", docker -> docker.waitContainerCmd(id).exec(new WaitContainerResultCallback()));
