@@ -21,24 +21,26 @@ import quorumbook.labs.sandbox.SandboxSpec;
 /**
  * The container settings of a sandbox. The kernel enforces every restriction, not Java.
  *
- * @param jars the volume with its class path and the native libraries from it
+ * @param jars the name of the volume that holds the class path and its native libraries
  */
 record SandboxImage(String image, String jars, Labels labels) {
     static final String JARS = "/quorumbook-jars";
     private static final long MEGABYTE = 1L << 20;
-    /** For what a JVM needs beside its heap. */
+    /** The memory that a JVM needs outside its heap, in megabytes. */
     private static final int BESIDE_THE_HEAP = 256;
 
     private static final long PROCESSES = 200;
     private static final long FILES = 1024;
     private static final long LONGEST_FILE = 32 * MEGABYTE;
-    /** Whoever looks at a shelf has to read all of it, and a file that is empty can seem to be that long. */
+    /**
+     * The file size limit with a shared folder. Its reader must read every file completely, and even a sparse file can have this length.
+     */
     private static final long LONGEST_ON_A_SHELF = MEGABYTE;
 
     private static final long ONE_CPU = 1_000_000_000L;
     static final String USER = ImageLayout.NOBODY + ":" + ImageLayout.NOBODY;
 
-    /** Where a program begins, and what is taken for its home. */
+    /** The working directory of a sandboxed program, which is also its home and its temporary folder. */
     static final String HOME = "/tmp";
 
     CreateContainerCmd command(DockerClient docker, SandboxSpec spec) {
@@ -82,7 +84,7 @@ record SandboxImage(String image, String jars, Labels labels) {
         long longest = spec.shelf().isPresent() ? LONGEST_ON_A_SHELF : LONGEST_FILE;
         long memory = (spec.heapMegabytes() + BESIDE_THE_HEAP) * MEGABYTE;
         return HostConfig.newHostConfig()
-                // Its connections to the servers come and go by its standard streams.
+                // The program's connections to the servers are tunnelled through its standard streams.
                 .withNetworkMode("none")
                 .withReadonlyRootfs(true)
                 .withCapDrop(Capability.ALL)
@@ -99,7 +101,7 @@ record SandboxImage(String image, String jars, Labels labels) {
                     new Ulimit("core", 0L, 0L),
                     new Ulimit("fsize", longest, longest)
                 })
-                // What it prints is not kept by the engine.
+                // The engine must not store the program's output.
                 .withLogConfig(new LogConfig(LogConfig.LoggingType.NONE))
                 .withOomScoreAdj(500)
                 .withBinds(Bind.parse(jars + ":" + JARS + ":ro"))

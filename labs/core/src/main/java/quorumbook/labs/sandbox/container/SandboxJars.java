@@ -45,7 +45,7 @@ final class SandboxJars {
         this.cache = cache;
     }
 
-    /** The volume with these jars, made if need be. */
+    /** Returns the name of the volume with these jars, and creates the volume if necessary. */
     String of(List<Path> jars, String image, NativeLibraries natives) {
         return made.computeIfAbsent(List.copyOf(jars), all -> make(all, image, natives));
     }

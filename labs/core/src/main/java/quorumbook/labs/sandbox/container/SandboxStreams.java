@@ -15,7 +15,7 @@ import java.util.concurrent.Future;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Our end of a sandbox's standard streams, usable before the container exists. Unread output blocks the program. */
+/** The host's end of a sandbox's standard streams, usable before the container exists. Unread output blocks the program. */
 final class SandboxStreams {
     private static final Logger LOG = LoggerFactory.getLogger(SandboxStreams.class);
 
@@ -31,7 +31,7 @@ final class SandboxStreams {
         return err.output();
     }
 
-    /** @param closed is run when it has been closed */
+    /** @param closed runs after the stream has been closed */
     OutputStream input(Runnable closed) {
         return new FilterOutputStream(in.input()) {
             @Override
@@ -47,7 +47,7 @@ final class SandboxStreams {
         };
     }
 
-    /** A sentence of ours, where the JVM's own would stand. */
+    /** Writes a message from Quorumbook to the standard error stream, where readers expect the JVM's error messages. */
     void say(String sentence) {
         try {
             err.input().write((sentence + "\n").getBytes(UTF_8));
@@ -56,26 +56,26 @@ final class SandboxStreams {
         }
     }
 
-    /** The sandbox has ended: what it has said is still read, and it reads nothing more. */
+    /** Called when the sandbox has exited. Its buffered output can still be read, and writes to its input fail. */
     void end() {
         in.breakOff();
         endOutput();
     }
 
-    /** What it has said is still read. */
+    /** Ends standard output and standard error. Their buffered bytes can still be read. */
     void endOutput() {
         out.end();
         err.end();
     }
 
-    /** Nothing more goes either way: unread it would hold up the engine, which waits for it to be taken. */
+    /** Discards all further data in both directions. Otherwise the engine would block until the unread output is consumed. */
     void breakOff() {
         in.breakOff();
         out.breakOff();
         err.breakOff();
     }
 
-    /** The connection of these streams to one container, as the client wants it. */
+    /** The docker-java callback that connects these streams to one container. */
     final class Attached extends ResultCallback.Adapter<Frame> {
         private final CompletableFuture<Closeable> connected = new CompletableFuture<>();
         private volatile boolean spoken;
@@ -92,7 +92,7 @@ final class SandboxStreams {
             super.onError(failure);
         }
 
-        /** Unlike {@link #awaitStarted}, it also ends when the engine refuses. */
+        /** Completes when the streams are connected. Unlike {@link #awaitStarted}, it also completes when the engine refuses. */
         Future<?> connected() {
             return connected;
         }
@@ -111,7 +111,7 @@ final class SandboxStreams {
             try {
                 (frame.getStreamType() == StreamType.STDERR ? err : out).input().write(frame.getPayload());
             } catch (IOException e) {
-                // Whoever read it has left.
+                // The reader has closed the stream.
                 LOG.debug("unheard words of a cell", e);
             }
         }
