@@ -20,7 +20,7 @@ import quorumbook.labs.search.Counterexample.Kind;
 import quorumbook.labs.search.Counterexample.Step;
 import quorumbook.labs.text.Texts;
 
-/** The steps for what a program asked of its Kafka clients, and for what they told it. */
+/** Creates the counterexample steps for a program's calls of its Kafka clients, and for their results and callbacks. */
 final class CallSteps {
     private static final Duration LONG_WAIT = Duration.ofSeconds(3);
 
@@ -59,7 +59,9 @@ final class CallSteps {
         return steps;
     }
 
-    /** Empty polls matter if the program stopped polling after them, or if they went on for long until the end. */
+    /**
+     * An empty poll gets a step only if the program stopped polling after it, or if empty polls continued for a long time until the end.
+     */
     private static boolean isLastPoll(Event.ClientCalled empty, List<Event.ClientCalled> calls, Instant end) {
         return calls.stream()
                 .filter(each -> each.worker().equals(empty.worker())
@@ -70,7 +72,7 @@ final class CallSteps {
                 .orElseGet(() -> empty.at().plus(LONG_WAIT).isBefore(end));
     }
 
-    /** The others are shown by their request or report, or concern no partition. */
+    /** Calls without a step of their own are already shown by their request or report, or concern no partition. */
     private static boolean hasOwnStep(ClientCall call) {
         return call.is("poll")
                 ? call.state() == ClientCall.State.OK
@@ -88,13 +90,14 @@ final class CallSteps {
     }
 
     private static Step step(Event.ClientCalled event, Instant at, String text) {
-        // The client calls a listener from inside poll, and that line has nothing to do with it.
+        // The client calls a listener from inside poll. The line of that poll is unrelated to the callback, so it is
+        // not shown.
         Optional<SourceLine> source =
                 event.call().source().filter(line -> !event.call().operation().startsWith("on"));
         return Step.of(Kind.CALL, event, event.worker(), text).at(at).from(source);
     }
 
-    /** A record that the program has sent itself is shown with its value, by which a reader finds that send. */
+    /** The text of a call's step. If the program itself sent a polled record, its value is shown, so that a reader can find the send. */
     private static String text(ClientCall call, Set<ClientCall.Item> sent) {
         if (call.is("poll") && !call.records().isEmpty()) {
             return call.records().size() == 1 && sent.containsAll(call.records())
@@ -112,7 +115,10 @@ final class CallSteps {
         return call.times() == 1 ? text : Texts.of("{0} ({1} calls from this line)", text, call.times());
     }
 
-    /** Such as {@code p0@3-5 p1@0}. An entry for several polls stands where the first has returned, so it lists only the records of that. */
+    /**
+     * Formats a poll's offsets, such as {@code p0@3-5 p1@0}. An entry that merges several polls is shown at the time when the first poll
+     * returned, so it lists only the records of that poll.
+     */
     private static String offsets(ClientCall poll) {
         Map<Integer, LongSummaryStatistics> byPartition = poll.records().stream()
                 .limit(poll.details().matches("\\d{1,9}") ? Long.parseLong(poll.details()) : Long.MAX_VALUE)

@@ -16,7 +16,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.observe.Write;
 import quorumbook.labs.output.ClientCall;
 
-/** What must stand before what in one case, and a topological sort that otherwise keeps the recorded order. */
+/** The happens-before relation between the events and writes of one case. Its topological sort otherwise keeps the recorded order. */
 final class CausalGraph {
     /** In the recorded order. */
     private final List<Node> nodes = new ArrayList<>();
@@ -26,14 +26,14 @@ final class CausalGraph {
     private final boolean hasServerLog;
     private final List<Node> sorted = new ArrayList<>();
 
-    /** An event, or a write that is no request of a worker. */
+    /** An event, or a write that does not come from a worker's request. */
     private static final class Node {
         final Object item;
         final String client;
         final List<Node> causes = new ArrayList<>();
         Instant at;
 
-        /** The index of the latest write that it is or shows. */
+        /** The index of the latest write that this node performs or has observed; -1 if there is none. */
         int write = -1;
 
         boolean isVisited;
@@ -105,7 +105,7 @@ final class CausalGraph {
                             each.operation().equals("multi") || write.target().startsWith(each.path()))
                     .filter(any ->
                             write.kind() != Write.Kind.END_SESSION && write.kind() != Write.Kind.DELETE_WITH_SESSION)
-                    // A long case lacks the requests in its middle, but not their writes.
+                    // The history of a long case omits the requests in its middle, but keeps their writes.
                     .filter(request -> writes.stream()
                             .noneMatch(later -> later.at().isAfter(write.at())
                                     && !later.at().isAfter(request.at())
@@ -161,7 +161,7 @@ final class CausalGraph {
         }
     }
 
-    /** How far the read is recorded from the time in which the znode had just so many of its writes. */
+    /** The time between the read and the interval in which exactly {@code count} of the znode's writes had been applied. */
     private Duration distance(Node read, List<Write> own, int count) {
         Instant from = count == 0 ? read.at : node(own.get(count - 1)).at;
         Instant until = count == own.size() ? read.at : node(own.get(count)).at;
@@ -169,7 +169,10 @@ final class CausalGraph {
                 List.of(Duration.ZERO, Duration.between(read.at, from), Duration.between(until, read.at)));
     }
 
-    /** ZooKeeper sends a watch event before any reply that shows the change. So its write is the first that the client has not seen. */
+    /**
+     * ZooKeeper sends a watch event before any reply that shows the change. So the event's cause is the first matching write that the
+     * client has not observed yet.
+     */
     private void addWatchEvent(Node node, Event.Notified event, List<Node> earlierOfClient) {
         int seen = earlierOfClient.stream()
                 .filter(each -> each.item instanceof Event.Requested request
@@ -187,7 +190,10 @@ final class CausalGraph {
                 .ifPresent(each -> addCause(node, each));
     }
 
-    /** Without the server's log, a write of the lab's may be the real cause. */
+    /**
+     * Orders the write before its effect. Without the server's log, an unrecorded write of the trial may be the real cause, so the write
+     * must also fit in time.
+     */
     private void addCause(Node effect, Write write) {
         Node cause = node(write);
         if (hasServerLog || mayOverlap(cause, effect)) {
@@ -207,7 +213,7 @@ final class CausalGraph {
                                                 && each.client.equals(request.client))));
     }
 
-    /** By event and by write. Call it once. */
+    /** Sorts the graph, and returns the adjusted time of each event and write. Call it only once. */
     Map<Object, Instant> times() {
         for (int index = 0; index < nodes.size(); index++) {
             visit(nodes.get(index), index);

@@ -12,8 +12,9 @@ import quorumbook.labs.observe.Write;
 /**
  * The times at which every view shows the events and writes of failing cases. No check reads them.
  *
- * <p>A request is recorded with its reply, and a watch event or another client's read may overtake that reply. So a write moves up until it
- * stands before all that shows it, together with the earlier requests of its client. Nothing moves down.
+ * <p>A request is recorded when its reply arrives, and a watch event or another client's read may arrive earlier. So a write is moved back
+ * in time, together with the earlier requests of its client, until it precedes every event that shows its effect. Nothing is moved to a
+ * later time.
  */
 public final class CausalOrder {
     /** The keys are events and writes. */
@@ -45,7 +46,7 @@ public final class CausalOrder {
         return events.stream().sorted(Comparator.comparing(this::timeOf)).toList();
     }
 
-    /** In their order, and with these times. That of a worker has the time of its request. */
+    /** Returns the writes with their adjusted times, sorted by time. A worker's write has the time of its request. */
     public List<Write> placed(List<Write> writes) {
         return writes.stream()
                 .map(write -> write.at(times.getOrDefault(write, write.at())))

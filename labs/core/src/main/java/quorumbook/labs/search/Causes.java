@@ -1,6 +1,6 @@
 package quorumbook.labs.search;
 
-/** The templates of those notes on a case's cause for which exercises declare headlines. */
+/** The templates of the notes that explain why a case failed. Exercises can declare a headline for each of these templates. */
 public final class Causes {
     public static final String COMMIT_PAST_UNFINISHED = "this commits past {0} (p{1}@{2}), which is not finished";
     public static final String AUTO_COMMIT_PAST_UNFINISHED =
@@ -15,7 +15,7 @@ public final class Causes {
     public static final String LATE_WATCH = "this watch comes too late for the change after request {0}";
     public static final String MISSING_READ = "no getData follows, so the result keeps the data of request {0}";
 
-    /** A headline may name the worker, which is {1}. */
+    /** A headline for this template may use {1} for the worker's name. */
     public static final String SECOND_CREATE = "request {0} was applied, so this creates a second znode";
 
     public static final String ANY_VERSION = "version -1 overwrites any change since request {0}";

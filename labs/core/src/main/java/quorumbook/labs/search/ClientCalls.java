@@ -11,7 +11,7 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.output.SourceLine;
 
-/** The calls that the workers of one case made, by which its Kafka requests and its reports get their lines. */
+/** The client calls that the workers made in one case. They are used to find the source line of a Kafka request or a report. */
 final class ClientCalls {
     private final List<Event.ClientCalled> calls;
     private final List<Event.ClientCreated> clients;
@@ -41,7 +41,7 @@ final class ClientCalls {
                 .flatMap(each -> each.client().value(name).stream());
     }
 
-    /** The call that was under way when the reply came. Empty if there was none, or if it could be one of several lines. */
+    /** The call that was in progress when the reply arrived. Empty if there was none, or if calls from several lines are possible. */
     Optional<ClientCall> senderOf(Event.Requested request) {
         List<Event.ClientCalled> candidates = candidates(request);
         Optional<Event.ClientCalled> sender =
@@ -51,7 +51,10 @@ final class ClientCalls {
         return sender.map(Event.ClientCalled::call);
     }
 
-    /** A consumer sends its commits in order. So the request belongs to the first that can have these offsets, and has no reply yet. */
+    /**
+     * A consumer sends its commits in order. So the request belongs to the first commit call that can have these offsets and has no reply
+     * yet.
+     */
     private Optional<Event.ClientCalled> firstCommit(Event.Requested request, List<Event.ClientCalled> candidates) {
         List<String> offsets = List.of(request.details().split(" ", -1));
         Optional<Instant> polled = calls.stream()

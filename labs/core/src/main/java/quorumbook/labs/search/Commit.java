@@ -6,12 +6,12 @@ import quorumbook.labs.history.Event;
 
 /** One partition of an offset commit that the broker has accepted. */
 public record Commit(String worker, int partition, long offset) {
-    /** The step after a report whose record must not be committed. */
+    /** The text of the step that follows a report whose record must not be committed. */
     public static final String PROCESSING_THROWS = "the lab makes processing throw an exception here";
 
     private static final Pattern OFFSET = Pattern.compile("p(\\d{1,9})=(\\d{1,18})");
 
-    /** Empty for any other event. */
+    /** The commits in an accepted commit request; empty for any other event. */
     public static List<Commit> in(Event event) {
         if (!(event instanceof Event.Requested request
                 && request.ok()

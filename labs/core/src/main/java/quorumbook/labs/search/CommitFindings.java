@@ -40,7 +40,7 @@ final class CommitFindings {
                 .or(this::shortOfAProcessedRecord);
     }
 
-    /** Only one that skips a failed result; another does no harm by itself. */
+    /** Finds a commit outside a transaction that follows a failed send. Without a failed send, such a commit does no harm by itself. */
     private Optional<Cause> outsideATransaction() {
         return commits.stream()
                 .filter(commit -> calls.settings(commit.worker, "transactional.id")
@@ -76,7 +76,7 @@ final class CommitFindings {
         return steps.get(commit.index).event() instanceof Event.Requested request && calls.isAutomatic(request);
     }
 
-    /** A record is repeated that the worker went on to process directly after its commit had failed. */
+    /** Finds a failed commit directly after which the worker processed a record, if that record was processed more than once. */
     private Optional<Cause> ignoredRefusal() {
         return IntStream.range(0, steps.size() - 1)
                 .filter(index -> steps.get(index).isCallOf("commitSync")
@@ -96,7 +96,7 @@ final class CommitFindings {
                 .findFirst();
     }
 
-    /** The failure has found the offset of the last commit, and the record at that offset was processed. */
+    /** Finds the last commit if the failure reports its offset as the actual value, and the record at that offset was processed. */
     private Optional<Cause> shortOfAProcessedRecord() {
         if (commits.isEmpty()) {
             return Optional.empty();
@@ -157,7 +157,7 @@ final class CommitFindings {
                 && next.what().template().equals(Commit.PROCESSING_THROWS);
     }
 
-    /** Its only report does not count if the worker was killed during it. */
+    /** Whether the record was completely processed. A single report does not count if the worker was killed during that report. */
     private boolean wasFinished(ClientCall.Item item) {
         return reports(item) > 1 || completedReports(item).anyMatch(index -> !endsItsWorker(index));
     }

@@ -14,13 +14,13 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The few calls that show why a history is not linearizable, by their start. Every view of such a failure reads them from here. */
+/** The few calls that show why a history is not linearizable, sorted by their start. Every view of such a failure uses this record. */
 public record ConflictingCalls(List<Call> calls) {
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .build();
 
-    /** Comes before the event at which the check fails. */
+    /** The note that stores the calls in a history, before the event at which the check fails. */
     public static final Note<ConflictingCalls> NOTE = new Note<>(
             "conflicting-calls", text -> JSON.readValue(text, ConflictingCalls.class), JSON::writeValueAsString);
 
@@ -80,7 +80,11 @@ public record ConflictingCalls(List<Call> calls) {
                 .toList());
     }
 
-    /** @param failure the indices of the events at which a check failed; empty unless it failed for such calls */
+    /**
+     * Reads the conflicting calls of a failure from the history. Empty unless the check failed because of such calls.
+     *
+     * @param failure the indices of the events at which the check failed
+     */
     public static Optional<ConflictingCalls> at(History history, List<Integer> failure) {
         List<Event> events = history.events();
         int last = failure.stream().filter(index -> index < events.size()).reduce(-1, Math::max);
@@ -107,7 +111,7 @@ public record ConflictingCalls(List<Call> calls) {
         return violation.contradicts().contains(call) ? Role.CONTRADICTS : Role.SOURCE;
     }
 
-    /** States only results and their order in time, so that it is true for any model. */
+    /** Explains the conflict. The sentence states only results and their order in time, so that it is true for any model. */
     public Sentence why() {
         Call wrong = having(Role.WRONG).get(0);
         List<Call> others = having(Role.CONTRADICTS);

@@ -11,8 +11,8 @@ import quorumbook.labs.output.SourceLine;
 import quorumbook.labs.text.Texts;
 
 /**
- * The steps of the case in which a search found a failure: numbered requests with their replies, calls of Kafka clients, and what
- * happened between them. Every view of a failing case reads it from here.
+ * The steps of the case in which a search found a failure: numbered requests with their replies, calls of Kafka clients, and what happened
+ * between them. Every view of a failing case uses this record.
  */
 public record Counterexample(List<Step> steps) {
     private static final int REQUESTS_OF_A_LOOP = 100;
@@ -25,7 +25,7 @@ public record Counterexample(List<Step> steps) {
         REQUEST,
         /** A report, a watch event or the end of a call. */
         PROGRAM,
-        /** A call of a Kafka client, or what the client told the program. Its event is an {@link Event.Diagnostic}. */
+        /** A call of a Kafka client, or a result or callback from the client. Its event is an {@link Event.Diagnostic}. */
         CALL,
         /** Something that the scenario does in every case. */
         SCENARIO,
@@ -34,19 +34,21 @@ public record Counterexample(List<Step> steps) {
         GAP
     }
 
-    /** What a step has to do with the failure. */
+    /** The relation of a step to the failure. */
     public enum Role {
         NONE,
-        /** It is about a value that the failure names, or it is a client's last error. */
+        /** The step concerns a value that the failure names, or is a client's last error. */
         RELATED,
-        /** It made the state wrong. A case has at most one such step. */
+        /** The step made the state wrong. A case has at most one such step. */
         CAUSE
     }
 
     /**
-     * @param number counts the requests; 0 for other steps
-     * @param thread its name, if the worker's threads race in this case; else empty
-     * @param event the one in the history that it shows
+     * One row of a counterexample.
+     *
+     * @param number the position among the requests; 0 for other steps
+     * @param thread the thread's name if the worker's threads race in this case; otherwise empty
+     * @param event the event of the history that this step shows
      * @param note what is wrong with the {@link Role#CAUSE}; empty for other steps
      */
     public record Step(
@@ -110,13 +112,16 @@ public record Counterexample(List<Step> steps) {
     }
 
     /**
-     * @param history with its diagnostics, from which Kafka's requests get their lines
-     * @param failure the indices of the events at which a check failed; empty unless the last of them is in a search's case
+     * Builds the counterexample for a failure. Empty unless the failure's last event belongs to a case of a search.
+     *
+     * @param history must include its diagnostics, which provide the source lines of Kafka requests
+     * @param failure the indices of the events at which a check failed
      */
     public static Optional<Counterexample> at(History history, List<Integer> failure) {
         List<Event> events = history.events();
         int last = failure.stream().filter(index -> index < events.size()).reduce(-1, Math::max);
-        // A trial whose program does not compile ends before its first phase, and earlier trials ran other code.
+        // Search only the current trial. If its program does not compile, it has no phase, and earlier trials ran
+        // different code.
         int trial = history.part(0, last + 1).lastNoted(History.TRIAL).orElse(0);
         for (int index = last - 1; index >= trial && !(events.get(index) instanceof Event.Phase); index--) {
             if (events.get(index) instanceof Event.Searched search && search.endedEarly()) {
@@ -135,7 +140,10 @@ public record Counterexample(List<Step> steps) {
         return steps.stream().filter(step -> step.role() == Role.CAUSE).findFirst();
     }
 
-    /** Where to begin reading: at the cause, or else at the last fault. Empty if the case ends in an exception, which says more. */
+    /**
+     * The step at which to begin reading: the cause, or else the last fault. A fault is not chosen if the case ends in an exception,
+     * because the exception explains more.
+     */
     public Optional<Step> opening() {
         boolean endsInException = !steps.isEmpty()
                 && steps.get(steps.size() - 1).event() instanceof Event.Called call
@@ -165,8 +173,9 @@ public record Counterexample(List<Step> steps) {
     }
 
     /**
-     * Whether the line at which that worker's threads are can explain a timeout. It cannot if the program has caused it in another step,
-     * if the worker has reported a state since the last change and so waits with good reason, or if it sends requests in a loop.
+     * Whether the source lines at which the worker's threads are waiting can explain a timeout. They cannot in three cases: another step of
+     * the program caused the timeout; the worker has reported a state since the last change, so it is right to wait; or the worker sends
+     * requests in a loop.
      */
     public boolean mayBeStuck(String worker) {
         boolean hasReported = false;
@@ -185,7 +194,7 @@ public record Counterexample(List<Step> steps) {
         return cause().stream().allMatch(Findings::isIgnoredEvent) && !hasReported && requests < REQUESTS_OF_A_LOOP;
     }
 
-    /** At most so many steps, but never without the highlighted one. */
+    /** Shortens the counterexample to at most {@code rows} steps. The highlighted step is always kept. */
     public Counterexample shortenedTo(int rows) {
         return steps.size() <= rows ? this : new Counterexample(Shortening.of(steps, rows));
     }

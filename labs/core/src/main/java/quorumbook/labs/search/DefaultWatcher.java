@@ -11,7 +11,7 @@ import quorumbook.labs.text.Texts;
 final class DefaultWatcher {
     private DefaultWatcher() {}
 
-    /** The step of such an event says so, and has the line that set the watch. */
+    /** Rewrites the step of each such event to mention the default watcher, and gives the step the source line that set the watch. */
     static List<Step> addTo(List<Step> steps) {
         List<Event.Requested> watches = new ArrayList<>();
         List<Step> result = new ArrayList<>();

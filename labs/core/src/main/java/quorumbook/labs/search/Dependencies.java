@@ -12,7 +12,10 @@ import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.search.Counterexample.Kind;
 import quorumbook.labs.search.Counterexample.Step;
 
-/** Finds the steps that explain a step. The program's variables are unknown, so it follows znodes, records and calls. */
+/**
+ * Finds the earlier or later steps that explain a step. The program's variables are unknown, so the analysis follows znodes, records and
+ * calls.
+ */
 final class Dependencies {
     private static final Set<String> READS = Set.of("exists", "getData", "getChildren", "getACL", "sync", "SELECT");
 
@@ -51,7 +54,7 @@ final class Dependencies {
                 : List.of();
     }
 
-    /** The call that the lab makes in this step, such as {@code put(r2, x, 1)}; else empty. */
+    /** The call of the learner's code that the scenario makes in this step, such as {@code put(r2, x, 1)}; empty if it makes none. */
     static String callIn(Step step) {
         return step.event() instanceof Event.Intervened lab
                 ? lab.what().arguments().stream()
@@ -61,13 +64,13 @@ final class Dependencies {
                 : "";
     }
 
-    /** Whether the lab does something other than a call to a worker that is already at work. */
+    /** Whether the scenario does something other than a call to a worker that already has earlier steps. */
     boolean interruptsAWorker(int index) {
         List<String> affected = affectedBy(steps.get(index));
         return callIn(steps.get(index)).isEmpty() && before(index, other -> affected.contains(other.worker())) >= 0;
     }
 
-    /** The workers that a step of the lab's is about. */
+    /** The workers that a step of the scenario mentions. */
     private List<String> affectedBy(Step step) {
         return step.event() instanceof Event.Intervened
                 ? workers.stream().filter(step.text()::contains).toList()
@@ -82,7 +85,7 @@ final class Dependencies {
         return found.mapToInt(Integer::intValue).filter(each -> each >= 0);
     }
 
-    /** A call has a result. A fault comes between two steps of a worker. */
+    /** The dependencies of a scenario's step: for a call, its result; for a fault, the worker's steps directly before and after it. */
     private Stream<Integer> ofLab(int index, String worker) {
         Predicate<Step> own = other -> other.worker().equals(worker) && !isNotification(other);
         return callIn(steps.get(index)).isEmpty()
@@ -94,7 +97,7 @@ final class Dependencies {
         return step.event() instanceof Event.Notified || step.text().startsWith("onPartitions");
     }
 
-    /** The request before a write is usually the test that allowed it. */
+    /** A write depends on the worker's previous step, which is usually the test that allowed the write. */
     private Stream<Integer> ofWrite(int index) {
         Step step = steps.get(index);
         return step.kind() == Kind.REQUEST && isWrite(step)
@@ -138,7 +141,7 @@ final class Dependencies {
                 : step.event() instanceof Event.Notified watch ? watch.path() : "";
     }
 
-    /** Without their parents, since the details of a multi have only the ends of the paths. */
+    /** The names of a step's znodes without their parents, because the details of a multi contain only the ends of the paths. */
     private static List<String> znodes(Step step) {
         if (step.event() instanceof Event.Requested request && isMulti(step)) {
             return Stream.of(request.details().split(", ", -1))
@@ -150,7 +153,10 @@ final class Dependencies {
         return path.startsWith("/") ? List.of(path.substring(path.lastIndexOf('/') + 1)) : List.of();
     }
 
-    /** A poll depends on the send of its records, and on what decided where it began. Another step depends on its worker's last poll of each topic. */
+    /**
+     * A poll depends on the send of its records, and on the steps that determined its start offset. Any other step depends on its worker's
+     * last poll of each topic.
+     */
     private Stream<Integer> ofRecords(int index) {
         Step step = steps.get(index);
         List<ClientCall.Item> polled = records(step, "poll");

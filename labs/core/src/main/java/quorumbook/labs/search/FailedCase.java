@@ -1,7 +1,7 @@
 package quorumbook.labs.search;
 
 /**
- * A case that has failed, as the next check needs it in order to try it first.
+ * A failed case, with the data that the next check needs in order to run it first.
  *
  * @param phase the name of its search
  * @param symptom equal for two runs that fail in the same way, whatever names and values they have

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Sentence;
 
-/** Tells which values of the case, such as a record's, occur in what a failure expected and found. */
+/** The expected and the actual text of a failure. It determines which values of the case, such as a record's value, occur in them. */
 record FailureValues(String expected, String actual) {
     private static final Pattern NAME = Pattern.compile("(?<![\\w-])(?!\\d++(?![\\w-]))\\w[\\w-]*+");
 
@@ -22,7 +22,7 @@ record FailureValues(String expected, String actual) {
                 : new FailureValues("", "");
     }
 
-    /** Without the template's own words, which a value could equal by chance. */
+    /** The sentence's arguments, without the words of its template, which a value could equal by chance. */
     private static String data(Sentence sentence) {
         return IntStream.range(0, sentence.arguments().size())
                 .filter(index -> sentence.template().contains("{" + index + "}"))
@@ -52,7 +52,7 @@ record FailureValues(String expected, String actual) {
         return count(actual, value) > 0;
     }
 
-    /** Whether it was found more often than expected. */
+    /** Whether the value occurs more often in the actual text than in the expected one. */
     boolean isSurplus(String value) {
         return count(actual, value) > count(expected, value);
     }

@@ -16,7 +16,7 @@ import quorumbook.labs.search.Counterexample.Role;
 import quorumbook.labs.search.Counterexample.Step;
 import quorumbook.labs.text.Texts;
 
-/** Finds the step that made a case's state wrong, and the related ones. A step is marked only for what the history proves of it. */
+/** Finds the step that made a case's state wrong, and the related steps. A step is marked only if the history proves its role. */
 final class Findings {
     private static final Pattern READ_DATA = Pattern.compile("\"(.+)\" v\\d+");
 
@@ -35,14 +35,18 @@ final class Findings {
 
     static List<Step> addTo(List<Step> steps, Event failure, ClientCalls calls) {
         Findings findings = new Findings(steps, FailureValues.of(failure), calls);
-        // The values of calls that have no order are neither missing nor surplus.
+        // If the calls are not linearizable, the failure does not list missing or surplus values, so no cause is
+        // searched.
         boolean hasNoOrder = ConflictingCalls.areCauseOf(failure);
         return findings.refusedSetting(failure)
                 .map(List::of)
                 .orElseGet(() -> findings.marked(hasNoOrder ? Optional.empty() : findings.cause(failure)));
     }
 
-    /** A failure that has found only numbers, the first of which is the value of a setting that it names, is about that setting. */
+    /**
+     * Finds the client setting that a failure is about: the failure names the setting, its actual values are all numbers, and the first
+     * number is the setting's value.
+     */
     private Optional<Step> refusedSetting(Event failure) {
         if (!(failure instanceof Event.Violated violation)
                 || violation.timeout().isPresent()
@@ -87,14 +91,14 @@ final class Findings {
         return marked;
     }
 
-    /** No line sends an automatic commit. The one to change has created the consumer. */
+    /** An automatic commit has no source line. Use the line that created the consumer, because the learner must change that line. */
     private Step withLine(Step cause) {
         return cause.event() instanceof Event.Requested request && calls.isAutomatic(request)
                 ? cause.from(calls.autoCommitSource(cause.worker()))
                 : cause;
     }
 
-    /** The lab has waited in vain for a worker that sent nothing after its session had expired. */
+    /** Finds a session expiry after which the worker sent no request, if the trial's wait for that worker timed out. */
     private Optional<Cause> ignoredExpiry(Event failure) {
         return IntStream.range(0, steps.size())
                 .filter(index -> failure instanceof Event.Awaited wait
@@ -114,12 +118,12 @@ final class Findings {
         return isIgnored ? Optional.of(new Cause(last, Texts.of(Causes.IGNORED_EVENT))) : Optional.empty();
     }
 
-    /** Such a cause does not say where the program waits instead. */
+    /** Whether the cause is an event that the program ignored. Such a cause does not show where the program is waiting. */
     static boolean isIgnoredEvent(Step cause) {
         return cause.isExpiry() || cause.note().equals(Causes.IGNORED_EVENT);
     }
 
-    /** In a transaction, sending again is how a program recovers. */
+    /** Finds a record that was sent twice. Transactional producers are skipped, because sending again is how they recover. */
     private Optional<Cause> repeatedSend() {
         Set<List<String>> sent = new HashSet<>();
         for (int index = 0; index < steps.size(); index++) {
@@ -138,7 +142,10 @@ final class Findings {
         return Optional.empty();
     }
 
-    /** The last sign of a change that a worker got of a znode, which it then did not read. The read itself was right. */
+    /**
+     * Finds the last watch event or exists that indicated a change of a znode which the worker then did not read again. The earlier read is
+     * not the cause, because it was correct at its time.
+     */
     private Optional<Cause> missingRead() {
         for (int index = steps.size() - 1; index >= 0; index--) {
             Step sign = steps.get(index);

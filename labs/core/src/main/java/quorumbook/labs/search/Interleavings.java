@@ -3,7 +3,7 @@ package quorumbook.labs.search;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Chooses where the second of two interleaved workers pauses. It leaves out orders that another case has too, to save the budget. */
+/** Chooses where the second of two interleaved workers pauses. To save budget, it skips the orders that another case already covers. */
 final class Interleavings {
     private Interleavings() {}
 
@@ -14,7 +14,7 @@ final class Interleavings {
     static List<Visit> secondPauses(Trace single, List<Trace> scenario) {
         Point paused = single.firstPoint();
         List<Visit> later = single.after(paused);
-        // After its last request, the first worker can notice nothing of the second one.
+        // After its last request, the first worker cannot observe anything that the second worker does.
         if (later.stream().noneMatch(visit -> isBy(paused, visit))) {
             return List.of();
         }
@@ -26,7 +26,7 @@ final class Interleavings {
                 .filter(visit -> !isBy(paused, visit))
                 .filter(visit -> firstWrites || visit.kind() == Visit.Kind.INTERLEAVED_WRITE)
                 .toList();
-        // A pause after the last of them is the order of the single case.
+        // A pause after the last of these requests would give the same order as the case with a single pause.
         return pauses.subList(0, Math.max(0, pauses.size() - 1));
     }
 

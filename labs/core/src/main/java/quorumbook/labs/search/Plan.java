@@ -32,7 +32,7 @@ public record Plan(int scenario, List<Injection> injections, Optional<WalkPlan> 
                 scenario, Stream.concat(injections.stream(), Stream.of(next)).toList());
     }
 
-    /** The case with the first injection alone. */
+    /** This plan with only its first injection. */
     Plan first() {
         return new Plan(scenario, injections.subList(0, 1));
     }

@@ -14,10 +14,10 @@ import java.util.stream.Stream;
  * Derives the next cases from the traces of earlier ones. The choice depends on the seed and the traces alone, never on time.
  *
  * @param undisturbed the trace of each scenario, in the scenarios' order
- * @param budget the most disturbed cases
+ * @param budget the maximum number of cases with a disturbance
  */
 public record Planner(List<Trace> undisturbed, int budget, long seed) {
-    /** Repeated disturbances take the longest. */
+    /** Limits the cases that repeat a disturbance, because they take the longest. */
     private static final int MAX_REPEATS = 6;
 
     /** One disturbance at one point. A third of the budget is left for {@link #followUps}. */
@@ -59,7 +59,7 @@ public record Planner(List<Trace> undisturbed, int budget, long seed) {
                         .toList());
     }
 
-    /** An operation that only the recovery uses may have a retry limit of its own. */
+    /** Plans the repeated disturbances. They include operations that only the recovery uses, which may have their own retry limit. */
     private List<Plan> repeats(List<Trace> singles, int limit) {
         List<Plan> direct = sample(
                 undisturbed.stream()
@@ -71,7 +71,8 @@ public record Planner(List<Trace> undisturbed, int budget, long seed) {
                 .flatMap(trace -> possible(recovery(trace))
                         .filter(next -> undisturbedOf(trace).visits().stream()
                                 .noneMatch(usual -> usual.point().isSimilarTo(next.point())))
-                        // The first disturbance counts, so that an author knows the most that a program must survive.
+                        // The first disturbance counts as one repetition, so that an author knows the maximum that a
+                        // program must survive.
                         .map(next ->
                                 trace.plan().then(new Injection(next.point(), next.disturbance(), next.times() - 1))))
                 .filter(Plan::repeats)
@@ -100,7 +101,10 @@ public record Planner(List<Trace> undisturbed, int budget, long seed) {
         return sample(plans, limit, Planner::ends);
     }
 
-    /** Takes one plan of each group of similar ones in each round: the preferred ones, then others at random. The order stays. */
+    /**
+     * Selects plans in rounds, one from each group of similar plans: first the preferred ones, then random ones. The result keeps the
+     * original order.
+     */
     private List<Plan> sample(List<Plan> plans, int limit, Function<List<Plan>, Stream<Plan>> preferred) {
         Comparator<Plan> atRandom = Comparator.comparingLong(
                 plan -> new SplittableRandom(seed + plan.id().hashCode()).nextLong());

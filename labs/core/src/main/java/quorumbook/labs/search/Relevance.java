@@ -23,7 +23,7 @@ final class Relevance {
     private static final int PREVIOUS = 3;
     private static final int NEXT = 4;
 
-    /** For each repetition of a fault. */
+    /** The distance that is added for each repetition of a fault. */
     private static final int REPEATED = 5;
 
     private final List<Step> steps;
@@ -48,7 +48,9 @@ final class Relevance {
         return relevance.follow(count);
     }
 
-    /** If a write is what went wrong, the requests after it explain little. */
+    /**
+     * Starts at the marked steps and at the last step. If a write is marked, later requests explain little, so the last step ranks lower.
+     */
     private void addOutcome() {
         boolean hasWrite = false;
         for (int index = 0; index < steps.size(); index++) {
@@ -69,7 +71,10 @@ final class Relevance {
         }
     }
 
-    /** A scenario's fault counts less, the more of its other actions follow. Without a disturbance, the last action counts as one. */
+    /**
+     * Starts at the scenario's faults. The more of its other actions follow a fault, the lower the fault ranks. If the case has no
+     * disturbance, the scenario's last action ranks like one.
+     */
     private void addScenario() {
         int ofLastAction = faults.isEmpty() ? FAULT : 2 * NEXT;
         int actions = 0;
@@ -89,7 +94,10 @@ final class Relevance {
         reach(index, distance + REPEATED * (faults.merge(steps.get(index).text(), 1, Integer::sum) - 1));
     }
 
-    /** A call says little without its result, and a fault without the steps that it comes between. */
+    /**
+     * The distance to a step's dependencies. It is short for a call, which needs its result, and for a fault, which needs the steps around
+     * it.
+     */
     private static int toDependencies(Step step) {
         if (!Dependencies.callIn(step).isEmpty()) {
             return 0;
