@@ -3,7 +3,7 @@ package quorumbook.labs.history;
 import java.util.Optional;
 import quorumbook.labs.text.Texts;
 
-/** Why nothing at all can be told from a history. */
+/** Finds the reason why no invariant can judge a history: an unproved fault, an unreadable event, or contradictory operations. */
 final class Doubts {
     private Doubts() {}
 

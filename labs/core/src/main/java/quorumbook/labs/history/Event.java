@@ -24,29 +24,29 @@ import quorumbook.labs.output.OutputEntry;
 import quorumbook.labs.output.SourceLine;
 import quorumbook.labs.output.ThreadState;
 
-/** One thing that happened, or that was seen, at one moment of our clock. */
+/** One entry of a {@link History}: something that happened or was observed, with its time on the attempt's clock. */
 public sealed interface Event {
     Instant at();
 
-    /** Where a picture puts it. */
+    /** The time at which a timeline shows this event. By default, this is {@link #at}. */
     default Instant shownAt() {
         return at();
     }
 
-    /** A ZooKeeper session of the learner's was opened (by {@code zk …} or by Java), known by its id. */
+    /** The learner opened the ZooKeeper session with this id, with {@code zk …} or from Java. */
     record SessionOpened(Instant at, long session) implements Event {}
 
     /**
-     * A ZooKeeper session came to its end.
+     * A ZooKeeper session ended.
      *
-     * @param expired whether the ensemble ended it, having heard nothing of its client for too long; else its client did
+     * @param expired true if the ensemble ended it because its client was silent for too long, false if the client closed it
      */
     record SessionEnded(Instant at, long session, Zxid zxid, boolean expired) implements Event {}
 
     /**
-     * The learner sealed an answer.
+     * The learner locked in a prediction.
      *
-     * @param situation what the lab remembered of the cluster at that moment
+     * @param situation the facts about the cluster that the exercise recorded at that moment; see {@link Note#put}
      */
     record Predicted(Instant at, String question, String answer, Map<String, String> situation) implements Event {
         public Predicted {
@@ -54,9 +54,9 @@ public sealed interface Event {
         }
     }
 
-    /** A verb took effect on a node. */
+    /** An action, such as a kill or a pause, took effect on a node. */
     record Done(Instant at, Proof proof) implements Event {
-        /** By the wall clock, like the votes and roles that it causes. The attempt's clock stands still while the machine sleeps. */
+        /** Uses the wall clock, like the votes and role changes that follow. The attempt's clock stops while the machine sleeps. */
         @Override
         public Instant shownAt() {
             return proof.at();
@@ -64,9 +64,9 @@ public sealed interface Event {
     }
 
     /**
-     * Something that the lab set up or found, by name.
+     * A named fact that the exercise set up or found. {@link Note} gives typed access to it.
      *
-     * @param inVain the wait that ended without what the learner's program was to do, if that is why it is noted
+     * @param inVain the wait for the learner's program, if the fact is recorded because that wait timed out
      */
     record Noted(Instant at, String name, String value, Optional<Waited> inVain) implements Event {
         public Noted(Instant at, String name, String value) {
@@ -74,7 +74,7 @@ public sealed interface Event {
         }
     }
 
-    /** Everything below a znode (itself included), as a client of ours saw it; empty if it is not there. */
+    /** The znode {@code root} and all znodes below it, as Quorumbook's client read them. The list is empty if the root is missing. */
     record TreeSeen(Instant at, String root, List<Znode> znodes) implements Event {
         public TreeSeen {
             znodes = List.copyOf(znodes);
@@ -82,36 +82,36 @@ public sealed interface Event {
     }
 
     /**
-     * A znode was created or deleted while a watch of ours lay on it.
+     * A znode was created or deleted while Quorumbook was watching it.
      *
-     * @param zxid the transaction that did it: what one transaction did has one zxid
+     * @param zxid the id of the transaction; all changes of one transaction have the same zxid
      */
     record ZnodeChanged(Instant at, String path, long zxid, Change change) implements Event {}
 
-    /** What became of a znode. */
+    /** The kind of change in a {@link ZnodeChanged}. */
     enum Change {
         CREATED,
         DELETED
     }
 
-    /** The ids of the sessions that a ZooKeeper server keeps alive, ours among them. */
+    /** The ids of the sessions that are alive on a ZooKeeper server, including Quorumbook's own. */
     record SessionsSeen(Instant at, Set<Long> alive) implements Event {
         public SessionsSeen {
             alive = Set.copyOf(alive);
         }
     }
 
-    /** A topic as the brokers describe it; no partitions and an empty id if there is none of that name. */
+    /** A topic as the brokers describe it. If the topic does not exist, the id and the partitions are empty. */
     record TopicSeen(Instant at, String topic, String id, List<Partition> partitions) implements Event {
         public TopicSeen {
             partitions = List.copyOf(partitions);
         }
     }
 
-    /** One partition of a topic, with how many replicas it has. */
+    /** One partition of a topic, with its number of replicas. */
     record Partition(int number, int replicas) {}
 
-    /** All that was in a topic's partitions, each partition in the order of its offsets. */
+    /** All records of a topic. The records of each partition are in offset order. */
     record LogSeen(Instant at, String topic, List<LogEntry> entries) implements Event {
         public LogSeen {
             entries = List.copyOf(entries);
@@ -124,26 +124,26 @@ public sealed interface Event {
         }
     }
 
-    /** One entry of a partition's log, its bytes read as UTF-8. */
+    /** One Kafka record in a partition's log, with its key and value decoded as UTF-8. */
     record LogEntry(int partition, long offset, Optional<String> key, String value) {}
 
     /**
-     * A client asked the cluster for something; what became of it is the {@link Ended} of the same number.
+     * A client sent a request to the cluster. The {@link Ended} event with the same operation number has the outcome.
      *
-     * @param operation a number that no other operation of the history has
+     * @param operation a number that is unique in the history
      */
     record Invoked(Instant at, long operation, String client, Request request) implements Event {}
 
-    /** An operation came to its end, or its client gave it up; one without such an event may still take effect. */
+    /** An operation ended, or its client stopped waiting for it. An operation without this event may still take effect. */
     record Ended(Instant at, long operation, Outcome outcome) implements Event {}
 
-    /** The whole cluster at one moment. */
+    /** The state of the whole cluster at one moment. */
     record Observed(Instant at, Observation observation) implements Event {}
 
     /**
-     * A fault began, and left proof.
+     * A fault began, and there is proof that it took effect.
      *
-     * @param fault in words, the same for its {@link Healed}: {@code "zk3 paused"}
+     * @param fault a description such as {@code "zk3 paused"}; the matching {@link Healed} event has the same text
      */
     record Inflicted(Instant at, String fault, List<Proof> proofs) implements Event {
         public Inflicted {
@@ -151,61 +151,64 @@ public sealed interface Event {
         }
     }
 
-    /** A fault ended; no proofs if there was nothing left to heal. */
+    /** A fault was healed. The list of proofs is empty if there was nothing left to heal. */
     record Healed(Instant at, String fault, List<Proof> proofs) implements Event {
         public Healed {
             proofs = List.copyOf(proofs);
         }
     }
 
-    /** A fault was to be inflicted or healed and nothing proves that it was: what follows is evidence of nothing. */
+    /** A fault was to be injected or healed, but there is no proof that this happened. Later events therefore prove nothing. */
     record Unproved(Instant at, String fault, String why) implements Event {}
 
     /**
-     * A ZooKeeper server voted, as it said itself.
+     * A vote in a leader election, as the voting ZooKeeper server reported it.
      *
-     * @param round its logical clock
-     * @param leader the sid of the leader that it proposes
+     * @param round the server's logical clock
+     * @param leader the server id (sid) of the proposed leader
      * @param zxid the last zxid of the proposed leader
      * @param epoch the epoch of the proposed leader
      */
     record Voted(Instant at, NodeId server, long round, int leader, Zxid zxid, long epoch) implements Event {}
 
     /**
-     * A server said that it leads, and in which epoch.
+     * A server reported that it is the leader in this epoch.
      *
-     * @param office what it leads: {@code "ensemble"}, {@code "controller"}, {@code "orders-0"}
+     * @param office what the server leads: {@code "ensemble"}, {@code "controller"}, or a partition such as {@code "orders-0"}
      */
     record Led(Instant at, String office, NodeId server, long epoch) implements Event {}
 
     /**
-     * A client began to wait for something of which it will be the only holder.
+     * A client began to wait for exclusive access to a resource, such as a lock.
      *
-     * @param place the number that the cluster drew for it: who has the smaller one came first
+     * @param place the sequence number that the cluster assigned; the client with the smaller number came first
      */
     record Queued(Instant at, String client, String resource, long place) implements Event {}
 
-    /** A client says that it holds the resource now. */
+    /** A client reported that it has acquired the resource. */
     record Acquired(Instant at, String client, String resource) implements Event {}
 
-    /** The resource was touched by that client: the resource says so, not the client. */
+    /** A client used the resource. The resource reports this, not the client. */
     record Used(Instant at, String client, String resource) implements Event {}
 
-    /** A client says that it is about to give the resource back. */
+    /** A client reported that it is about to release the resource. */
     record Released(Instant at, String client, String resource) implements Event {}
 
-    /** A client can hold nothing any more: its process is gone, its session, or what it held it by. */
+    /** A client can no longer hold any resource, because it has lost its process, its session or its claim to the resource. */
     record Gone(Instant at, String client, String why) implements Event {}
 
     /**
-     * An offset that is never to go back: a high watermark, a committed offset, what a consumer was given.
+     * An offset that must never decrease: a high watermark, a committed offset, or the offset of a record that a consumer received.
      *
-     * @param whose {@code "consumer 2"}, {@code "group billing"}, {@code "kafka1's high watermark"}
-     * @param partition {@code "orders-0"}
+     * @param whose the offset's owner, such as {@code "consumer 2"}, {@code "group billing"} or {@code "kafka1's high watermark"}
+     * @param partition topic and partition number, such as {@code "orders-0"}
      */
     record OffsetSeen(Instant at, String whose, String partition, long offset) implements Event {}
 
-    /** A partition with its replicas. Whoever looks asks for the ISR first and for the log ends then: logs only grow. */
+    /**
+     * A partition with its replicas. The observer must query the in-sync replicas (ISR) first and the log ends afterwards. Logs only grow,
+     * so a log end is then never older than the ISR.
+     */
     record PartitionSeen(
             Instant at, String topic, int partition, OptionalInt leader, int leaderEpoch, List<Replica> replicas)
             implements Event {
@@ -214,7 +217,7 @@ public sealed interface Event {
         }
     }
 
-    /** One copy of a partition; what could not be found out is empty. */
+    /** One replica of a partition. An offset that could not be determined is empty. */
     record Replica(int broker, boolean inSync, OptionalLong logEnd, OptionalLong highWatermark) {}
 
     /** A trial began a part of its scenario. */
@@ -253,7 +256,7 @@ public sealed interface Event {
             return cases.stream().anyMatch(each -> each.outcome() == CaseOutcome.FAILED);
         }
 
-        /** The number of cases that the program passed. One whose disturbance did not happen tested nothing new. */
+        /** The number of cases that the program passed. A case whose disturbance did not happen tested nothing new, and is not counted. */
         public long passed() {
             return cases.stream()
                     .filter(each ->
@@ -262,7 +265,11 @@ public sealed interface Event {
         }
     }
 
-    /** @param id names the scenario, the disturbances and their points */
+    /**
+     * One case of a fault search, and its outcome.
+     *
+     * @param id names the scenario, the disturbances and the points at which they are injected
+     */
     record SearchedCase(String id, CaseOutcome outcome) {}
 
     /** How a case of a search ended. */
@@ -270,7 +277,7 @@ public sealed interface Event {
         PASSED,
         /** It passed, but the program did not send the request that was to be disturbed. */
         NOT_REACHED,
-        /** It failed beside other cases, and passed alone. */
+        /** The case failed while it ran in parallel with other cases, but passed when it ran alone. */
         NOT_REPRODUCED,
         FAILED
     }
@@ -279,8 +286,8 @@ public sealed interface Event {
      * A worker's request in a case of a search, at the time of its reply.
      *
      * @param reply the error or a short form of the result; empty if the request was lost
-     * @param source the line that sent it, if that is certain; only in the case that failed
-     * @param caller under the same conditions
+     * @param source the line of the program that sent the request; present only in the failed case, and only if the line is certain
+     * @param caller present under the same conditions as {@code source}
      */
     record Requested(
             Instant at,
@@ -315,7 +322,7 @@ public sealed interface Event {
             return new Requested(at, worker, operation, path, details, watch, ok, reply, line, sender);
         }
 
-        /** The details of a transaction name all of its znodes. */
+        /** The request as one line of text. A {@code multi} is shown without its path, because its details name all of its znodes. */
         public String describe() {
             return Stream.of(operation, operation.equals("multi") ? "" : path, details, watch ? "+watch" : "")
                     .filter(part -> !part.isEmpty())
@@ -328,14 +335,14 @@ public sealed interface Event {
         /** The type of the event that tells a client that its session has expired. It has no path. */
         public static final String EXPIRED = "Expired";
 
-        /** The same after the client itself has closed its session. */
+        /** The type that replaces {@link #EXPIRED} if the client itself has closed its session. */
         public static final String CLOSED = "Closed";
     }
 
-    /** The lab did something in a case of a search. */
+    /** The exercise intervened in a case of a search, with a step of the scenario or with a disturbance. */
     record Intervened(Instant at, Intervention cause, Sentence what) implements Event {}
 
-    /** Why the lab did something in a case. */
+    /** The reason for an {@link Intervened} event. */
     enum Intervention {
         SCENARIO,
         DISTURBANCE,
@@ -343,14 +350,15 @@ public sealed interface Event {
         DISCONNECTION
     }
 
-    /** Something that must hold in a case of a search did not. */
+    /** An expectation was violated in a case of a search. */
     record Violated(Instant at, Sentence expected, Sentence actual, Optional<Waited> timeout) implements Event {}
 
     /**
      * Every change of the znodes, records and committed offsets of a search's failing case, from its set-up to its failure.
      *
      * @param roots the case's own znodes
-     * @param writes oldest first; each had happened by its time, and not yet at any earlier event. Empty if they are not known.
+     * @param writes oldest first, or empty if they are not known. Each write had happened by its own time, but not yet at the time of any
+     *     earlier event.
      */
     record WritesSeen(Instant at, List<String> roots, List<Write> writes) implements Event {
         public WritesSeen {
@@ -359,36 +367,36 @@ public sealed interface Event {
         }
     }
 
-    /** What a worker's JVM says about the program. These events come last in a history, and checks do not get them. */
+    /** Diagnostic information from a worker's JVM. These events come last in a history, and checks do not receive them. */
     sealed interface Diagnostic extends Event {
         String worker();
     }
 
-    /** The trial gave a worker this Java, which calls that method of the program. */
+    /** The trial sent a worker the snippet {@code java}, which calls the program's method {@code method}. */
     record CallStarted(Instant at, String worker, String method, String java) implements Diagnostic {}
 
     /** A worker printed a line or threw an exception. */
     record Output(Instant at, String worker, OutputEntry entry) implements Diagnostic {}
 
-    /** A worker created a Kafka client. Further ones with the same settings from the same line are left out. */
+    /** A worker created a Kafka client. Further clients with the same settings from the same line are not recorded. */
     record ClientCreated(Instant at, String worker, ClientSettings client) implements Diagnostic {}
 
     /** A call between a worker and one of its clients began. */
     record ClientCalled(Instant at, String worker, ClientCall call) implements Diagnostic {
-        /** The same as {@link #at} for a call that has not ended. */
+        /** The time at which the call ended, or {@link #at} if it has not ended. */
         public Instant endedAt() {
             return at.plus(call.micros(), ChronoUnit.MICROS);
         }
 
-        /** One event for both calls. */
+        /** Merges this call and the next into one event. */
         public ClientCalled followedBy(ClientCalled next) {
             return new ClientCalled(at, worker, call.followedBy(next.call, ChronoUnit.MICROS.between(at, next.at)));
         }
     }
 
-    /** Where a thread of a worker was when the trial or case ended. */
+    /** The state of a worker's thread when the trial or case ended. */
     record ThreadSeen(Instant at, String worker, ThreadState thread) implements Diagnostic {}
 
-    /** A line of a kept history that we do not understand, so that nobody takes the history for the whole of it. */
+    /** A line of a stored history that could not be parsed. It stays in the history, so that checks know that an event is missing. */
     record Unread(Instant at, String kind, String line) implements Event {}
 }

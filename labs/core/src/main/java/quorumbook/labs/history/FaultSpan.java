@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * From a fault that left proof to its healing.
+ * The part of a history from a proved fault to its healing.
  *
- * @param from the index of the event with which it began
- * @param to the index of the event with which it ended; past the last event if it did not
+ * @param from the index of the event that began the fault
+ * @param to the index of the event that healed it, or the number of events if it was never healed
  */
 public record FaultSpan(String fault, int from, int to) {
     /** Every fault of the history, in the order in which they began. */

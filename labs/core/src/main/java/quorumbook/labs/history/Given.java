@@ -21,7 +21,11 @@ public record Given(long seed, Map<String, String> values) {
         values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
     }
 
-    /** The value of that name. */
+    /**
+     * Returns the value with this name.
+     *
+     * @throws IllegalArgumentException if there is no such value
+     */
     public String value(String name) {
         String value = values.get(name);
         if (value == null) {
@@ -31,6 +35,7 @@ public record Given(long seed, Map<String, String> values) {
         return value;
     }
 
+    /** Returns the value with this name, parsed as an integer. */
     public int number(String name) {
         return Integer.parseInt(value(name));
     }
@@ -44,11 +49,12 @@ public record Given(long seed, Map<String, String> values) {
         });
     }
 
+    /** Starts drawing values from this seed. End with {@link Drawing#done}. */
     public static Drawing from(long seed) {
         return new Drawing(seed);
     }
 
-    /** Draws values in the order in which they are asked for. */
+    /** A builder that draws random values from the seed. The values depend on the order of the calls. */
     public static final class Drawing {
         private final long seed;
         private final Random random;
@@ -59,17 +65,17 @@ public record Given(long seed, Map<String, String> values) {
             this.random = new Random(seed);
         }
 
-        /** {@code stem} followed by four random hexadecimal digits: {@code /shop-4f2a}. */
+        /** Draws {@code stem} followed by four random hexadecimal digits, such as {@code /shop-4f2a}. */
         public Drawing word(String name, String stem) {
             return put(name, "%s%04x".formatted(stem, random.nextInt(0x10000)));
         }
 
-        /** A number from {@code least} to {@code most}, both included. */
+        /** Draws a number from {@code least} to {@code most}, both included. */
         public Drawing number(String name, int least, int most) {
             return put(name, Integer.toString(least + random.nextInt(most - least + 1)));
         }
 
-        /** One of these choices. */
+        /** Draws one of the choices. */
         public Drawing oneOf(String name, List<String> choices) {
             return put(name, choices.get(random.nextInt(choices.size())));
         }
@@ -80,12 +86,12 @@ public record Given(long seed, Map<String, String> values) {
             return this;
         }
 
-        /** Replaces a value drawn before by what {@code made} makes of it. */
+        /** Replaces a value that was drawn before with the result of applying {@code made} to it. */
         public Drawing with(String name, UnaryOperator<String> made) {
             return put(name, made.apply(soFar().value(name)));
         }
 
-        /** What has been drawn so far, to draw the next value from. */
+        /** Returns the values drawn so far, for a next value that depends on them. */
         public Given soFar() {
             return new Given(seed, values);
         }

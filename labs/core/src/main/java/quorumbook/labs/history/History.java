@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
-/** What happened in one attempt, in order: all that a judge may look at. */
+/** The given values and the events of one attempt, in order. A check may use nothing else. */
 public record History(Given given, List<Event> events) {
-    /** Noted when a lab tries anew: what it has sent and read before tells nothing of what comes now. */
+    /** The name of the note that marks the start of a new trial. What was sent and read before it is irrelevant to the new trial. */
     public static final String TRIAL = "trial";
 
     public History {
@@ -23,14 +23,14 @@ public record History(Given given, List<Event> events) {
         return all.isEmpty() ? Optional.empty() : Optional.of(all.get(all.size() - 1));
     }
 
-    /** The last answer that the learner sealed to a question. */
+    /** The learner's last prediction for a question, or empty if there is none. */
     public Optional<Event.Predicted> prediction(String question) {
         return all(Event.Predicted.class).stream()
                 .filter(predicted -> predicted.question().equals(question))
                 .reduce((earlier, later) -> later);
     }
 
-    /** The last value noted under a name. */
+    /** The value of the last {@link Event.Noted} with this name, or empty if there is none. */
     public Optional<String> noted(String name) {
         return all(Event.Noted.class).stream()
                 .filter(noted -> noted.name().equals(name))
@@ -38,14 +38,14 @@ public record History(Given given, List<Event> events) {
                 .reduce((earlier, later) -> later);
     }
 
-    /** How many times something was noted under a name. */
+    /** The number of {@link Event.Noted} events with this name. */
     public int timesNoted(String name) {
         return (int) all(Event.Noted.class).stream()
                 .filter(noted -> noted.name().equals(name))
                 .count();
     }
 
-    /** The index of the event with which something was last noted under a name. */
+    /** The index of the last {@link Event.Noted} with this name, or empty if there is none. */
     public OptionalInt lastNoted(String name) {
         return IntStream.range(0, events.size())
                 .filter(index -> events.get(index) instanceof Event.Noted noted
@@ -53,18 +53,18 @@ public record History(Given given, List<Event> events) {
                 .reduce((earlier, later) -> later);
     }
 
-    /** What happened since something was last noted under a name, that event included; empty if it never was. */
+    /** The history from the last note with this name on, including that note. Empty if there is no such note. */
     public Optional<History> sinceLast(String name) {
         OptionalInt from = lastNoted(name);
         return from.isPresent() ? Optional.of(part(from.getAsInt(), events.size())) : Optional.empty();
     }
 
-    /** What happened until something was last noted under a name, without that event; all of it if it never was. */
+    /** The history before the last note with this name, or the whole history if there is no such note. */
     public History untilLast(String name) {
         return part(0, lastNoted(name).orElse(events.size()));
     }
 
-    /** Without the workers' output and other diagnostics at its end. The other events keep their indices. */
+    /** This history without the {@link Event.Diagnostic} events at its end. The other events keep their indices. */
     public History withoutOutput() {
         int end = events.size();
         while (end > 0 && events.get(end - 1) instanceof Event.Diagnostic) {
@@ -73,7 +73,7 @@ public record History(Given given, List<Event> events) {
         return part(0, end);
     }
 
-    /** The events from index {@code from} to before index {@code to}; their indices in the part begin with 0 again. */
+    /** The events from index {@code from}, inclusive, to {@code to}, exclusive. Indices in the result start at 0 again. */
     public History part(int from, int to) {
         return new History(given, events.subList(from, to));
     }

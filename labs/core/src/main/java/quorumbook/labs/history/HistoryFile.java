@@ -15,32 +15,35 @@ import java.util.List;
 import tools.jackson.core.JacksonException;
 
 /**
- * A history kept as JSON lines: one that says what follows, then one per event. It can be read after a crash in the middle of
- * a line, and by every later version.
+ * Reads and writes a history as JSON lines: a header line, then one line per event. A file stays readable after a crash in the middle of a
+ * line, and every later version can read it.
  *
- * <p>These notes divide a history, so their names must not change:
- *
+ * <p>These notes divide a history into parts, so their names must not change:
  * <ul>
- *   <li>{@code trial revision} says which version of the trial wrote it, and so which judges a replay uses. Without it, that is 1.
- *   <li>{@code extended check begun} ends the evidence of the ordinary checks.
- *   <li>{@code scoring run begun} follows a grader's failed trial. After it, each {@code checks tried for points} begins the events that
- *       decide those checks, and a second trial follows {@code trial repeated for points}.
+ * <li>{@code trial revision} is the version of the trial that wrote the history, and selects the checks for a replay. The default is 1.
+ * <li>{@code extended check begun} ends the evidence of the ordinary checks.
+ * <li>{@code scoring run begun} follows a grader's failed trial. After it, each {@code checks tried for points} begins the events that
+ * decide those checks, and a second trial follows {@code trial repeated for points}.
  * </ul>
  *
- * <p>A {@code predicted} event after its deadline is ignored, unless its situation has {@code corrects an earlier answer}. The events that only
- * explain a failure come last, whatever their time.
+ * <p>A {@code predicted} event after its deadline is ignored, unless its situation has {@code corrects an earlier answer}. The events that
+ * only explain a failure come last, whatever their time.
  */
 public final class HistoryFile {
-    /** What this version writes. Adding kinds and optional fields leaves it as it is; changing their meaning does not. */
+    /**
+     * The version of the file format. It stays the same when event kinds or optional fields are added, but not if their meaning changes.
+     */
     public static final int VERSION = 1;
 
     private HistoryFile() {}
 
     /**
-     * What was read.
+     * The contents of a history file.
      *
-     * @param about what the attempt was: the words of the exercise's id
-     * @param complaints what was not understood, {@code file:line: what}; each such event is an {@link Event.Unread}
+     * @param about the id of the exercise, as text
+     * @param version the format version in the file's header
+     * @param complaints the problems found, each as {@code file:line: problem}. An event that could not be parsed is an
+     *     {@link Event.Unread} in the history.
      */
     public record Kept(String about, int version, History history, List<String> complaints) {
         public Kept {
@@ -49,9 +52,10 @@ public final class HistoryFile {
     }
 
     /**
-     * Writes a whole history.
+     * Writes a whole history to a new file.
      *
-     * @throws java.nio.file.FileAlreadyExistsException if there is such a file: a history is never written over
+     * @param about the id of the exercise, as text
+     * @throws java.nio.file.FileAlreadyExistsException if the file exists, because a history is never overwritten
      */
     public static void write(Path file, String about, History history) throws IOException {
         try (BufferedWriter lines =
@@ -60,7 +64,7 @@ public final class HistoryFile {
         }
     }
 
-    /** What {@link #write(Path, String, History)} would put into the file. */
+    /** Returns the text that {@link #write(Path, String, History)} would write. */
     public static String text(String about, History history) throws IOException {
         StringWriter text = new StringWriter();
         write(text, about, history);
@@ -75,19 +79,20 @@ public final class HistoryFile {
     }
 
     /**
-     * Reads what is there, whatever has become of it since.
+     * Reads as much of the file as possible, even if it is damaged. Problems are listed in {@link Kept#complaints}.
      *
-     * @throws HistoryFormatException if its first line does not say that it is a history
+     * @throws HistoryFormatException if the first line is not the header of a history
      */
     public static Kept read(Path file) throws IOException {
-        // Not readString: a line that was torn off in the middle of a character is to be reported, not thrown.
+        // Files.readString would throw if a line was truncated in the middle of a character. Such a line must only be
+        // reported.
         return parse(file.toString(), new String(Files.readAllBytes(file), UTF_8));
     }
 
     /**
-     * The same for the text of a history file.
+     * Like {@link #read}, for the text of a history file.
      *
-     * @param file the name that complaints begin with
+     * @param file the file name to use in complaints
      */
     public static Kept parse(String file, String text) {
         String[] lines = text.split("\n", -1);

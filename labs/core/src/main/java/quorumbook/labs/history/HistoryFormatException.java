@@ -1,6 +1,6 @@
 package quorumbook.labs.history;
 
-/** A file is no history; the message says which, where and why. */
+/** Thrown if a file is not a history. The message gives the file, the line and the reason. */
 public final class HistoryFormatException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 

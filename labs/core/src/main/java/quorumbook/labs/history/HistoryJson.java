@@ -26,7 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Events as JSON and back. A kind's word stays for ever; its record may get new optional components. */
+/** Converts events to JSON and back. The stored name of an event kind never changes, but its record may gain optional components. */
 final class HistoryJson {
     private static final String KIND = "kind";
     private static final String MARK = "quorumbook-history";
@@ -84,7 +84,7 @@ final class HistoryJson {
             .addMixIn(Event.Noted.class, WithoutWhatIsAbsent.class)
             .addMixIn(Event.Requested.class, WithoutWhatIsAbsent.class)
             .addMixIn(ClientCall.class, WithoutWhatIsAbsent.class)
-            // A component that is missing makes the event unread, unless it is Optional.
+            // An event with a missing component becomes an Event.Unread, unless the component is an Optional.
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .build();
 
@@ -92,7 +92,7 @@ final class HistoryJson {
 
     record Header(int version, String about, Given given) {}
 
-    /** An event, and what was strange about its line. */
+    /** A parsed event, and the problems found in its line. */
     record Read(Event event, List<String> complaints) {}
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "is")
@@ -138,7 +138,7 @@ final class HistoryJson {
         return node.toString();
     }
 
-    /** Reads a line; one that cannot be understood becomes {@link Event.Unread} at its own moment, or else at {@code last}. */
+    /** Parses a line. An unreadable line becomes an {@link Event.Unread} with the line's own time, or with {@code last} if it has none. */
     static Read event(String line, Instant last) {
         try {
             if (!(MAPPER.readTree(line) instanceof ObjectNode node)) {
@@ -176,7 +176,7 @@ final class HistoryJson {
         }
     }
 
-    /** A number or a truth that is not there is read as 0 or false, which nobody wrote. */
+    /** Finds a number or boolean field that is missing in the stored JSON. Jackson would silently read it as 0 or false. */
     private static Optional<String> lacking(JsonNode written, JsonNode understood) {
         for (Map.Entry<String, JsonNode> field : understood.properties()) {
             JsonNode there = written.path(field.getKey());
@@ -221,7 +221,7 @@ final class HistoryJson {
         return words;
     }
 
-    /** A later version may know more of a kind that we know: what we do know is still true. */
+    /** Reports and skips unknown fields. A later version may add fields to an event kind, and the known fields are still valid. */
     private static final class StrangeFields extends DeserializationProblemHandler {
         private final List<String> complaints;
 

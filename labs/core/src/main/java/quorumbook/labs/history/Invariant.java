@@ -5,15 +5,17 @@ import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.text.Texts;
 
 /**
- * What must hold of a history, whatever happened. Each says how much must have happened at least, and cannot tell without
- * it; an operation whose outcome is unknown is accepted either way.
+ * A property that must hold in every history. Each invariant also needs a minimum of relevant activity, and returns
+ * {@link Judgement.CannotTell} if there was less. An operation with an unknown outcome may or may not have taken effect: both are accepted.
  */
 @FunctionalInterface
 public interface Invariant {
-    /** What a history that is whole and without contradiction shows. Others ask {@link #judge}. */
+    /** Evaluates a history that is complete and free of contradictions. Implement this method, but call {@link #judge}. */
     Judgement look(History history);
 
-    /** Looks, never throws, and never trusts a history in which something is missing. */
+    /**
+     * Calls {@link #look}, but returns {@link Judgement.CannotTell} if the history is incomplete or contradictory, or if that call throws.
+     */
     default Judgement judge(History history) {
         Optional<String> doubt = Doubts.of(history);
         if (doubt.isPresent()) {

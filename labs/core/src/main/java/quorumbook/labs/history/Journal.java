@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** The history of a running attempt, as it grows. */
+/** Collects the events of a running attempt. Thread-safe. */
 public final class Journal implements Recorder {
     private final Given given;
     private final Clock clock;
-    // All below: guarded by this.
+    // The fields below are guarded by this.
     private final List<Event> events = new ArrayList<>();
     private long operations;
 
@@ -26,7 +26,7 @@ public final class Journal implements Recorder {
         return now;
     }
 
-    /** Adds an event that brings its own moment. */
+    /** Adds an event that already has its time. */
     public synchronized void add(Event event) {
         events.add(event);
     }

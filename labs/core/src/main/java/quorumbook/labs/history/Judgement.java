@@ -2,22 +2,21 @@ package quorumbook.labs.history;
 
 import java.util.List;
 
-/** What an invariant says of a history. */
+/** The result of evaluating an {@link Invariant} on a history. */
 public sealed interface Judgement {
-    /** It held, and what showed it. */
+    /** The invariant held. The evidence is a text that says what was checked. */
     record Holds(String evidence) implements Judgement {}
 
     /**
-     * It was broken.
+     * The invariant was violated.
      *
-     * @param events the indices of the events in which, counted from 0
+     * @param events the indices of the events that show the violation, counted from 0
      */
     record Broken(String expected, String actual, List<Integer> events) implements Judgement {
         public Broken {
             events = List.copyOf(events);
         }
 
-        /** The same, of a history in which {@code more} events precede. */
         @Override
         public Broken after(int more) {
             return new Broken(
@@ -25,11 +24,15 @@ public sealed interface Judgement {
         }
     }
 
-    /** The same, of a history in which {@code more} events precede. */
+    /** Returns this judgement with its event indices shifted, for a history that has {@code more} additional events at its start. */
     default Judgement after(int more) {
         return this;
     }
 
-    /** Too little happened, or too little is known of it: a clause without full stop. */
+    /**
+     * Too little happened, or too little is known, to judge the invariant.
+     *
+     * @param why the reason, as a clause without a full stop
+     */
     record CannotTell(String why) implements Judgement {}
 }

@@ -37,7 +37,7 @@ public record Note<T>(String name, Function<String, T> parser, Function<T, Strin
         return new Note<>(name, Zxid::parse, Zxid::toString);
     }
 
-    /** A list of words, none of which contains the separator. */
+    /** A note whose value is a list of words, none of which may contain the separator. */
     public static Note<List<String>> words(String name, String separator) {
         return new Note<>(
                 name,
@@ -45,7 +45,7 @@ public record Note<T>(String name, Function<String, T> parser, Function<T, Strin
                 words -> String.join(separator, words));
     }
 
-    /** An enum constant, stored in lower case with spaces. */
+    /** A note whose value is an enum constant, stored in lower case with spaces. */
     public static <E extends Enum<E>> Note<E> choice(String name, Class<E> type) {
         return new Note<>(
                 name,
@@ -53,7 +53,7 @@ public record Note<T>(String name, Function<String, T> parser, Function<T, Strin
                 value -> value.name().toLowerCase(Locale.ROOT).replace('_', ' '));
     }
 
-    /** The same fact about one of several things, such as a server. The subject is appended to the name. */
+    /** Derives a note for the same fact about one of several subjects, such as a server. The subject is appended to the name. */
     public Note<T> of(Object subject) {
         boolean isTranslatable = name.endsWith(" ") && Texts.isLiteral(name);
         return new Note<>(
@@ -69,7 +69,11 @@ public record Note<T>(String name, Function<String, T> parser, Function<T, Strin
         return event(at, value, Optional.empty());
     }
 
-    /** @param timeout the wait, if the fact is recorded because that wait timed out */
+    /**
+     * Creates the event that records this value.
+     *
+     * @param timeout the wait, if the fact is recorded because that wait timed out
+     */
     public Event.Noted event(Instant at, T value, Optional<Waited> timeout) {
         return new Event.Noted(at, name, printer.apply(value), timeout);
     }
@@ -82,12 +86,12 @@ public record Note<T>(String name, Function<String, T> parser, Function<T, Strin
         return parser.apply(event.value());
     }
 
-    /** The last value in the history. */
+    /** The last value in the history, or empty if none was recorded. */
     public Optional<T> in(History history) {
         return history.noted(name).map(parser);
     }
 
-    /** The value at the moment of the prediction. */
+    /** The value at the moment of the prediction, or empty if none was recorded. */
     public Optional<T> in(Event.Predicted prediction) {
         return Optional.ofNullable(prediction.situation().get(name)).map(parser);
     }

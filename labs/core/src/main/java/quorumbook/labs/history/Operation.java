@@ -3,13 +3,13 @@ package quorumbook.labs.history;
 import java.util.Optional;
 
 /**
- * An operation from its beginning to its end.
+ * A client's request together with its outcome.
  *
- * @param invoked the index of the event with which it began
- * @param ended the index of the event with which it ended; past the last event if it did not
+ * @param invoked the index of the operation's {@link Event.Invoked}
+ * @param ended the index of its {@link Event.Ended}, or the number of events if it never ended
  */
 public record Operation(long number, String client, Request request, Outcome outcome, int invoked, int ended) {
-    /** Whether this one had been acknowledged or refused before the other began; never so for an unknown one. */
+    /** Whether this operation was acknowledged or refused before the other began. Always false if its outcome is unknown. */
     public boolean precedes(Operation other) {
         return !(outcome instanceof Outcome.Unknown) && ended < other.invoked;
     }
@@ -18,17 +18,17 @@ public record Operation(long number, String client, Request request, Outcome out
         return outcome instanceof Outcome.Ok;
     }
 
-    /** Whether it took effect or may have, or may yet. */
+    /** Whether the operation took effect, may have taken effect, or may still do so. */
     public boolean mayHaveHappened() {
         return !(outcome instanceof Outcome.Failed);
     }
 
-    /** Where the cluster put it, if it was acknowledged and the cluster said so. */
+    /** The zxid or offset of the write, if it was acknowledged and the reply had one. */
     public Optional<Position> position() {
         return outcome instanceof Outcome.Ok ok ? ok.position() : Optional.empty();
     }
 
-    /** The value that was answered, if it was acknowledged. */
+    /** The value in the reply, if the operation was acknowledged. */
     public Optional<String> answer() {
         return outcome instanceof Outcome.Ok ok ? ok.value() : Optional.empty();
     }

@@ -12,14 +12,14 @@ import quorumbook.labs.text.Texts;
 /**
  * The operations of a history, in the order in which they began.
  *
- * @param contradiction what cannot be: two beginnings or two different ends of one operation, an end without a beginning
+ * @param contradiction describes an impossible sequence, if there is one: an operation began twice, ended twice, or ended without beginning
  */
 public record Operations(List<Operation> all, Optional<String> contradiction) {
     public Operations {
         all = List.copyOf(all);
     }
 
-    /** Pairs beginnings and ends; an operation without an end is unknown. */
+    /** Pairs each {@link Event.Invoked} with its {@link Event.Ended}. An operation that never ended has an unknown outcome. */
     public static Operations of(History history) {
         List<Event> events = history.events();
         Map<Long, Operation> open = new LinkedHashMap<>();
@@ -59,7 +59,7 @@ public record Operations(List<Operation> all, Optional<String> contradiction) {
         return all.stream().filter(wanted).toList();
     }
 
-    /** The indices of the events with which they ended, as evidence. */
+    /** The sorted indices of the events that ended these operations, for use as evidence in a judgement. */
     public static List<Integer> ends(Collection<Operation> operations) {
         return operations.stream().map(Operation::ended).sorted().toList();
     }

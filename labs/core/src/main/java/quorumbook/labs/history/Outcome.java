@@ -2,20 +2,20 @@ package quorumbook.labs.history;
 
 import java.util.Optional;
 
-/** How an operation ended. Nobody may take an unknown one for done, nor for not done: it may even take effect later. */
+/** The result of an operation. A check must not assume that an unknown one happened or did not: it may even take effect later. */
 public sealed interface Outcome {
     /**
-     * It was acknowledged.
+     * The operation was acknowledged.
      *
-     * @param value what was answered: the path that was created, the data that was read
-     * @param position where the cluster put it, if it said so
+     * @param value the value in the reply, such as the path that was created or the data that was read
+     * @param position the zxid or offset of the write, if the reply had one
      */
     record Ok(Optional<String> value, Optional<Position> position) implements Outcome {}
 
-    /** It was refused, and will not take effect: {@code NodeExists}, {@code NotEnoughReplicas}. */
+    /** The operation was refused and will not take effect, for example with {@code NodeExists} or {@code NotEnoughReplicas}. */
     record Failed(String error) implements Outcome {}
 
-    /** It may have taken effect or not: {@code ConnectionLoss}, {@code TimeoutException}, no answer at all. */
+    /** The operation may or may not have taken effect, as after {@code ConnectionLoss}, {@code TimeoutException} or no reply. */
     record Unknown(String error) implements Outcome {}
 
     static Outcome ok() {

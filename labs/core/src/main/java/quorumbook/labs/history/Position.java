@@ -1,9 +1,9 @@
 package quorumbook.labs.history;
 
 /**
- * Where the cluster put a write: a zxid in the log of the ensemble, an offset in the log of a partition.
+ * The position of a write: a zxid in the ensemble's log, or an offset in a partition's log.
  *
- * @param log {@link #ENSEMBLE}, or a partition: {@code "orders-0"}
+ * @param log {@link #ENSEMBLE}, or a partition such as {@code "orders-0"}
  */
 public record Position(String log, long at) {
     public static final String ENSEMBLE = "ensemble";

@@ -3,15 +3,15 @@ package quorumbook.labs.history;
 import java.time.Instant;
 import java.util.function.Function;
 
-/** Where whatever happens in an attempt is noted, from any thread: the order of notes is the order of their moments. */
+/** Records the events of an attempt. Any thread may call it, and the events are stored in the order of their times. */
 public interface Recorder {
-    /** Notes what {@code event} makes of this moment, and returns the moment. */
+    /** Passes the current time to {@code event}, records the result, and returns that time. */
     Instant note(Function<Instant, Event> event);
 
-    /** A number for an operation that is about to begin. */
+    /** Returns an unused number for an operation that is about to begin. */
     long nextOperation();
 
-    /** Notes that an operation begins; returns its number. */
+    /** Records that an operation begins, and returns its number for {@link #end}. */
     default long invoke(String client, Request request) {
         long operation = nextOperation();
         note(at -> new Event.Invoked(at, operation, client, request));

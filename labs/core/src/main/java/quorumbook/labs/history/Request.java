@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What a client asked for.
+ * A client's request to ZooKeeper or Kafka.
  *
- * @param target a path, or a topic
+ * @param target a znode's path, or a topic
  * @param key the key of a record
- * @param value what was to be written
- * @param settings what decides how much an answer is worth: {@code acks} of a record
+ * @param value the data to write
+ * @param settings the settings that determine what an acknowledgement guarantees, such as {@code acks} for a record
  */
 public record Request(
         What what, String target, Optional<String> key, Optional<String> value, Map<String, String> settings) {
@@ -21,7 +21,7 @@ public record Request(
         settings = Collections.unmodifiableMap(new TreeMap<>(settings));
     }
 
-    /** What is done to the target. */
+    /** The type of a request. */
     public enum What {
         CREATE,
         SET,
@@ -46,17 +46,21 @@ public record Request(
         return new Request(What.READ, path, Optional.empty(), Optional.empty(), Map.of());
     }
 
-    /** @param acks as the producer has it: {@code 0}, {@code 1}, {@code all} */
+    /**
+     * A request to produce a record.
+     *
+     * @param acks the producer's setting: {@code 0}, {@code 1} or {@code all}
+     */
     public static Request send(String topic, String key, String value, String acks) {
         return new Request(What.SEND, topic, Optional.of(key), Optional.of(value), Map.of(ACKS, acks));
     }
 
-    /** Whether it changes the tree. */
+    /** Whether this request changes ZooKeeper's tree. */
     public boolean writesTree() {
         return what == What.CREATE || what == What.SET || what == What.DELETE;
     }
 
-    /** Whether an acknowledgement says that every in-sync replica has the record. */
+    /** Whether an acknowledgement guarantees that every in-sync replica has the record. */
     public boolean asksAllReplicas() {
         String acks = settings.getOrDefault(ACKS, "");
         return acks.equals("all") || acks.equals("-1");

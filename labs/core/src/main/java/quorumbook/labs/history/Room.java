@@ -1,17 +1,15 @@
 package quorumbook.labs.history;
 
-/**
- * A size budget for one reading of the learner's stored data, because everything that is read is kept in the history.
- */
+/** A size budget for one read of the learner's stored data. It is needed because everything that is read is stored in the history. */
 public final class Room {
     public static final int MEGABYTES = 4;
 
-    /** In bytes, of an entry or a znode beside what it holds. */
+    /** The overhead in bytes that is charged for each record or znode, in addition to its content. */
     private static final int COST_OF_EACH = 100;
 
     private long left = (long) MEGABYTES << 20;
 
-    /** Takes the room for one more, so many bytes long; tells whether there was enough. */
+    /** Charges one more record or znode of {@code length} bytes to the budget, and returns whether it still fits. */
     public boolean holds(long length) {
         left -= COST_OF_EACH + length;
         return left >= 0;

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import quorumbook.labs.text.Texts;
 
-/** A text in a history. The template and its arguments are stored apart, so that it can be shown in another language. */
+/** A text in a history. The template and its arguments are stored separately, so that it can be shown in another language. */
 public record Sentence(String template, List<String> arguments) {
     public Sentence {
         arguments = List.copyOf(arguments);
     }
 
-    /** The template has {@code {0}} to {@code {9}}. A collection is listed with commas, or as "none". */
+    /** Creates a sentence from a template with {@code {0}} to {@code {9}}. A collection is listed with commas, or as "none". */
     public static Sentence of(String template, Object... arguments) {
         return new Sentence(template, Stream.of(arguments).map(Texts::argument).toList());
     }

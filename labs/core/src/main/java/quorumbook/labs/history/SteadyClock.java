@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 
-/** A clock that is set by the machine's once and never goes back, whatever the machine's does then. */
+/** A monotonic clock. It reads the system clock once, and ignores later changes to that clock. */
 public final class SteadyClock extends Clock {
     private final Instant start;
     private final long nanos;
@@ -17,7 +17,7 @@ public final class SteadyClock extends Clock {
         this.zone = zone;
     }
 
-    /** Starts it now. */
+    /** Creates a clock that starts at the current system time, in UTC. */
     public static SteadyClock start() {
         return new SteadyClock(Instant.now(), System.nanoTime(), ZoneOffset.UTC);
     }

@@ -13,8 +13,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The optional field {@code templates} of an event or a message: for each composed text, by its JSON pointer, the template and the arguments.
- * The English text stays in its own field, and it alone is judged.
+ * Writes and reads the optional JSON field {@code templates} of an event or a message. The field maps the JSON pointer of each composed
+ * text to its template and arguments, for translation. The English text stays in its own field, and only that text is judged.
  */
 public final class StoredTemplates {
     private static final String FIELD = "templates";
@@ -24,7 +24,10 @@ public final class StoredTemplates {
     private static final Set<String> SHOWN_AS_ARGUMENTS = Set.of(ARGUMENTS, "expected", "actual");
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
-    /** A template may come from another machine, and nested ones that repeat an argument grow exponentially. */
+    /**
+     * Limits the size of expanded text. A template may come from another machine, and nested templates that repeat an argument grow
+     * exponentially.
+     */
     private static final long MAX_EXPANSION = 16;
 
     private static final int SLACK_CHARACTERS = 100;
@@ -74,7 +77,7 @@ public final class StoredTemplates {
         return node;
     }
 
-    /** Removes the field, and gives the texts their templates back. A template that gives another text is ignored. */
+    /** Removes the field, and attaches the templates to their texts again. A template that expands to a different text is ignored. */
     public static void restore(ObjectNode event) {
         JsonNode templates = event.path(FIELD);
         event.remove(FIELD);

@@ -6,22 +6,22 @@ import java.util.Optional;
 import quorumbook.labs.text.Texts;
 
 /**
- * A wait for something of the learner's that was in vain, and what the machine could do meanwhile: silence counts against
- * nobody who had no chance to speak.
+ * A wait for the learner's program that timed out, with the CPU time that was available meanwhile. A timeout does not count against a
+ * program that was starved of CPU.
  *
- * @param millis how long
- * @param sparedMillis what one more thread would have had of a processor in that time
- * @param ownMillis what the learner's own programs had of the processors, as far as that is known
- * @param processors how many there are
+ * @param millis the duration of the wait
+ * @param sparedMillis the CPU time that one additional thread would have received during the wait
+ * @param ownMillis the CPU time that the learner's own programs used, as far as it is known
+ * @param processors the machine's number of processors
  */
 public record Waited(long millis, long sparedMillis, long ownMillis, int processors) {
-    /** Patience is generous; a program that gets on at an eighth of its pace still comes in time. */
+    /** Timeouts are generous: a program that runs at an eighth of its normal speed still finishes in time. */
     private static final int LEAST_PART = 8;
 
-    /** Whoever has as much of the machine as all others together has not been kept waiting by them. */
+    /** Programs that used half of the machine's CPU time themselves were not starved by other processes. */
     private static final int OWN_PART = 2;
 
-    /** The wait of a call or an expectation that has timed out. It is empty for all other events. */
+    /** The wait of a call or an expectation that timed out, or empty for any other event. */
     public static Optional<Waited> timeoutOf(Event event) {
         if (event instanceof Event.Called call) {
             return call.timeout();
@@ -32,14 +32,14 @@ public record Waited(long millis, long sparedMillis, long ownMillis, int process
         return event instanceof Event.Violated violation ? violation.timeout() : Optional.empty();
     }
 
-    /** Why this silence says nothing, a clause; empty if it does. */
+    /** Returns a clause that explains why this timeout proves nothing, or empty if the program had enough CPU time. */
     public Optional<String> doubt() {
         return doubt(Duration.ofMillis(millis));
     }
 
     /**
-     * The same for who had to speak within that limit and was waited for longer, since the machine was busy: they had their
-     * chance once as much was spared for them as would have been enough in time.
+     * Like {@link #doubt()}, for a wait that was extended beyond {@code limit} because the machine was busy. The program counts as not
+     * starved once it was offered as much CPU time as would have been enough within the limit.
      */
     public Optional<String> doubt(Duration limit) {
         boolean starved = sparedMillis < Math.min(millis, limit.toMillis()) / LEAST_PART;

@@ -1,11 +1,11 @@
 package quorumbook.labs.history;
 
 /**
- * One znode as a client saw it.
+ * One znode as a client read it.
  *
- * @param data its bytes as UTF-8; empty text for none
- * @param ephemeralOwner the id of the session that owns it, 0 for a persistent one; the high byte marks containers and TTL
- *     nodes (org.apache.zookeeper.server.EphemeralType)
+ * @param data its data decoded as UTF-8; an empty string if it has none
+ * @param ephemeralOwner the id of the session that owns it, or 0 for a persistent znode. The high byte marks container and TTL znodes (see
+ *     org.apache.zookeeper.server.EphemeralType).
  */
 public record Znode(
         String path,
