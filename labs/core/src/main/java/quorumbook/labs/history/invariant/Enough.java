@@ -5,7 +5,11 @@ import java.util.Optional;
 import quorumbook.labs.history.Judgement;
 import quorumbook.labs.text.Texts;
 
-/** How much must have happened before anything can be told: an invariant that nothing tested has not held. */
+/**
+ * The minimum activity that an invariant needs. An invariant that was never put to the test must not count as satisfied.
+ *
+ * @param what names the things that are counted, in the plural
+ */
 record Enough(int least, String what) {
     Enough {
         if (least < 1) {
@@ -13,7 +17,7 @@ record Enough(int least, String what) {
         }
     }
 
-    /** Why nothing can be told, if too little happened. */
+    /** Returns {@link Judgement.CannotTell} if the count is below the minimum. */
     Optional<Judgement> doubt(int seen) {
         return seen >= least
                 ? Optional.empty()
@@ -21,7 +25,7 @@ record Enough(int least, String what) {
                         Texts.of("only {0} {1} of the {2} that are needed to tell", seen, what, least)));
     }
 
-    /** The first few of them, in words. */
+    /** Joins the first three texts, and adds the number of the others. */
     static String some(List<String> all) {
         int shown = Math.min(all.size(), 3);
         String words = Texts.join(", ", all.subList(0, shown));

@@ -11,10 +11,10 @@ import quorumbook.labs.history.Judgement;
 import quorumbook.labs.text.Texts;
 
 /**
- * Who drew the smaller place acquires first, unless he is gone. One that is found to be gone only later may have been gone
- * already: then nobody can tell.
+ * Clients acquire the resource in the order of their places in the queue, except for clients that are {@link Event.Gone}. If a skipped
+ * client is reported as gone only later, it may have been gone already, so the result is {@link Judgement.CannotTell}.
  *
- * @param least how often somebody must have acquired while somebody else waited
+ * @param least how often a client must have acquired the resource while another was waiting
  */
 public record FirstComeFirstServed(String resource, int least) implements Invariant {
     public FirstComeFirstServed {
@@ -25,7 +25,7 @@ public record FirstComeFirstServed(String resource, int least) implements Invari
         return new Enough(least, "times that one acquired while another waited");
     }
 
-    /** One who waits: the place, and the index of the event with which it was drawn. */
+    /** A waiting client, its place in the queue, and the index of its {@link Event.Queued}. */
     private record Waiting(String client, long place, int index) {}
 
     @Override
@@ -83,7 +83,7 @@ public record FirstComeFirstServed(String resource, int least) implements Invari
                         Texts.of("{0} was passed over and found to be gone afterwards", other.client())));
     }
 
-    /** Whether the next that is heard of the client is its end. */
+    /** Whether the client is reported as gone after this index, before it acquires anything. */
     private boolean vanishes(String client, List<Event> events, int after) {
         for (Event event : events.subList(after + 1, events.size())) {
             if (event instanceof Event.Gone gone && gone.client().equals(client)) {

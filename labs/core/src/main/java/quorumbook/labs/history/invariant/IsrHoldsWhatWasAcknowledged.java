@@ -11,8 +11,7 @@ import quorumbook.labs.history.Operations;
 import quorumbook.labs.text.Texts;
 
 /**
- * Whenever a partition is looked at, each of its in-sync replicas has every record that was acknowledged with {@code
- * acks=all} before.
+ * In every observation of a partition, each in-sync replica has every record that was acknowledged with {@code acks=all} before.
  *
  * @param least how many log ends of in-sync replicas must have been compared with an acknowledged offset
  */
@@ -63,7 +62,7 @@ public record IsrHoldsWhatWasAcknowledged(String topic, int least) implements In
                         Texts.of("{0} log ends of in-sync replicas, each beyond what had been acknowledged", enough)));
     }
 
-    /** The one with the greatest offset that had been acknowledged when the look began. */
+    /** The send with the highest offset among those that were acknowledged before the observation began. */
     private static Optional<Operation> lastBefore(
             History history, List<Operation> sends, Event.PartitionSeen seen, int index) {
         return sends.stream()

@@ -11,9 +11,9 @@ import quorumbook.labs.history.Operations;
 import quorumbook.labs.text.Texts;
 
 /**
- * Every record that a producer was told is written can be read when the topic is last looked at.
+ * Every acknowledged record is present in the last read of the topic.
  *
- * @param least how many records must have been acknowledged before the look
+ * @param least how many records must have been acknowledged before that read
  */
 public record NoAcknowledgedRecordLost(String topic, int least) implements Invariant {
     public NoAcknowledgedRecordLost {

@@ -15,10 +15,10 @@ import quorumbook.labs.history.Request;
 import quorumbook.labs.text.Texts;
 
 /**
- * Each persistent znode at or below {@code root} is, when it is last looked at, as some write left it that no acknowledged
- * write came after. Holds the ensemble to its promise as long as nobody else writes there.
+ * No acknowledged write at or below {@code root} is lost. In the last read of the tree, each persistent znode must be in the state left by
+ * a write that no acknowledged write followed. This is valid only if all writes there are recorded in the history.
  *
- * @param least how many writes must have been acknowledged before the look
+ * @param least how many writes must have been acknowledged before that read
  */
 public record NoAcknowledgedWriteLost(String root, int least) implements Invariant {
     public NoAcknowledgedWriteLost {
@@ -76,14 +76,14 @@ public record NoAcknowledgedWriteLost(String root, int least) implements Invaria
                         new Judgement.Holds(Texts.of("all {0} acknowledged writes below {1} are there", seen, root)));
     }
 
-    /** What the znode holds after the write; empty: there is none. */
+    /** The znode's data after the write, or empty if the write deleted the znode. */
     private static Optional<String> left(Operation write) {
         return write.request().what() == Request.What.DELETE
                 ? Optional.empty()
                 : Optional.of(write.request().value().orElse(""));
     }
 
-    /** A sequential znode's real path is known from the answer alone. */
+    /** The path that was written. For a sequential znode, only the reply has the real path. */
     private static String path(Operation write) {
         return write.request().what() == Request.What.CREATE
                 ? write.answer().orElse(write.request().target())
@@ -94,7 +94,7 @@ public record NoAcknowledgedWriteLost(String root, int least) implements Invaria
         return path.equals(root) || root.equals("/") || path.startsWith(root + "/");
     }
 
-    /** The last look at the tree, with the index of its event. */
+    /** The last read of the tree, with the index of its event. */
     private record Sight(Event.TreeSeen tree, int index, History history) {
         static Optional<Sight> last(History history, String root) {
             for (int index = history.events().size() - 1; index >= 0; index--) {

@@ -10,7 +10,7 @@ import quorumbook.labs.history.Judgement;
 import quorumbook.labs.text.Texts;
 
 /**
- * No offset of that topic goes back: neither a high watermark, nor a committed offset, nor what a consumer is given.
+ * No offset of the topic decreases: neither a high watermark, nor a committed offset, nor the offsets that a consumer receives.
  *
  * @param least how many offsets must have been compared with an earlier one
  */

@@ -13,10 +13,10 @@ import quorumbook.labs.history.Judgement;
 import quorumbook.labs.text.Texts;
 
 /**
- * Nobody acquires a resource while another holds it, and nobody touches it while another does. A holder that is found to be
- * gone later, and did nothing in between, may have been gone already.
+ * Mutual exclusion: no client acquires or uses the resource while another client holds it. It is not a violation if the earlier holder does
+ * nothing more and is later reported as {@link Event.Gone}, because it may have been gone already.
  *
- * @param least how many different clients must have held it
+ * @param least how many different clients must have held the resource
  */
 public record OneHolderAtATime(String resource, int least) implements Invariant {
     public OneHolderAtATime {
@@ -43,13 +43,13 @@ public record OneHolderAtATime(String resource, int least) implements Invariant 
                         Texts.of("{0} clients held {1}, one at a time", holding.ever.size(), resource)));
     }
 
-    /** Who holds the resource after each event, and who might not know yet that he has lost it. */
+    /** Tracks which clients hold the resource, including those that may not know yet that they have lost it. */
     private static final class Holding {
         private final String resource;
         private final Set<String> ever = new HashSet<>();
-        /** Client to the index of the event with which it acquired. */
+        /** For each holder, the index of its {@link Event.Acquired}. */
         private final Map<String, Integer> holders = new HashMap<>();
-        /** A holder whose resource another acquired, to the index of that: he is gone, or two held it. */
+        /** For each holder, the index of the event in which another client acquired too. The holder is gone, or two clients held it. */
         private final Map<String, Integer> overtaken = new HashMap<>();
 
         Holding(String resource) {
@@ -99,7 +99,7 @@ public record OneHolderAtATime(String resource, int least) implements Invariant 
                     : Optional.empty();
         }
 
-        /** Somebody was overtaken and is not known to be gone. */
+        /** Reports a violation if another client acquired the resource from a holder that was never reported as gone. */
         Optional<Judgement> doubleHolding() {
             return overtaken.entrySet().stream()
                     .findFirst()

@@ -11,9 +11,9 @@ import quorumbook.labs.history.Judgement;
 import quorumbook.labs.text.Texts;
 
 /**
- * In each epoch one server at most says that it leads.
+ * In each epoch, at most one server reports that it is the leader.
  *
- * @param office what is led, as in {@link Event.Led}
+ * @param office what the server leads, as in {@link Event.Led}
  * @param least how many different epochs must have had a leader
  */
 public record OneLeaderPerEpoch(String office, int least) implements Invariant {
