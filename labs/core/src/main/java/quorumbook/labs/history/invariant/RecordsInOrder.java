@@ -16,10 +16,10 @@ import quorumbook.labs.history.invariant.SentRecords.Content;
 import quorumbook.labs.text.Texts;
 
 /**
- * Within a partition, what one producer sent first comes first. Records of equal content are left out: nobody can tell them
- * apart.
+ * Within a partition, the records of one producer are in the order in which it sent them. Records with equal content are ignored, because
+ * they cannot be distinguished.
  *
- * @param least how many acknowledged records must have been found behind another one of their producer in their partition
+ * @param least how many acknowledged records must have been found after another record of the same producer in the same partition
  */
 public record RecordsInOrder(String topic, int least) implements Invariant {
     public RecordsInOrder {
@@ -30,7 +30,7 @@ public record RecordsInOrder(String topic, int least) implements Invariant {
         return new Enough(least, "acknowledged records behind another in their partition");
     }
 
-    /** Whose records, in which partition. */
+    /** Identifies the records of one producer in one partition. */
     private record Lane(String client, int partition) {}
 
     private record Placed(Operation send, long offset) {}
@@ -45,7 +45,7 @@ public record RecordsInOrder(String topic, int least) implements Invariant {
         looked.get().log().entries().forEach(entry -> first.putIfAbsent(Content.of(entry), entry));
         Set<Content> ambiguous = ambiguous(looked.get().sends());
         Map<Lane, Placed> last = new HashMap<>();
-        // What is unknown is compared too, but is no evidence that there was enough to compare.
+        // Sends that were not acknowledged are compared too, but they do not count towards the minimum.
         Set<Lane> acknowledged = new HashSet<>();
         List<String> swapped = new ArrayList<>();
         List<Integer> where = new ArrayList<>();

@@ -16,13 +16,13 @@ import quorumbook.labs.history.Position;
 import quorumbook.labs.history.Request;
 
 /**
- * What was sent to a topic, beside the last look at its partitions.
+ * The records that were sent to a topic, together with the last read of that topic.
  *
  * @param sends in the order in which they began
- * @param index that of the look's event
+ * @param index the index of {@code log} in the history
  */
 public record SentRecords(String topic, List<Operation> sends, Event.LogSeen log, int index, History history) {
-    /** A record's content; two records of the same content cannot be told apart by it. */
+    /** A record's key and value. Two records with the same content cannot be distinguished. */
     record Content(Optional<String> key, Optional<String> value) {
         static Content of(Operation send) {
             return new Content(send.request().key(), send.request().value());
@@ -37,7 +37,7 @@ public record SentRecords(String topic, List<Operation> sends, Event.LogSeen log
         sends = List.copyOf(sends);
     }
 
-    /** Empty if nobody looked at the topic. */
+    /** Collects the sends and the last {@link Event.LogSeen} of the topic. Returns empty if the topic was never read. */
     public static Optional<SentRecords> of(History history, String topic) {
         for (int index = history.events().size() - 1; index >= 0; index--) {
             if (history.events().get(index) instanceof Event.LogSeen log
@@ -51,7 +51,7 @@ public record SentRecords(String topic, List<Operation> sends, Event.LogSeen log
         return Optional.empty();
     }
 
-    /** Those that had been acknowledged when the look began. */
+    /** The sends that had been acknowledged when the read began. */
     public List<Operation> acknowledged() {
         return sends.stream().filter(this::isAcknowledged).toList();
     }
@@ -62,7 +62,7 @@ public record SentRecords(String topic, List<Operation> sends, Event.LogSeen log
                 && !history.events().get(send.ended()).at().isAfter(log.at());
     }
 
-    /** Acknowledged, and not where the broker said that it put them, or nowhere if it did not say. */
+    /** The acknowledged sends whose record is missing from the topic, or is not at the offset that the broker reported. */
     public List<Operation> lost() {
         Map<Content, Integer> found = counts();
         Map<Position, Content> places = places();
@@ -92,14 +92,17 @@ public record SentRecords(String topic, List<Operation> sends, Event.LogSeen log
         return places;
     }
 
-    /** How often each content is in the topic. */
+    /** How often each content occurs in the topic. */
     Map<Content, Integer> counts() {
         Map<Content, Integer> counts = new LinkedHashMap<>();
         log.entries().forEach(entry -> counts.merge(Content.of(entry), 1, Integer::sum));
         return counts;
     }
 
-    /** An acknowledged record that has a twin of unknown fate: which of the two was found, nobody can tell. */
+    /**
+     * Finds an acknowledged send without an offset that has the same content as a send with an unknown outcome. A record with that content
+     * could come from either send.
+     */
     Optional<Operation> doubtful() {
         Set<Content> ofUnknownFate = sends.stream()
                 .filter(send -> send.mayHaveHappened() && !isAcknowledged(send))

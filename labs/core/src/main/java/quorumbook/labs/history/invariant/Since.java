@@ -12,8 +12,8 @@ import quorumbook.labs.history.Judgement;
 import quorumbook.labs.text.Texts;
 
 /**
- * Another invariant, of nothing but what began after something was last noted: an attempt that is tried again is not judged
- * by what went wrong before.
+ * Applies another invariant only to what began after the last note with a given name. A repeated trial is then not judged by the failures
+ * of an earlier one.
  *
  * @param noted the name of an {@link Event.Noted}
  */
@@ -41,7 +41,7 @@ public record Since(String noted, Invariant invariant) implements Invariant {
                 : judgement;
     }
 
-    /** The indices of what follows, without the ends of what had begun before. */
+    /** The indices of the events after {@code from}, except for the ends of operations that began earlier. */
     private static List<Integer> kept(List<Event> events, int from) {
         Set<Long> before = new HashSet<>();
         List<Integer> kept = new ArrayList<>();

@@ -11,10 +11,10 @@ import quorumbook.labs.history.Operations;
 import quorumbook.labs.text.Texts;
 
 /**
- * Another invariant, for which it counts only if enough was acknowledged while a fault lasted.
+ * Wraps another invariant, which then holds only if enough operations were acknowledged during a fault.
  *
- * @param fault in the words of its event: {@code "kafka2 paused"}
- * @param least how many operations must have begun and been acknowledged under it
+ * @param fault the text of the fault's {@link Event.Inflicted}, such as {@code "kafka2 paused"}
+ * @param least how many operations must have begun and been acknowledged during the fault
  */
 public record UnderFault(String fault, int least, Invariant invariant) implements Invariant {
     public UnderFault {

@@ -11,8 +11,8 @@ import quorumbook.labs.history.Position;
 import quorumbook.labs.text.Texts;
 
 /**
- * A write that began after another had been acknowledged has the greater zxid, and no client is ever answered from an
- * earlier state than before.
+ * A write that began after another write was acknowledged has a greater zxid, and no client receives a reply from an older state than it
+ * has already seen.
  *
  * @param least how many zxids must have been compared with an earlier one
  */
@@ -51,7 +51,10 @@ public record ZxidOnlyGrows(int least) implements Invariant {
                 .orElseGet(() -> new Judgement.Holds(Texts.of("{0} zxids, each as great as it must be", seen)));
     }
 
-    /** Of all that had ended before it began, and bind it: every write, and what its own client has seen. */
+    /**
+     * The operation with the highest zxid among those that ended before {@code later} began and that constrain its zxid. These are the
+     * operations of the same client and, if {@code later} is a write, all writes.
+     */
     private static Optional<Operation> newest(List<Operation> known, Operation later) {
         boolean write = later.request().writesTree();
         return known.stream()

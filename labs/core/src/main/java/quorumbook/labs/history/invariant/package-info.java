@@ -1,6 +1,6 @@
 /**
- * What must hold of every history of a kind, each named by its claim and judged without clock or cluster. Knows nothing of
- * exercises: a check says which invariant it rests on, and how much must have happened.
+ * Reusable invariants over histories, each named after its claim. They need no clock or cluster, and do not depend on exercises. A check
+ * chooses an invariant and the minimum activity that the history must contain.
  */
 @NullMarked
 package quorumbook.labs.history.invariant;
