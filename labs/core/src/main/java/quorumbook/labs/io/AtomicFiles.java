@@ -22,12 +22,12 @@ public final class AtomicFiles {
         return write(file, utf8(text));
     }
 
-    /** The file gets the default permissions, because a course's system may read it as another user. */
+    /** The file gets the default permissions, because other software of the course may read it as a different user. */
     public static Path write(Path file, byte[] bytes) throws IOException {
         return replace(file, draft(file), bytes, StandardOpenOption.CREATE_NEW);
     }
 
-    /** Syncs the content first, so that a power cut too leaves the old content or the new. */
+    /** Syncs the content to disk first, so that the file has either the old or the new content even after a power failure. */
     public static Path writeDurably(Path file, String text) throws IOException {
         return writeDurably(file, utf8(text));
     }
@@ -41,7 +41,7 @@ public final class AtomicFiles {
         return replace(file, Files.createTempFile(createParent(file), ".", ".tmp"), bytes, options);
     }
 
-    /** A new name survives a power cut only once its folder is synced. Windows cannot open a folder for that. */
+    /** Syncs a folder, so that a new file name in it survives a power failure. Does nothing on Windows, which cannot open a folder. */
     public static void syncFolder(Path folder) throws IOException {
         if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {

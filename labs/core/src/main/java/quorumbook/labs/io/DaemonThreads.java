@@ -6,7 +6,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Named threads that do not keep the JVM alive. Code that runs in a learner's or a server's JVM cannot use this class. */
+/** Creates named threads that do not keep the JVM alive. Code that runs in a learner's or a server's JVM cannot use this class. */
 public final class DaemonThreads {
     private DaemonThreads() {}
 
@@ -26,7 +26,7 @@ public final class DaemonThreads {
         return work -> unstarted(name, work);
     }
 
-    /** A scheduler that logs the exception of a task. The JDK's only keeps it in a future, which nobody reads for a timer. */
+    /** A scheduler that logs a task's exception. The JDK's scheduler only stores it in the future, which is never read for a timer. */
     public static ScheduledThreadPoolExecutor scheduler(String name, int threads) {
         return new ScheduledThreadPoolExecutor(threads, factory(name)) {
             @Override

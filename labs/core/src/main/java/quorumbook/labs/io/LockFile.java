@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * without lockd, it excludes only the threads of this process. It logs nothing, because the log uses it.
  */
 public final class LockFile implements AutoCloseable {
-    /** Closing a second channel to a locked file would release its lock on POSIX systems. */
+    /** The files locked in this JVM. They must not be opened again: on POSIX systems, closing a second channel releases the lock. */
     private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
     private final Path file;
@@ -26,7 +26,7 @@ public final class LockFile implements AutoCloseable {
         this.channel = channel;
     }
 
-    /** Empty if another thread or process holds it. The folder must exist. */
+    /** Acquires the lock, or returns empty if another thread or process holds it. The folder must exist. */
     public static Optional<LockFile> tryAcquire(Path folder, String name) throws IOException {
         Path file = folder.toRealPath().resolve(name);
         if (!HELD.add(file)) {

@@ -4,11 +4,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.IntFunction;
 
-/** Finds a name for a copy that must not replace an earlier copy. */
+/** Finds an unused numbered path, so that a copy of a file does not replace an earlier copy. */
 public final class NumberedPaths {
     private NumberedPaths() {}
 
-    /** The path of the lowest number, from 1, at which nothing exists. */
+    /** Returns the path for the lowest number, counting from 1, at which no file exists. */
     public static Path firstFree(IntFunction<Path> pathOf) {
         int number = 1;
         while (Files.exists(pathOf.apply(number))) {

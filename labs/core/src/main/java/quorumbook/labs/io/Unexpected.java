@@ -23,7 +23,7 @@ public final class Unexpected {
 
     private Unexpected() {}
 
-    /** Sets where {@link #logNameFor} shows the path of the log. */
+    /** Sets the consumer that {@link #logNameFor} uses to show the path of the log. */
     public static void showPathsTo(Consumer<String> show) {
         console = show;
     }
@@ -33,7 +33,7 @@ public final class Unexpected {
         return Texts.of("That went wrong on our side: {0}. {1}", failure, logged(failure));
     }
 
-    /** Logs the failure, and returns the sentence that asks for a bug report, unless the machine has run out of something. */
+    /** Logs the failure, and returns a sentence that asks for a bug report, or that names the exhausted resource that caused it. */
     public static String logged(Throwable failure) {
         log("An unexpected exception was caught.", failure);
         return Resources.withoutDisk()
@@ -69,8 +69,8 @@ public final class Unexpected {
     }
 
     /**
-     * For an exception whose message is shown as it is. One that we threw to refuse an input needs no stack trace. One that has a
-     * cause, or that the JDK or a library threw, may hide a bug.
+     * Logs an exception whose message is shown to the user unchanged. If Quorumbook threw it to reject an input, it is logged only at debug
+     * level. If it has a cause, or comes from the JDK or a library, it may hide a bug and is logged as an error.
      */
     public static void logUnlessRefusal(Throwable failure) {
         StackTraceElement[] frames = failure.getStackTrace();
@@ -84,8 +84,8 @@ public final class Unexpected {
     }
 
     /**
-     * For work that is repeated, and that fails whenever the servers do. Only the JDK's unchecked exceptions are unexpected there.
-     * Each of those is logged once, so that it does not fill the log.
+     * Logs the failure of a repeated query, which fails whenever the servers are down. Only the JDK's unchecked exceptions are unexpected
+     * there. Each of those is logged as an error once per stack trace, so that it does not fill the log.
      */
     public static void logFailedPoll(String what, Exception failure) {
         if (failure instanceof RuntimeException

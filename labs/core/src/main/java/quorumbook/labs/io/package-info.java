@@ -1,4 +1,4 @@
-/** Files and threads for all modules. Not part of the API for course authors. */
+/** Utilities for files, threads and error logging that all modules use. Not part of the API for course authors. */
 @NullMarked
 package quorumbook.labs.io;
 
