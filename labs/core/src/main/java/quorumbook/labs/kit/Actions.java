@@ -7,7 +7,7 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Verb;
 import quorumbook.labs.history.Event;
 
-/** What the learner did to servers, in order: {@code /start}, {@code /kill} and the like. */
+/** The learner's actions on servers, such as {@code /start} and {@code /kill}, in order. */
 public record Actions(List<Event.Done> all) {
 
     public Actions {
@@ -43,7 +43,7 @@ public record Actions(List<Event.Done> all) {
         return all.stream().map(Actions::node).toList();
     }
 
-    /** For messages: {@code zk1 started}. */
+    /** Describes each action for a message, such as {@code zk1 started}. */
     public List<String> descriptions() {
         return all.stream()
                 .map(done -> Message.of(

@@ -17,13 +17,14 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.history.Given;
 
 /**
- * How the answer to a question is read.
+ * Defines how the answer to a question is parsed.
  *
- * @param form what a readable answer looks like, for messages: {@code "yes or no"}
- * @param example a readable answer that does not give the right one away; {@code $name} stands for a given value
- * @param parser gets the attempt's values and the answer without surrounding spaces; empty if the answer is not readable
+ * @param form describes a valid answer, for messages: {@code "yes or no"}
+ * @param example a valid answer that does not reveal the correct one; {@code $name} stands for a given value
+ * @param parser gets the given values and the answer without surrounding spaces, and returns empty if the answer is not valid
  * @param choices one spelling of each possible answer, if there are few enough to offer them all
- * @param pattern otherwise a regular expression for the usual spellings, for a page that cannot call the parser; may be empty
+ * @param pattern if there are no choices, a regular expression for the usual spellings, for web pages that cannot call the parser; may be
+ *     empty
  */
 public record AnswerType<T>(
         String form,
@@ -45,7 +46,7 @@ public record AnswerType<T>(
         this(form, example, parser, List.of(), "");
     }
 
-    /** The site accepts only answers that match. The expression must suit Java and JavaScript, and may have given values. */
+    /** Restricts the answers that the site accepts. The expression must work in Java and JavaScript, and may contain given values. */
     public AnswerType<T> matching(String regex) {
         return new AnswerType<>(form, example, parser, choices, regex);
     }
@@ -54,7 +55,7 @@ public record AnswerType<T>(
         return new AnswerType<>(form, example, parser, possible, pattern);
     }
 
-    /** With the attempt's values, and without the servers that its cluster lacks. */
+    /** Fills in the given values, and removes the choices that name a server that is not in the cluster. */
     AnswerType<T> in(Given given, List<String> servers) {
         List<String> possible = choices.stream()
                 .filter(choice -> !choice.matches("(zk|kafka)\\d") || servers.contains(choice))
@@ -62,7 +63,7 @@ public record AnswerType<T>(
         return new AnswerType<>(form, given.fill(example), parser, possible, given.fill(pattern));
     }
 
-    /** Whether the answer is readable, and one of the choices if there are any. */
+    /** Whether the answer can be parsed, and is one of the choices if there are any. */
     boolean accepts(Given given, String answer) {
         Optional<T> value = parse(given, answer);
         return value.isPresent()
@@ -86,7 +87,11 @@ public record AnswerType<T>(
         return oneOf("yes or no", "no", Map.of("yes", true, "no", false));
     }
 
-    /** @param words each accepted word in lower case, with its meaning */
+    /**
+     * One of several words, each of which stands for a value.
+     *
+     * @param words each accepted word in lower case, with its value
+     */
     public static <T> AnswerType<T> oneOf(String form, String example, Map<String, T> words) {
         // The map has no order and may have synonyms, so a meaning is offered under the word that the form uses for it.
         Map<T, String> spellings = new LinkedHashMap<>();

@@ -16,8 +16,9 @@ import quorumbook.labs.cluster.Trouble;
 import quorumbook.labs.io.DaemonThreads;
 
 /**
- * A client of the lab that the learner knows as {@code app} in {@code /logs}, {@code /stop} and {@code /start}. It works in rounds.
- * Starting, stopping and checking each wait for a round, so a submission without pauses has the same effect as slow typing.
+ * A simulated application that the exercise runs, and that the learner knows as {@code app} in {@code /logs}, {@code /stop} and
+ * {@code /start}. It works in rounds. Starting, stopping and checking each wait for a round, so a submission without pauses has the same
+ * effect as slow typing.
  *
  * <p>A round runs every 7 s, and at {@code /start app} and {@code /stop app}. A repair must not depend on the number of rounds.
  */
@@ -46,7 +47,7 @@ public final class Application implements AutoCloseable {
          */
         void round(ApplicationLog log) throws Exception;
 
-        /** Closes what it keeps open between rounds. Another round may follow. */
+        /** Closes the connections that stay open between rounds. Another round may follow. */
         default void disconnect() throws InterruptedException {}
     }
 
@@ -54,7 +55,7 @@ public final class Application implements AutoCloseable {
         this.client = client;
     }
 
-    /** Call it in {@code setUp}. It returns after the first round, and the application ends with the attempt. */
+    /** Starts the application and returns after its first round. Call it in {@code setUp}. The application ends with the attempt. */
     public static void launch(Bench bench, Client client) throws InterruptedException {
         Application application = new Application(client);
         bench.runInBackground(application);
@@ -63,7 +64,7 @@ public final class Application implements AutoCloseable {
                 application::round, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** The application that {@link #launch} began in this attempt. */
+    /** The application that {@link #launch} started in this attempt. */
     public static Application of(Bench bench) {
         return bench.background(Application.class);
     }
@@ -143,7 +144,8 @@ public final class Application implements AutoCloseable {
         for (Runnable waiting : thread.shutdownNow()) {
             ((Future<?>) waiting).cancel(false);
         }
-        // A cancelled preparation closes its bench on an interrupted thread.
+        // When a preparation is cancelled, this method runs on an interrupted thread. Clear the flag so that the wait
+        // works.
         boolean interrupted = Thread.interrupted();
         try {
             if (thread.awaitTermination(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {

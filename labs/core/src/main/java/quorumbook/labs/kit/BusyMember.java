@@ -10,28 +10,28 @@ import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.probe.GroupStatus;
 
 /**
- * A member that loses partitions to a second one, and gets them back when that one is killed. The lab cannot choose when a
- * client acts on a rebalance. So it makes one part of the member's loop slow, and keeps it supplied with records, until the
- * partitions have moved. Its cases mostly wait, so use {@link Search#startedEarly}.
+ * A scenario in which a consumer group member loses partitions to a second member, and gets them back when the second is killed. The
+ * exercise cannot choose when a client acts on a rebalance. So it makes one part of the first member's loop slow, and keeps writing
+ * records, until the partitions have moved. These cases mostly wait, so use {@link Search#startedEarly}.
  */
 public final class BusyMember {
     static final String ALL_SHARED = "the running members share all partitions";
 
     private static final Duration SLOW_REQUEST = Duration.ofMillis(500);
 
-    /** Lets asynchronous commits that have queued up behind a slow one pass. */
+    /** A gap without delays, in which the asynchronous commits that queued up behind a slow commit can pass. */
     private static final Duration BETWEEN_SLOW_COMMITS = Duration.ofMillis(100);
 
-    /** Covers two heartbeats of the classic protocol. A rebalance that waits for the member's work ends faster afterwards. */
+    /** Covers two heartbeats of the classic protocol. The limit lets a rebalance that waits for the member's work finish sooner. */
     private static final Duration MAX_SLOW_TIME = Duration.ofSeconds(7);
 
-    /** The coordinator describes an assignment before the member has fetched from its new partitions. */
+    /** The time for a member's first fetch from new partitions. The coordinator reports the assignment before that fetch. */
     private static final Duration FIRST_FETCH = Duration.ofMillis(1200);
 
     private static final Duration REBALANCE_TIMEOUT = Duration.ofSeconds(45);
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(200);
 
-    /** New records arrive before each probe. */
+    /** New records are written before each probe, so the member receives several batches in this time. */
     private static final Duration SEVERAL_BATCHES = PROBE_INTERVAL.multipliedBy(5);
 
     /** Enough to make a program with a bounded queue pause its partitions. */
@@ -39,13 +39,13 @@ public final class BusyMember {
 
     /** The part of the loop that is slow while partitions move. */
     public enum Slow {
-        /** A batch is in work. A program that works on another thread has paused its partitions. */
+        /** Processing a batch is slow. A program that processes records on another thread has paused its partitions meanwhile. */
         RECORDS,
-        /** A commit is under way. A cooperative rebalance of the classic protocol also lasts long enough to refuse some. */
+        /** Commits are slow. A cooperative rebalance of the classic protocol then also lasts long enough to reject some commits. */
         COMMITS
     }
 
-    /** What the task allows when a member joins. After a kill, any record may be repeated. */
+    /** Which records the task allows to be processed again when a member joins. After a kill, any record may be repeated. */
     public enum Repeats {
         NONE,
         IN_MOVED_PARTITIONS
@@ -79,10 +79,10 @@ public final class BusyMember {
     }
 
     /**
-     * Adds a second member, and then kills it. While the partitions move, the first member has a backlog, and its records or
-     * its commits are slow.
+     * Adds a second member, and then kills it. While the partitions move, the first member has a backlog, and its records or its commits
+     * are slow.
      *
-     * @param longestRecord the most that the task lets one record take
+     * @param longestRecord the longest time that the task allows for processing one record
      */
     public void loseAndRegainPartitions(Slow slow, Duration longestRecord) throws Exception {
         List<String> ofFirst = group.memberIds();
@@ -91,7 +91,7 @@ public final class BusyMember {
             delayCommits();
         }
 
-        // Giving up partitions takes several polls, so the records must be shorter here.
+        // Giving up partitions takes several polls, so each record must take less time here.
         slowDown(slow, longestRecord.dividedBy(4));
         records.fillBacklog(FIRST_BACKLOG / records.partitions());
         run.faultStep("{0} starts", () -> second.start(records.call(second, "b")), second.name());
@@ -111,8 +111,9 @@ public final class BusyMember {
     }
 
     /**
-     * For a cooperative assignor of the classic protocol. A second member joins. The rebalance refuses some commits of the first, and
-     * ends in the middle of a batch, whose commit then succeeds. Only the commits are judged: the member may repeat records, or throw.
+     * A scenario for a cooperative assignor of the classic protocol. A second member joins. The rebalance rejects some commits of the first
+     * member, and ends in the middle of a batch, whose commit then succeeds. Only the commits are judged: the member may repeat records, or
+     * throw.
      */
     public void finishRebalanceDuringABatch() throws Exception {
         records.judgeOnlyCommits();
@@ -128,7 +129,7 @@ public final class BusyMember {
         });
     }
 
-    /** The client's heartbeat thread reads the reply while the record is in work. */
+    /** Delays the SyncGroup request so that the client's heartbeat thread reads the reply while a record is being processed. */
     private void endRebalancesDuringARecord() {
         AtomicBoolean awaitsRecord = new AtomicBoolean();
         records.slowDownFirst(() -> {
@@ -204,7 +205,7 @@ public final class BusyMember {
                 "the members own {0}");
     }
 
-    /** A new record shows when a partition's owner has passed all that it is going to repeat or skip. */
+    /** Writes one more record to each partition and waits for it. By then the owner is past every record that it will repeat or skip. */
     private void catchUp() throws Exception {
         records.enforceRules();
         slowUntil = System.nanoTime();
@@ -212,7 +213,7 @@ public final class BusyMember {
         records.awaitDone(() -> false);
     }
 
-    /** In the second round, member 1 commits after member 2 has committed the first. */
+    /** Processes two rounds of records, so that member 1 commits again after member 2 has committed the first round. */
     private void expectNoOutdatedCommit() throws Exception {
         if (repeats == Repeats.IN_MOVED_PARTITIONS) {
             records.forbidRepeatsOfLaterRecords();

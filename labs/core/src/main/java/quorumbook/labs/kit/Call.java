@@ -6,12 +6,12 @@ import java.util.stream.Stream;
 import quorumbook.labs.worker.Invocation;
 
 /**
- * Java that a worker runs in the learner's definitions.
+ * A Java snippet that a worker evaluates, with access to the learner's definitions.
  *
  * @param method names the call in the history and in messages
  */
 public record Call(String method, String java) {
-    /** Only starts the JVM and opens its clients. */
+    /** A call that only starts the worker's JVM and opens its clients. */
     public static final Call NOTHING = new Call(Invocation.NOTHING.method(), Invocation.NOTHING.java());
 
     /** A call of the learner's method. Arguments may be strings, numbers, booleans, maps of those, and other calls. */

@@ -67,7 +67,7 @@ public final class Case extends Trial {
         return runtime;
     }
 
-    /** From now on these may happen to the worker, in place of any earlier ones. The search chooses which does, and where. */
+    /** Sets the disturbances that may happen to the worker from now on, replacing earlier ones. The search chooses which and where. */
     public void disturb(Worker worker, Disturbance... disturbances) {
         runtime.injector()
                 .open(
@@ -76,8 +76,8 @@ public final class Case extends Trial {
     }
 
     /**
-     * Like {@link #disturb}, but it happens wherever it applies, in this one case. For an action that only reads, or an outage
-     * that {@link Disturbance#where} ends.
+     * Like {@link #disturb}, but the disturbance happens at every matching request of this case. Use it for an action that only reads, or
+     * for an outage that {@link Disturbance#where} ends.
      */
     public void disturbAlways(Worker worker, Disturbance disturbance) {
         runtime.injector().open(worker.name(), List.of(disturbance.rule), true);
@@ -93,7 +93,7 @@ public final class Case extends Trial {
         return runtime.injector().applied() > 0;
     }
 
-    /** Whether the lab has closed a worker's connection or inflicted a fault in this case so far. */
+    /** Whether the exercise has closed a worker's connection or injected a fault in this case so far. */
     public boolean wasDisconnected() {
         return Phases.hasConnectionFault(evidence());
     }
@@ -104,31 +104,31 @@ public final class Case extends Trial {
     }
 
     /**
-     * Waits until the last {@code report(what, …)} has the expected value, which disturbances may change, and the workers are idle. The
-     * case fails if that value does not come, or does not stay.
+     * Waits until the last {@code report(what, …)} has the expected value and the workers are idle. Disturbances may change the expected
+     * value meanwhile. The case fails if the value is never reported, or does not stay.
      */
     public void converge(Worker worker, String what, Callable<?> expected) throws Exception {
         new Convergence(runtime).ofReport(worker.driver(), what, expected);
     }
 
-    /** The same for anything else that the worker causes. */
+    /** Like {@link #converge(Worker, String, Callable)}, for any other value that the worker affects. {@code subject} names that value. */
     public void converge(Worker worker, String subject, Callable<?> expected, Callable<?> actual) throws Exception {
         new Convergence(runtime).of(worker.driver(), subject, expected, actual);
     }
 
     /**
-     * Starts both calls, and returns when the first has ended; get the results with {@code awaitReturn}. The search pauses the first
-     * worker at each of its requests, while the second runs to its end or to each of its own requests.
+     * Starts both calls, and returns when the first has ended; get the results with {@code awaitReturn}. The search pauses the first worker
+     * at each of its requests, while the second runs to its end or to each of its own requests.
      *
-     * <p>The search leaves out orders that differ from another case only in the order of two reads, or that it has had already.
-     * Above the budget, it combines the first and the last of each worker's similar requests. Two calls that write, with n
-     * requests each, need a budget of n + (n - 1)².
+     * <p>The search skips an order that it has already run, or that differs from another only in the order of two reads. If there are more
+     * orders than the budget allows, it combines only the first and the last of each worker's similar requests. Two calls that write, with
+     * n requests each, need a budget of n + (n - 1)².
      */
     public void interleave(Worker first, Call firstCall, Worker second, Call secondCall) throws Exception {
         new Interleaving(runtime, first.driver(), second.driver(), secondCall.invocation()).run(firstCall.invocation());
     }
 
-    /** Does something in every case, and describes it in the failing example. */
+    /** Runs an action as a step of the scenario. The description is a template for the arguments, and appears in the failing example. */
     public void step(String description, Action action, Object... arguments) throws Exception {
         context.intervene(Event.Intervention.SCENARIO, Sentence.of(description, arguments), action::run);
     }
@@ -146,7 +146,7 @@ public final class Case extends Trial {
         context.expect(holds, expected, actual, arguments);
     }
 
-    /** Fails the case if the judge fails its history so far. If the judge cannot tell, the case is inconclusive. */
+    /** Fails the case if the judge rejects the case's history so far. If the verdict is unknown, the case is inconclusive. */
     public void expect(Judge judge) {
         Verdict verdict = judge.verdict(evidence());
         if (verdict instanceof Verdict.Fail fail) {
@@ -185,7 +185,7 @@ public final class Case extends Trial {
         context.violated(expected, actual, timeout);
     }
 
-    /** If the case fails during the action, that claim fails, and not the claim that the search proves. */
+    /** Runs the action. If the case fails during it, the failure counts against this claim instead of the claim that the search proves. */
     public void charge(Claim claim, Action action) throws Exception {
         charge(claim.id(), action);
     }
@@ -220,7 +220,10 @@ public final class Case extends Trial {
                 .toList();
     }
 
-    /** An instance of the program. Other cases use its JVM too. This case's other workers do so only in a walk or a {@link CommonJvm}. */
+    /**
+     * Creates an instance of the program, in a JVM that other cases use too. The workers of one case share a JVM only in a walk or with a
+     * {@link CommonJvm}.
+     */
     @Override
     public Worker worker(String name) {
         return worker(name, runtime.host(name, lab().programs()));
@@ -252,11 +255,11 @@ public final class Case extends Trial {
         context.continueIf(condition);
     }
 
-    /** The shared JVMs start with their first worker. */
+    /** Does nothing, because each shared JVM starts with its first worker. */
     @Override
     void startJvmsAhead(int count) {}
 
-    /** The broker's time puts each record between the steps of a failing case. */
+    /** With the broker's timestamps, each record can be placed between the steps of a failing case. */
     @Override
     Map<String, String> topicDefaults() {
         return Map.of("message.timestamp.type", "LogAppendTime");

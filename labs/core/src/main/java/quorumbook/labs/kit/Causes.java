@@ -14,12 +14,16 @@ public final class Causes {
         this.stagings = stagings;
     }
 
-    /** @param staging breaks the healthy service, and records nothing */
+    /**
+     * Creates a list with one cause. Add others with {@link #or}.
+     *
+     * @param staging breaks the healthy service, and must record nothing
+     */
     public static Causes of(String id, Exercise.Step<Bench> staging) {
         return new Causes(Map.of()).or(id, staging);
     }
 
-    /** Adding or reordering causes changes what a seed selects, so earlier submissions no longer fit. */
+    /** Adds a cause. Adding or reordering causes changes which one a seed selects, so earlier submissions no longer match their cause. */
     public Causes or(String id, Exercise.Step<Bench> staging) {
         if (!id.matches("[a-z0-9-]+") || stagings.containsKey(id)) {
             throw new IllegalArgumentException(
@@ -46,7 +50,7 @@ public final class Causes {
         return near - Math.floorMod(near, stagings.size()) + ids().indexOf(id);
     }
 
-    /** A seed close to {@code near} that draws the next cause, so that repeated attempts meet every one. */
+    /** A seed close to {@code near} that draws the next cause, so that repeated attempts go through all causes. */
     public long seedAfter(long previous, long near) {
         return seedFor(drawnBy(previous + 1), near);
     }

@@ -10,11 +10,11 @@ import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
 
-/** Checks for exercises that run the learner's program. {@link TreeChecks} has those for state. */
+/** Checks for exercises that run the learner's program. {@link TreeChecks} has the checks for the state of ZooKeeper's tree. */
 public final class Checks {
     static final String CALLABLE = "the lab can call {0}";
 
-    /** The last two are the names that compare-and-set, lock and acks used in history format 1. */
+    /** The last two are the names that the exercises compare-and-set, lock and acks used in history format 1. */
     private static final List<Note<String>> NOT_CALLABLE =
             List.of(TrialNotes.NOT_CALLABLE, Note.text("not runnable"), Note.text("increment cannot be called"));
 

@@ -58,7 +58,7 @@ public final class Claim {
         return new Claim(id, text, judge, null, null, null);
     }
 
-    /** The same claim, which also fails if the learner has not defined these methods. A program's first claim says this. */
+    /** The same claim, which also fails if the learner has not defined these methods. Use it on a program's first claim. */
     public Claim calling(String methods) {
         return new Claim(id, text, judge, methods, prerequisite, headline);
     }
@@ -82,7 +82,7 @@ public final class Claim {
      *
      * @param phase completes "when …" in messages
      */
-    @SuppressWarnings("deprecation") // This is its successor.
+    @SuppressWarnings("deprecation") // This method is the replacement for the deprecated Search.when.
     public Search holdsWhen(String phase, Search.Scenario... scenarios) {
         return Search.when(phase, scenarios).proving(this);
     }

@@ -11,7 +11,10 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Sentence;
 import quorumbook.labs.search.Commit;
 
-/** What must hold for a group's commits and reports at every moment. Each record's value is {@link #valueAt its place}. */
+/**
+ * The rules for a consumer group's commits and reports, which must hold at every moment. Each record's value names its partition and
+ * offset; see {@link #valueAt}.
+ */
 final class CommitRules {
     static final String NOT_PAST = "no offset is committed past an unprocessed record";
     static final String NOT_BACK = "no committed offset moves back";

@@ -5,8 +5,8 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.program.NotRunnableException;
 
 /**
- * Puts all later workers of a case into one JVM, in which the lab can run Java of its own while their calls go on. With many
- * cases, keep {@link Search#parallelism} near 4, because the sandbox limits the threads of a JVM.
+ * Puts all later workers of a case into one JVM, in which the exercise can run its own Java while their calls continue. With many cases,
+ * keep {@link Search#parallelism} near 4, because the sandbox limits the threads of a JVM.
  */
 public final class CommonJvm {
     static final String KEEPS_RUNNING = "the JVM keeps running";
@@ -17,13 +17,13 @@ public final class CommonJvm {
     public CommonJvm(Case run) throws NotRunnableException, InterruptedException {
         this.run = run;
         run.runtime().useOneJvm();
-        // It also keeps the JVM alive between a killed worker and its successor.
+        // This worker also keeps the JVM alive between a killed worker and its successor.
         this.lab = run.worker("lab").prepare();
     }
 
     /**
-     * Runs the lab's own Java in that JVM, for example to ask a running program to stop. Returns the result as text, and
-     * records nothing. If the program has ended the JVM, the case fails.
+     * Runs the exercise's own Java in the common JVM, for example to ask a running program to stop. Returns the result as text, and records
+     * nothing. If the program has terminated the JVM, the case fails.
      */
     public synchronized String evaluate(Call call) throws NotRunnableException, InterruptedException {
         Event.Called called = lab.start(call).driver().awaitUnrecorded();

@@ -54,10 +54,10 @@ public final class ConcurrentCalls<I> {
     private final SequentialModel<?, I, String> model;
     private final Function<I, Call> toCall;
 
-    /** Also guards the clock and the fields of its elements. */
+    /** Also the lock for {@link #clock} and for the fields of each {@link Started}. */
     private final List<Started> calls = new ArrayList<>();
 
-    /** Counts starts and ends, since only their order matters. */
+    /** A logical clock that counts starts and ends, since only their order matters. */
     private long clock;
 
     /** @param model returns what {@link Worker#call} would: the result as text, which is empty for null or a void method */
@@ -90,14 +90,14 @@ public final class ConcurrentCalls<I> {
     }
 
     /**
-     * Fails the case, or the script's phase, unless the calls so far are linearizable. The verdict is unknown if no call has
-     * returned, or if 10 s do not decide it.
+     * Fails the case, or the script's phase, unless the calls so far are linearizable. The verdict is unknown if no call has returned, or
+     * if the check takes longer than 10 s.
      */
     public void expectLinearizable() {
         expectLinearizable(CHECK_TIMEOUT);
     }
 
-    /** Like {@link #expectLinearizable()}, for a task that does not use that word. */
+    /** Like {@link #expectLinearizable()}, but the failure message avoids the word "linearizable", for a task that does not use it. */
     public void expectOneOrder() {
         expect(ConflictingCalls.ONE_ORDER, CHECK_TIMEOUT);
     }
@@ -133,7 +133,7 @@ public final class ConcurrentCalls<I> {
         trial.continueIf(false);
     }
 
-    /** An end is counted late and a start early, which can only allow more orders. */
+    /** Ends may be timestamped late and starts early. That is safe, because longer calls only allow more orders. */
     private void collectResults() {
         calls.forEach(Started::collectResult);
     }
@@ -148,7 +148,7 @@ public final class ConcurrentCalls<I> {
         private Optional<String> result = Optional.empty();
         private long end = Operation.NEVER;
 
-        /** Then the worker records the end. */
+        /** True once {@link #awaitReturn} was called. The worker then records the end of the call, and this class does not. */
         private boolean isAwaited;
 
         /** Shared by a call and those that {@link #alsoOn} has made from it. */
@@ -184,8 +184,8 @@ public final class ConcurrentCalls<I> {
         }
 
         /**
-         * Starts the same call again, as a client does that got no reply. It must take effect once, between its first start and
-         * the return of this repetition. An earlier result counts as lost. Read in between to expose a second effect.
+         * Starts the same call again, like a client that received no reply. The call must take effect once, between its first start and the
+         * return of this repetition. An earlier result counts as lost. Read the object in between to detect a second effect.
          */
         public Started repeatOn(Worker worker) throws NotRunnableException, InterruptedException {
             synchronized (calls) {
@@ -217,7 +217,7 @@ public final class ConcurrentCalls<I> {
             }
         }
 
-        /** A result that comes from now on does not count. Use it before a kill, whose interrupt may make the call return. */
+        /** Ignores any result that arrives from now on. Use it before a kill, whose interrupt may make the call return. */
         public void abandon() {
             synchronized (calls) {
                 collectResult();

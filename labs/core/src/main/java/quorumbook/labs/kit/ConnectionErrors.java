@@ -3,7 +3,7 @@ package quorumbook.labs.kit;
 import java.time.Duration;
 import quorumbook.labs.worker.CallEvents;
 
-/** ZooKeeper exceptions that are about the connection. A machine that is starved of CPU causes them in a correct program too. */
+/** Recognizes ZooKeeper's connection exceptions. A machine that is starved of CPU causes them in a correct program too. */
 public final class ConnectionErrors {
     /**
      * The longest time that ZooKeeper's client waits before it reconnects to a single server: 1 s in StaticHostProvider.next, and up
