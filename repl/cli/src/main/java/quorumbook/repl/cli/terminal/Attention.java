@@ -2,7 +2,7 @@ package quorumbook.repl.cli.terminal;
 
 import java.util.function.Supplier;
 
-/** What Ctrl-C means at the moment, and whether the keyboard is listened to for it. */
+/** Holds the action that Ctrl-C currently runs, and starts and stops the keyboard listener that detects Ctrl-C. */
 final class Attention {
     private final Keys keys;
     private volatile Runnable interrupt = () -> {};
@@ -12,7 +12,7 @@ final class Attention {
         this.keys = keys;
     }
 
-    /** From now on Ctrl-C means that; returns what it meant before. */
+    /** Sets the action that Ctrl-C runs, and returns the previous action. */
     Runnable turn(Runnable next) {
         Runnable before = interrupt;
         interrupt = next;
@@ -23,12 +23,12 @@ final class Attention {
         keys.listen(() -> interrupt.run());
     }
 
-    /** As if Ctrl-C had been typed, on a thread of its own: whoever asks for it may be what is interrupted. */
+    /** Runs the Ctrl-C action on a new thread, because the action may interrupt the calling thread. */
     void interruptSoon() {
         new Thread(interrupt, "interrupt").start();
     }
 
-    /** Returns false while somebody else has the keyboard: an editor that is interrupted would lose its text. */
+    /** Returns false while an editor or a question has the keyboard, because an interrupted editor would lose its text. */
     boolean interruptUnlessElsewhere() {
         if (isElsewhere) {
             return false;
@@ -37,7 +37,7 @@ final class Attention {
         return true;
     }
 
-    /** Leaves the keyboard to somebody else, and listens again if it was listened to. */
+    /** Stops the listener while {@code work} reads the keyboard itself. Restarts the listener afterwards if it was running. */
     <T> T elsewhere(Supplier<T> work) {
         boolean listening = keys.isListening();
         keys.rest();
@@ -52,7 +52,7 @@ final class Attention {
         }
     }
 
-    /** Listens while the work is done, and rests then if it rested before. */
+    /** Listens to the keyboard while {@code work} runs. Stops the listener afterwards, unless it was already running. */
     void listening(Runnable work) {
         boolean listening = keys.isListening();
         if (!listening) {

@@ -5,8 +5,10 @@ import org.jline.terminal.Terminal;
 import org.jline.utils.InfoCmp.Capability;
 
 /**
- * The last row of the window, kept out of what scrolls. Written with the sequences of a VT100 and not with JLine's own
- * Status, which draws over the prompt when a window shrinks by a row while it ticks. Used under the lock of the flow.
+ * The status line: the last row of the window, which is excluded from scrolling. Callers must hold {@link Flow#lock}.
+ *
+ * <p>This class writes VT100 escape sequences itself, because JLine's {@code Status} draws over the prompt if the window shrinks by a row
+ * during an update.
  */
 final class BottomLine {
     private static final int FEWEST_ROWS = 10;
@@ -14,7 +16,7 @@ final class BottomLine {
     private static final String SAVE = "\u001b7";
     private static final String RESTORE = "\u001b8";
     private static final String WHOLE_WINDOW = "\u001b[r";
-    /** Whichever that is: a window may have grown, and its text moved down, before anybody hears of it. */
+    /** Row 999 selects the last row at any height. The window may have grown, and its text moved down, before the resize is reported. */
     private static final String LAST_ROW = "\u001b[999;1H";
 
     private static final String DOWN_AND_UP = "\u001bD\u001b[A";
@@ -29,7 +31,7 @@ final class BottomLine {
         this.terminal = terminal;
     }
 
-    /** Whether such a terminal can keep a row, in a window of that size. */
+    /** Whether the window is large enough for a status line, and the terminal has the capabilities to reserve a row. */
     static boolean fits(Terminal terminal, Size size) {
         return size.getRows() >= FEWEST_ROWS
                 && size.getColumns() >= FEWEST_COLUMNS
@@ -42,24 +44,25 @@ final class BottomLine {
         return shown;
     }
 
-    /** Whether the row was reserved in a window of another size. */
+    /** Whether the window's size has changed since the row was reserved. */
     boolean isMisplaced(Size now) {
         return shown && (now.getRows() != size.getRows() || now.getColumns() != size.getColumns());
     }
 
-    /** Draws the line, which must fit, if it differs from what stands there. */
+    /** Draws the line if it differs from the one that is displayed. The line must fit the window's width. */
     void show(String line, Size now) {
         if (!shown) {
             reserve(now);
         }
         if (!line.equals(drawn)) {
-            // Without wrapping: a sign that this font draws wider than it should must not run on.
+            // Turn off line wrapping, because a font may draw a symbol wider than expected, and the text must not wrap
+            // then.
             write(SAVE + LAST_ROW + "\u001b[m\u001b[2K\u001b[?7l" + line + "\u001b[?7h" + RESTORE);
             drawn = line;
         }
     }
 
-    /** Gives the row back. */
+    /** Erases the status line and makes its row scroll again. */
     void hide() {
         if (shown) {
             write(farewell());
@@ -67,26 +70,26 @@ final class BottomLine {
         }
     }
 
-    /** What gives the row back, for a process that is ending and whose terminal may be closed. */
+    /** The escape sequence that releases the row. An exiting process prints it directly, because its terminal may be closed already. */
     String farewell() {
         return shown ? SAVE + WHOLE_WINDOW + LAST_ROW + "\u001b[2K" + RESTORE : "";
     }
 
     /**
-     * Forgets the row in a window that has changed, where nobody knows on which row the old line stands now: it is
-     * somewhere below the cursor, which must be where all text ends.
+     * Releases the row after a resize. The position of the old status line is unknown then, so this erases everything below the cursor. The
+     * cursor must be at the end of all text.
      */
     void abandon() {
         write(SAVE + WHOLE_WINDOW + RESTORE + ERASE_BELOW);
         shown = false;
     }
 
-    /** The line was wiped by somebody. */
+    /** Makes the next {@link #show} draw the line even if its text is unchanged, as is needed after the screen was cleared. */
     void redrawNextTime() {
         drawn = "";
     }
 
-    /** Makes room below the cursor first, or the line would be drawn over the one that is being typed. */
+    /** Adds a free row below the cursor first, so that the status line does not overwrite the input line. */
     private void reserve(Size now) {
         size = Size.of(now.getColumns(), now.getRows());
         write(DOWN_AND_UP + SAVE + "\u001b[1;" + (size.getRows() - 1) + "r" + RESTORE);

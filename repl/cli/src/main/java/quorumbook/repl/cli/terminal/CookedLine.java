@@ -10,7 +10,7 @@ import org.jline.terminal.Terminal;
 import org.jline.utils.NonBlockingReader;
 import quorumbook.repl.page.RemoteCommands;
 
-/** A line on a terminal that can only add text: the kernel edits, nothing of ours is drawn. */
+/** Reads a line from a dumb terminal in cooked mode: the kernel does the line editing, and this class only appends text. */
 final class CookedLine implements Typing, TypedInput {
     private final Terminal terminal;
     private final Optional<RemoteCommands> remote;
@@ -20,7 +20,7 @@ final class CookedLine implements Typing, TypedInput {
         this(terminal, Optional.empty());
     }
 
-    /** A remote command is returned as if it had been typed. The kernel keeps a half-typed line meanwhile. */
+    /** {@link #read} also returns a remote command as if it had been typed. A half-typed line stays in the kernel's buffer meanwhile. */
     CookedLine(Terminal terminal, Optional<RemoteCommands> remote) {
         this.terminal = terminal;
         this.remote = remote;
@@ -28,7 +28,7 @@ final class CookedLine implements Typing, TypedInput {
 
     @Override
     public void typeAhead(String keys) {
-        // The kernel kept it.
+        // Nothing to do: the keys that were typed ahead are still in the kernel's buffer.
     }
 
     @Override
@@ -61,7 +61,7 @@ final class CookedLine implements Typing, TypedInput {
                 }
             }
         } catch (InterruptedIOException e) {
-            // The kernel has dropped what was typed.
+            // On Ctrl-C, the kernel has discarded the half-typed line.
             write("\n");
             throw new UserInterruptException(line.toString());
         } catch (IOException e) {

@@ -27,14 +27,14 @@ import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.Row;
 
 /**
- * The line where a learner types: complete when the conversation says so, coloured by what it is written in, and as long as
- * it is empty it shows faintly what Enter would run.
+ * The line editor of the main prompt, with completion and syntax highlighting. The {@link Conversation} decides when an input is complete.
+ * While the line is empty, it shows in faint text the offer: the input that Enter would run.
  */
 final class EditLine extends ScreenLine {
     private static final String EXPLAIN = "quorumbook-explain";
     private static final String COMPLETE = "quorumbook-complete";
 
-    /** What JLine paints without asking anybody, in weights instead of colours; there is no word for nothing. */
+    /** Replaces JLine's default completion colours with font weights, because JLine has no name for an empty style. */
     private static final Map<String, String> WITHOUT_COLOURS = Map.of(
             LineReader.COMPLETION_STYLE_STARTING, "bold",
             LineReader.COMPLETION_STYLE_DESCRIPTION, "faint",
@@ -75,7 +75,7 @@ final class EditLine extends ScreenLine {
         keys.bind(new Reference(EXPLAIN), "\u001b[Z", "\u001bOP", "\u001b[11~");
     }
 
-    /** What an empty line stands for; empty for nothing. */
+    /** Sets the input that Enter runs on an empty line. An empty text means that there is no offer. */
     void offer(String text) {
         offered = text;
         lastTab = "";
@@ -90,7 +90,7 @@ final class EditLine extends ScreenLine {
         return true;
     }
 
-    /** An offer that was not taken does not stay on the screen as if it had been. */
+    /** Clears the offer before the last redraw, so that an unused offer does not stay on the screen like an input. */
     @Override
     protected void cleanup() {
         offered = "";
@@ -120,7 +120,7 @@ final class EditLine extends ScreenLine {
         return takeOffer() || super.endOfLine();
     }
 
-    /** A Tab is text where it indents a continued line, and in Java that is pasted without bracketed paste. */
+    /** Whether Tab inserts a tab character: in the indentation of a continued line, or in Java that is pasted without bracketed paste. */
     private boolean isTabText() {
         String before = buf.upToCursor();
         int lineStart = before.lastIndexOf('\n') + 1;
@@ -135,7 +135,8 @@ final class EditLine extends ScreenLine {
             buf.write('\t');
             return true;
         }
-        // What a call takes is worth more than the hundreds of words that may begin it; those come with the next Tab.
+        // After "(", the method's signature helps more than hundreds of completions. The next Tab shows the
+        // completions.
         if (takeOffer() || isCallBegun() && !position().equals(lastExplained) && explain()) {
             return true;
         }
@@ -169,7 +170,7 @@ final class EditLine extends ScreenLine {
         return page.isPresent();
     }
 
-    /** Extends the word as far as all agree, else lists the choices as lines: nothing is painted over. */
+    /** Completes without redrawing: inserts the common prefix of the suggestions, or else prints them one per line. */
     private boolean spellOut(List<Suggestion> suggestions) {
         TypedLine line = TypedLine.of(buf.toString(), buf.cursor(), suggestions);
         String common = line.commonPrefix();
@@ -202,13 +203,13 @@ final class EditLine extends ScreenLine {
                 .toList();
     }
 
-    /** JLine says null for nothing. */
+    /** JLine expects null for a missing group or description. */
     @SuppressWarnings("NullAway")
     private static String emptyToNone(String text) {
         return text.isEmpty() ? null : text;
     }
 
-    /** Colours what was typed; for an empty line, shows what is offered. */
+    /** Highlights the input's syntax, or shows the offer if the line is empty. */
     private final class Colouring implements Highlighter {
         @Override
         public AttributedString highlight(LineReader reader, String buffer) {
@@ -222,7 +223,7 @@ final class EditLine extends ScreenLine {
             }
             Lexer lexer = Language.of(buffer) == Language.JAVA ? Lexer.JAVA : Lexer.COMMAND;
             AttributedString coloured = AttributedString.fromAnsi(new Row(lexer.runs(buffer)).painted(look.colours()));
-            // A tab or a control character that was typed would be read as something else.
+            // Drop the colours if they changed the text, as happens with a tab or a control character in the input.
             return coloured.toString().equals(buffer) ? coloured : new AttributedString(buffer);
         }
 

@@ -20,9 +20,9 @@ import quorumbook.repl.page.Screen.EditResult;
 import quorumbook.repl.page.look.Look;
 
 /**
- * Gives the terminal to the user's editor, or to the built-in one if there is none that starts.
+ * Runs the user's editor in the terminal, or the built-in editor if none is configured or it does not start.
  *
- * @param original the terminal's settings before the workbook made it raw
+ * @param original the terminal's settings before the workbook switched to raw mode
  */
 record Editors(Terminal terminal, Attributes original, Look look, Optional<ExternalEditor> external) {
     /** JLine polls for 100 ms at a time. */
@@ -58,7 +58,9 @@ record Editors(Terminal terminal, Attributes original, Look look, Optional<Exter
         }
     }
 
-    /** After an interrupted read, JLine's thread goes on reading, and would take a byte of the editor's input. A timeout stops it. */
+    /**
+     * After an interrupted read, JLine's thread keeps reading and would take a byte of the editor's input. A read that times out stops it.
+     */
     private void stopReading() throws IOException {
         terminal.reader().peek(1);
         try {

@@ -4,8 +4,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jline.terminal.Terminal;
 
 /**
- * What scrolls: text is added at its end and never changed, but for one passing line (a spinner, a question) that the
- * next text erases. Everything here is done under {@link #lock}.
+ * The scrolling part of the window, to which text is only appended. The exception is one temporary line, such as a spinner or a question,
+ * which the next text erases. Callers must hold {@link #lock}.
  */
 final class Flow {
     final ReentrantLock lock = new ReentrantLock();
@@ -28,14 +28,14 @@ final class Flow {
         atLineStart = endsLine(text);
     }
 
-    /** Text that takes no room: a colour going on or off. */
+    /** Writes an escape sequence that prints no characters, such as a colour change. */
     void writeCode(String sequence) {
         if (!sequence.isEmpty()) {
             terminal.writer().write(sequence);
         }
     }
 
-    /** What follows begins on a line of its own. */
+    /** Starts a new line, unless the cursor is already at the start of a line. */
     void freshLine() {
         erasePassing();
         if (!atLineStart) {
@@ -43,7 +43,7 @@ final class Flow {
         }
     }
 
-    /** Shows a line that the next text erases; not in the middle of a line. */
+    /** Shows a temporary line, which the next text erases. Does nothing if the cursor is in the middle of a line. */
     void pass(String line) {
         if (atLineStart) {
             terminal.writer().write("\r\u001b[K" + line);
@@ -60,7 +60,7 @@ final class Flow {
         }
     }
 
-    /** A line editor was here and left the cursor at the start of a line. */
+    /** Records that a line editor has finished and left the cursor at the start of a line. */
     void lineBegan() {
         atLineStart = true;
         passing = false;

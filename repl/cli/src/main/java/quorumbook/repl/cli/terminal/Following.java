@@ -11,7 +11,7 @@ import quorumbook.repl.page.look.Columns;
 import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.PageWriter;
 
-/** Shows a page that changes: on a screen of its own until a key is pressed, or by adding the rows that are new. */
+/** Shows a changing page until a key is pressed, either on the terminal's alternate screen or by appending the new rows. */
 final class Following {
     private static final Duration BETWEEN = Duration.ofMillis(500);
     private static final String OWN_SCREEN = "\u001b[?1049h\u001b[?25l";
@@ -29,7 +29,7 @@ final class Following {
         this.keys = keys;
     }
 
-    /** Paints over what is there; returns the last rows. To be called while nobody else writes. */
+    /** Redraws the page on the alternate screen, and returns the rows that were shown last. No other thread may write meanwhile. */
     List<String> repainting(Callable<Page> pages) throws Exception {
         write(OWN_SCREEN);
         try {
@@ -58,7 +58,7 @@ final class Following {
         write(screen.toString());
     }
 
-    /** Hands over each row that was not there before; all of them at first. */
+    /** Passes all rows to {@code print} at first, and after each refresh only the rows that are new. */
     void appending(Callable<Page> pages, java.util.function.Consumer<List<String>> print) throws Exception {
         List<String> before = List.of();
         do {
@@ -72,7 +72,7 @@ final class Following {
         } while (waited() == Keys.NONE);
     }
 
-    /** The key that was pressed meanwhile. */
+    /** Waits until the next refresh is due. Returns the key that was pressed meanwhile, or {@link Keys#NONE}. */
     private int waited() throws InterruptedException {
         int key = keys.next(BETWEEN);
         if (Thread.interrupted()) {

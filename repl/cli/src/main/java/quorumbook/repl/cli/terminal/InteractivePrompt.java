@@ -15,7 +15,7 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.look.Look;
 
-/** Reads a line, has it done, and again, until the person leaves. */
+/** The read-eval-print loop: reads inputs and submits them to the {@link Conversation} until the user exits. */
 public final class InteractivePrompt {
     private static final Duration TWICE = Duration.ofSeconds(1);
     private static final int HISTORY_LINES = 5000;
@@ -32,12 +32,12 @@ public final class InteractivePrompt {
         this.history = history;
     }
 
-    /** Talks until {@code /exit} or Ctrl-D; returns the exit status of the program. */
+    /** Runs the loop until {@code /exit} or Ctrl-D, and returns the program's exit status. */
     public static int run(Conversation conversation, InteractiveScreen screen, Path history) {
         return run(conversation, screen, history, "");
     }
 
-    /** The same, after it has run {@code first}, which Ctrl-C can stop like any input. */
+    /** Runs the input {@code first}, which Ctrl-C can stop like any other input, and then the loop. */
     public static int run(Conversation conversation, InteractiveScreen screen, Path history, String first) {
         new InteractivePrompt(conversation, screen, history).talk(first);
         return 0;
@@ -63,12 +63,12 @@ public final class InteractivePrompt {
         }
     }
 
-    /** A pasted block brings its last line end with it. */
+    /** Removes trailing line breaks, which a pasted block usually has. */
     private static String withoutLineEnd(String input) {
         return input.endsWith("\n") ? withoutLineEnd(input.substring(0, input.length() - 1)) : input;
     }
 
-    /** Reads one input where an empty one means what is offered. */
+    /** Reads one input. If the user only presses Enter, it returns the offered input. */
     private interface Line {
         String read(String offered);
     }
@@ -105,7 +105,7 @@ public final class InteractivePrompt {
         };
     }
 
-    /** Says in lines what cannot be painted: the state, and what Enter would run. */
+    /** Prints the status and the input that Enter would run as ordinary lines, if the terminal cannot display them in place. */
     private void announce(String offered) {
         Look look = screen.look();
         if (!screen.ticking().keepsStateInSight()) {

@@ -27,7 +27,10 @@ import quorumbook.repl.page.Status;
 import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.PageWriter;
 
-/** The terminal that a person sits at. Pages and streams flow, the last row tells the state, the rest is the prompt's. */
+/**
+ * The {@link Screen} of an interactive terminal. Pages and program output scroll, the prompt follows them, and the last row shows the
+ * status.
+ */
 public final class InteractiveScreen implements Screen, AutoCloseable {
     private final Terminal terminal;
     private final Attributes attributesBefore;
@@ -55,12 +58,12 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
         outlet = new Outlet(flow, ticking, look);
         attention = new Attention(keys);
         pages = new Pages(terminal, look, flow, outlet, keys, attention, ticking);
-        // Raw from the first moment to the last: what is typed meanwhile is neither echoed nor lost.
+        // Stay in raw mode until close(), so that keys typed between prompts are neither echoed nor lost.
         attributesBefore = keyboard == Keyboard.COOKED ? terminal.getAttributes() : terminal.enterRawMode();
         editors = new Editors(terminal, attributesBefore, look, ExternalEditor.of(environment));
     }
 
-    /** The screen of this process; empty unless a person both reads and types. */
+    /** Opens the terminal of this process. Empty unless both standard input and standard output are a terminal. */
     public static Optional<InteractiveScreen> open(Map<String, String> environment) {
         return Terminals.open(environment).map(terminal -> {
             InteractiveScreen screen = new InteractiveScreen(terminal, environment);
@@ -81,7 +84,7 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
         return flow;
     }
 
-    /** Writes one painted line into the flow. */
+    /** Prints one line that is already rendered. */
     void say(String line) {
         outlet.print(List.of(line));
     }
@@ -110,7 +113,7 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
         }
     }
 
-    /** For a learner who is in the browser, where the pager would keep the prompt busy unseen. */
+    /** For a learner who works in the browser, and would not see that the pager blocks the prompt. */
     public void showWithoutPager(Page page) {
         outlet.print(writer.text(page, columns()).lines().toList());
     }
@@ -122,7 +125,8 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
     @Override
     public void stream(Stream stream, String text) {
         String shown = Translator.current().value(text);
-        // A program's output stays as it is, so that it can be copied. Our own sentences break between words.
+        // A program's output stays unchanged, so that it can be copied. Quorumbook's own messages are wrapped between
+        // words.
         boolean isOurSentence = stream == Stream.ERR && Texts.sourceOf(text).isPresent() && shown.matches("\\S.*\n");
         outlet.stream(
                 stream, isOurSentence ? writer.text(Page.of(Span.plain(shown.strip())), columns()) : shown, columns());
@@ -135,13 +139,13 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
         }
     }
 
-    /** A key ends it, and so does Ctrl-C; what was seen last stays in the flow. */
+    /** Any key or Ctrl-C stops following. The last version of the page stays in the scrolling output. */
     @Override
     public void follow(Callable<Page> shown) throws Exception {
         Following following = new Following(terminal, look, keys);
         Runnable before = attention.turn(() -> {
             if (keyboard == Keyboard.COOKED) {
-                // The kernel has shown ^C and left the cursor behind it.
+                // The kernel has echoed ^C and left the cursor after it, so start a new line.
                 outlet.print(List.of(""));
             }
             keys.putBack(Keys.CTRL_C);
@@ -182,7 +186,7 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
     @Override
     public Optional<String> ask(String prompt) {
         if (ticking.isTyping()) {
-            // The person is at the prompt, and a line typed there is not meant for a program in the background.
+            // The user is typing at the prompt, and that line is not meant for a background program.
             return Optional.empty();
         }
         return attention.elsewhere(() -> {
@@ -206,7 +210,7 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
         });
     }
 
-    /** Reads one line with the cursor where the flow has arrived. */
+    /** Reads one line with that editor, on a new line at the end of the output. */
     <T extends Typing & TypedInput> String typed(T line, String prompt) {
         outlet.freshLine();
         line.typeAhead(keys.takeTyped());
@@ -220,12 +224,12 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
         }
     }
 
-    /** Does long work while Ctrl-C interrupts it and other keys are kept for the next prompt. */
+    /** Runs a long task. Meanwhile, Ctrl-C runs {@code onInterrupt}, and other keys are buffered for the next prompt. */
     <T> T working(Runnable onInterrupt, Supplier<T> work) {
         attention.turn(() -> {
-            // The kernel has shown it by itself.
+            // In cooked mode, the kernel has already echoed ^C.
             outlet.print(List.of(keyboard == Keyboard.RAW ? "^C" : ""));
-            // Stopping may take a while; the keyboard must not wait for it.
+            // Stopping may take a while, and must not block the keyboard listener.
             new Thread(onInterrupt, "interrupt").start();
         });
         attention.listen();
@@ -251,13 +255,13 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
         return pages.columns();
     }
 
-    /** Begins to keep the state in sight. */
+    /** Starts showing the status in the last row. */
     void follow(Supplier<Status> status) {
         ticking.begin(status);
         terminal.handle(Signal.WINCH, signal -> ticking.soon());
     }
 
-    /** Gives the terminal back as it was; may be called twice. */
+    /** Restores the terminal's original settings. Calling it again has no effect. */
     @Override
     public synchronized void close() {
         if (closed) {

@@ -14,21 +14,21 @@ import org.slf4j.LoggerFactory;
 import quorumbook.labs.io.DaemonThreads;
 
 /**
- * Listens to the keyboard while no line is being edited: Ctrl-C is acted upon, the rest is kept for whoever reads next.
- * The terminal is raw meanwhile, so no signal reaches the servers and the learner's JVM.
+ * Reads the keyboard while no line editor is active. Ctrl-C runs an action, and other keys are buffered for the next reader. The terminal
+ * is in raw mode meanwhile, so Ctrl-C sends no signal to the servers or the agent JVM.
  */
 final class Keys {
-    /** No key came in time. */
+    /** Returned when no key arrives before the timeout. */
     static final int NONE = -2;
 
-    /** The keyboard is gone. */
+    /** Returned when the terminal's input has ended. */
     static final int END = -1;
 
     static final int CTRL_C = 3;
-    /** A turn shorter than this needs no listener, and is not made slower by one. */
+    /** The listener waits this long before it reads, so that it does not slow down a command that finishes sooner. */
     private static final Duration HEAD_START = Duration.ofMillis(40);
 
-    /** Not zero: a read without a limit is done in our own thread and cannot be interrupted. */
+    /** A read timeout in ms. It is not zero, because JLine does a read without a timeout on the calling thread, uninterruptibly. */
     static final long UNTIL_INTERRUPTED = Duration.ofMinutes(1).toMillis();
 
     private final Terminal terminal;
@@ -36,11 +36,11 @@ final class Keys {
     private final BlockingDeque<Integer> typed = new LinkedBlockingDeque<>();
     private Listening listening = Listening.NOT;
 
-    /** Who edits a line. */
+    /** The terminal's input mode. */
     enum Keyboard {
-        /** We do: each key comes at once. */
+        /** Each key arrives immediately, and Quorumbook does the line editing. */
         RAW,
-        /** The kernel does, keeps what is typed, and sends Ctrl-C as a signal. */
+        /** The kernel edits and buffers the line, and turns Ctrl-C into a signal. */
         COOKED
     }
 
@@ -49,7 +49,7 @@ final class Keys {
         this.keyboard = keyboard;
     }
 
-    /** Keeps what is typed from now on; Ctrl-C, as a key or as a signal, runs that instead. */
+    /** Starts buffering keys. Ctrl-C, as a key or as a signal, clears the buffer and runs {@code interrupt}. */
     void listen(Runnable interrupt) {
         Runnable onInterrupt = () -> {
             typed.clear();
@@ -68,13 +68,13 @@ final class Keys {
         return !listening.equals(Listening.NOT);
     }
 
-    /** Stops listening, so that somebody else may read the terminal. */
+    /** Stops the listener thread, so that other code can read the terminal. */
     void rest() {
         listening.end();
         listening = Listening.NOT;
     }
 
-    /** What was typed ahead; forgotten here. */
+    /** Removes and returns the keys that were typed ahead. */
     String takeTyped() {
         StringBuilder ahead = new StringBuilder();
         for (Integer c = typed.poll(); c != null; c = typed.poll()) {
@@ -88,7 +88,7 @@ final class Keys {
     /** Discards what was typed ahead, and returns whether it included Enter. */
     boolean takeEnter() {
         try {
-            // No thread listens to a cooked keyboard.
+            // In cooked mode there is no listener thread, so read the pending keys here.
             while (keyboard == Keyboard.COOKED && terminal.reader().peek(1) >= 0) {
                 typed.add(terminal.reader().read());
             }
@@ -104,7 +104,7 @@ final class Keys {
         return typed.isEmpty();
     }
 
-    /** The next key while listening, or {@link #NONE}. */
+    /** The next key that the listener has read, or {@link #NONE} after the timeout. */
     int next(Duration patience) {
         try {
             Integer key = typed.poll(patience.toMillis(), TimeUnit.MILLISECONDS);
@@ -115,12 +115,12 @@ final class Keys {
         }
     }
 
-    /** Keeps a key for whoever reads next, before those that were typed after it. */
+    /** Puts a key at the front of the buffer, so that it is read next. */
     void putBack(int key) {
         typed.addFirst(key);
     }
 
-    /** The same for several keys, in their order. */
+    /** Puts the keys at the front of the buffer, in their order. */
     void putBack(String keys) {
         for (int at = keys.length() - 1; at >= 0; at--) {
             putBack(keys.charAt(at));
@@ -146,17 +146,17 @@ final class Keys {
                 }
             }
         } catch (InterruptedException | InterruptedIOException e) {
-            // Asked to rest: the thread ends here.
+            // The listener was told to stop, so the thread exits.
             Thread.currentThread().interrupt();
         } catch (IOException e) {
             LoggerFactory.getLogger(Keys.class).debug("the keyboard cannot be read", e);
         } catch (IOError e) {
-            // So says JLine where it asks stty, also if we were asked to rest meanwhile.
+            // JLine throws this if its call of stty fails, even if the cause is that the listener was stopped.
             LoggerFactory.getLogger(Keys.class).debug("stty was cut short", e);
         }
     }
 
-    /** The thread that listens, and how it is told to stop. */
+    /** The listener thread, and the latch that tells it to stop. */
     private record Listening(Thread thread, CountDownLatch stop) {
         static final Listening NOT = new Listening(Thread.currentThread(), new CountDownLatch(0));
 

@@ -23,7 +23,7 @@ public final class LogSetup {
     private static final List<String> LEVELS = List.of("error", "warn", "info", "debug", "trace");
     private static final String SETTING = "org.slf4j.simpleLogger.";
 
-    /** The other libraries stop at {@code info}: below it they log HTTP headers, which hold tokens and passwords. */
+    /** Only these loggers go below {@code info}. Other libraries would log HTTP headers, which hold tokens and passwords. */
     private static final List<String> DETAILED = List.of("quorumbook", "org.apache.kafka", "org.apache.zookeeper");
 
     private LogSetup() {}
@@ -59,14 +59,14 @@ public final class LogSetup {
                     e);
         }
         System.setProperty(Unexpected.LOG_PROPERTY, log.file().toString());
-        // Named, so that slf4j does not open every jar in search of it.
+        // Name the provider, so that slf4j does not open every jar to find it.
         System.setProperty("slf4j.provider", "org.slf4j.simple.SimpleServiceProvider");
         System.setProperty("slf4j.internal.verbosity", "WARN");
         System.setProperty(
                 SETTING + "defaultLogLevel", LEVELS.get(Math.min(LEVELS.indexOf(level), LEVELS.indexOf("info"))));
         DETAILED.forEach(name -> System.setProperty(SETTING + "log." + name, level));
-        // slf4j-simple empties a file that it is given. Its only other target is the standard stream that it finds at
-        // its start.
+        // slf4j-simple truncates a log file that it is given. So it logs to System.err, which is replaced while slf4j
+        // starts and caches it.
         System.setProperty(SETTING + "cacheOutputStream", "true");
         PrintStream standardError = System.err;
         PrintStream stream = new PrintStream(log, false, StandardCharsets.UTF_8);
@@ -79,7 +79,10 @@ public final class LogSetup {
         }
     }
 
-    /** From now on, an exception that ends a background thread is logged, and its message is shown. So is the log's path after a bug in a check. */
+    /**
+     * Logs each later exception that kills a background thread, and passes its message to {@code show}. After a bug in a check,
+     * {@code show} also gets the log's path.
+     */
     public static void reportUncaughtTo(Consumer<String> show) {
         Unexpected.showPathsTo(show);
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
@@ -92,7 +95,7 @@ public final class LogSetup {
         });
     }
 
-    /** docker-java lets this escape from a thread of its own. Whoever reads the container's output notices its end anyway. */
+    /** docker-java does not catch this in one of its threads. The reader of the container's output notices the container's exit anyway. */
     private static boolean isBrokenContainerInput(Thread thread, Throwable failure) {
         return thread.getName().startsWith("docker-java-httpclient5-hijacking-stream")
                 && failure.getCause() instanceof IOException;

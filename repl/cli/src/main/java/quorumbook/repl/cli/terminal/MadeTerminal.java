@@ -11,7 +11,7 @@ import org.jline.terminal.TerminalBuilder;
 import org.jline.terminal.impl.AbstractPosixTerminal;
 import org.jline.terminal.impl.jni.JniNativePty;
 
-/** A terminal of our own making: to a program whose standard streams are its file, a person sits there. */
+/** A pseudo-terminal. A program whose standard streams are redirected to its device file behaves as if a user had started it. */
 public final class MadeTerminal implements AutoCloseable {
     private final Terminal terminal;
     private final JniNativePty pair;
@@ -21,16 +21,16 @@ public final class MadeTerminal implements AutoCloseable {
         this.pair = pair;
     }
 
-    /** Opens one that is high enough for no page to be turned. */
+    /** Opens a pseudo-terminal with so many rows that the pager never starts. */
     public static MadeTerminal open() throws IOException {
         Terminal terminal = TerminalBuilder.builder()
                 .system(false)
-                // Nothing is pumped: we read and write the other end ourselves.
+                // JLine copies no data, because the caller reads and writes the master side directly.
                 .streams(new ByteArrayInputStream(new byte[0]), OutputStream.nullOutputStream())
                 .paused(true)
                 .provider("jni")
                 .type("xterm-256color")
-                // Taller than /lessons and /help can grow: nobody is there to turn a page.
+                // More rows than /lessons and /help can have, because no user is there to answer the pager.
                 .size(Size.of(100, 1000))
                 .graphemeCluster(false)
                 .build();
@@ -41,17 +41,17 @@ public final class MadeTerminal implements AutoCloseable {
         throw new IOException("no terminal can be made on this system");
     }
 
-    /** What the program's standard streams are to be. */
+    /** The device file to use for the program's standard streams. */
     public Path file() {
         return Path.of(pair.getName());
     }
 
-    /** Where what is typed goes. */
+    /** The program reads what is written to this stream as typed keys. */
     public OutputStream keyboard() {
         return pair.getMasterOutput();
     }
 
-    /** Where what is painted comes from; reading it waits for ever once the program has ended. */
+    /** The program's output. A read blocks forever once the program has exited. */
     public InputStream picture() {
         return pair.getMasterInput();
     }

@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import org.jline.nativ.JLineNativeLoader;
 
-/** JLine's native library, which JLine would unpack anew at each start. */
+/** Stores a copy of JLine's native library, which JLine would otherwise unpack at every start. */
 public final class NativeLibrary {
     private NativeLibrary() {}
 
-    /** Keeps the library that is in use in that folder, where {@code -Dlibrary.jline.path} lets JLine find it. */
+    /** Copies the loaded library into that folder. {@code -Dlibrary.jline.path} lets JLine find it there. */
     public static void keepIn(Path folder) throws IOException {
         Files.createDirectories(folder);
         Path draft = Files.createTempFile(folder, "library", ".draft");

@@ -6,7 +6,7 @@ import quorumbook.repl.page.look.Harmless;
 import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.OutputWrapping;
 
-/** Where rows and streams enter the flow: streams made harmless, rows always on lines of their own. */
+/** Writes rendered rows and program output to the {@link Flow}. Program output is sanitized, and rows always start on a new line. */
 final class Outlet {
     private final Flow flow;
     private final Ticking ticking;
@@ -14,7 +14,7 @@ final class Outlet {
     private final Harmless out;
     private final Harmless err;
 
-    /** Guarded by the lock of the flow. */
+    /** Guarded by {@link Flow#lock}. */
     private final OutputWrapping wrapping = new OutputWrapping();
 
     Outlet(Flow flow, Ticking ticking, Look look) {
@@ -25,7 +25,7 @@ final class Outlet {
         this.err = new Harmless(look.colours());
     }
 
-    /** Painted rows. */
+    /** Prints rows that are already rendered. */
     void print(List<String> rows) {
         flow.lock.lock();
         try {
@@ -47,7 +47,7 @@ final class Outlet {
         }
     }
 
-    /** What follows begins on a line of its own, in no stream's colour. */
+    /** Resets any colour that program output has set, and starts a new line unless the cursor is at the start of one. */
     void freshLine() {
         flow.lock.lock();
         try {

@@ -12,7 +12,7 @@ import quorumbook.repl.page.RemoteCommands;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 
-/** Takes the terminal's place when the learner has only the live page. Inputs and answers come from there, and the output goes to a log. */
+/** Replaces the terminal when the learner has only the live page. Inputs and answers come from the page, and output goes to a log. */
 public final class PageOnlyScreen implements Screen {
     private final Screen log;
     private volatile RemoteCommands commands = new RemoteCommands();
@@ -35,7 +35,7 @@ public final class PageOnlyScreen implements Screen {
             try {
                 turn = nextLine(() -> true).map(conversation::submitAll).orElse(Turn.DONE);
             } catch (InterruptedException lateStop) {
-                // It was meant for the input that has just ended.
+                // The interrupt was meant for the input that has just finished, so ignore it.
             } catch (RuntimeException e) {
                 show(Page.of(Span.bad(Unexpected.report(e))));
             }
@@ -51,7 +51,7 @@ public final class PageOnlyScreen implements Screen {
         return line;
     }
 
-    /** A program in the background gets no line, because that is meant for the prompt. */
+    /** Returns empty for a background program, because the next line is meant for the prompt. */
     @Override
     public Optional<String> ask(String prompt) {
         commands.setQuestion(Optional.of(prompt));

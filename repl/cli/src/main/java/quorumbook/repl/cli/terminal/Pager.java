@@ -6,18 +6,21 @@ import java.util.List;
 import quorumbook.repl.page.look.Columns;
 import quorumbook.repl.page.look.Row;
 
-/** Turns the pages of a long text where there is somebody to turn them; any other key ends it and is typed at the prompt. */
+/**
+ * Computes where the screens of a long text begin and end, and reads the keys that scroll it. Any other key exits the pager and is passed
+ * on to the prompt.
+ */
 final class Pager {
     private static final Duration LONG = Duration.ofMinutes(1);
     private static final Duration REST_OF_SEQUENCE = Duration.ofMillis(30);
     private static final int ESCAPE = 27;
 
-    /** So few rows are not worth a key press. */
+    /** If at most this many rows remain, they are shown without waiting for a key. */
     static final int FEW = 3;
 
     private final Keys keys;
 
-    /** What the reader wants. */
+    /** The scrolling that the user has requested. */
     enum Turn {
         PAGE,
         ROW,
@@ -30,7 +33,7 @@ final class Pager {
         this.keys = keys;
     }
 
-    /** How many of the rows, from the first, fit into the window before the first question. */
+    /** The number of rows that fit into the window above the pager's first question. */
     static int firstScreen(List<String> rows, int columns, int windowRows) {
         return fitting(rows, 0, columns, windowRows - 1);
     }
@@ -48,7 +51,10 @@ final class Pager {
         return kept;
     }
 
-    /** How many rows from there fit; a row wider than the window takes several. A rest of {@link #FEW} is included. */
+    /**
+     * The number of rows that fit into {@code room} lines, starting at {@code from}. A row wider than the window takes several lines. If at
+     * most {@link #FEW} lines would remain, they are included.
+     */
     static int fitting(List<String> rows, int from, int columns, int room) {
         int taken = 0;
         int end = from;
@@ -66,7 +72,10 @@ final class Pager {
         return (rest <= FEW ? rows.size() : end) - from;
     }
 
-    /** Where the screen that begins there ends. Rows that belong together go to the next screen, unless they fill one. */
+    /**
+     * The end index of the screen that starts at {@code from}. Rows that belong together move to the next screen, unless they fill a whole
+     * screen.
+     */
     static int endOfScreen(List<Row> rows, int from, int columns, int room) {
         int end = from + fitting(texts(rows), from, columns, room);
         boolean pushesFigureOut =
@@ -79,7 +88,7 @@ final class Pager {
         return whole > from ? whole : limit;
     }
 
-    /** Where the next row ends, with the rows that belong to it. In a figure, that is one step. */
+    /** The end index of the row at {@code from} and the rows that belong to it. In a figure, these rows are one step. */
     static int endOfRow(List<Row> rows, int from, int columns) {
         int last = from;
         while (last + 1 < rows.size()
@@ -91,7 +100,9 @@ final class Pager {
         return last + fitting(texts(rows), last, columns, 1);
     }
 
-    /** Where the screen that ends there begins. It has at least one row, and begins with a whole step of a figure. */
+    /**
+     * The start index of the screen that ends at {@code end}. The screen has at least one row, and starts with a whole step of a figure.
+     */
     static int startOfScreen(List<Row> rows, int end, int columns, int room) {
         int start = startOfRow(rows, end);
         while (start > 0) {
@@ -107,7 +118,7 @@ final class Pager {
         return start;
     }
 
-    /** Where the row that ends there begins, with the rows that belong to it. */
+    /** The start index of the row before {@code end} and the rows that belong to it. */
     static int startOfRow(List<Row> rows, int end) {
         int start = Math.max(0, end - 1);
         while (start > 0 && rows.get(start - 1).keepsWithNext()) {
@@ -125,7 +136,7 @@ final class Pager {
         return Math.max(1, (width + columns - 1) / columns);
     }
 
-    /** Waits for a key that says how to go on. */
+    /** Waits for a key, and returns the scrolling that it requests. */
     Turn turn() {
         while (true) {
             int key = keys.next(LONG);
@@ -156,7 +167,7 @@ final class Pager {
         }
     }
 
-    /** Up, Down, Page Up and Page Down turn as well; other keys with a sequence mean nothing here. */
+    /** Reads an escape sequence. Up, Down, Page Up and Page Down scroll, Escape alone exits, and other sequences are ignored. */
     private Turn sequence() {
         StringBuilder sequence = new StringBuilder();
         for (int key = keys.next(REST_OF_SEQUENCE); key >= 0; key = keys.next(REST_OF_SEQUENCE)) {

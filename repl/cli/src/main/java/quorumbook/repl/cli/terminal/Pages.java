@@ -8,7 +8,7 @@ import quorumbook.repl.page.RemoteCommands;
 import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.Row;
 
-/** Shows rows that are more than the window holds one window at a time, as the reader asks for them. */
+/** Prints rows, and uses the {@link Pager} to show them one screen at a time if they do not fit into the window. */
 final class Pages {
     private final Terminal terminal;
     private final Look look;
@@ -33,13 +33,13 @@ final class Pages {
         return columns > 0 ? columns : Look.UNKNOWN_COLUMNS;
     }
 
-    /** The rows that scroll. The status line is counted from the first page on, though it appears only with the prompt. */
+    /** The height of the scrolling area. It excludes the status line even on the first page, before that line appears with the prompt. */
     private int windowRows() {
         int rows = terminal.getRows();
         return rows <= 0 ? Integer.MAX_VALUE : Math.max(4, rows - (ticking.keepsStateInSight() ? 1 : 0));
     }
 
-    /** All at once where nobody would turn them, or where somebody is typing ahead already. */
+    /** Prints all rows at once if they fit, if the terminal only appends text, or if the user has already typed ahead. */
     void show(List<Row> rows, Optional<RemoteCommands> remote) {
         List<String> all = painted(rows);
         List<String> squeezed =

@@ -11,8 +11,8 @@ import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.PageWriter;
 
 /**
- * A screen that nobody sits at: pages and output to one stream, errors and phases to the other, nothing is ever asked.
- * Guarded by itself.
+ * A non-interactive {@link Screen}, which never reads input. Pages and output go to one stream, errors and progress messages to the other.
+ * Thread-safe.
  */
 public final class PlainScreen implements Screen {
     private final PrintStream out;
@@ -80,7 +80,7 @@ public final class PlainScreen implements Screen {
         phase = "";
     }
 
-    /** The script on standard input is for the workbook, not for the programs that it starts: they read an end of input. */
+    /** Always returns end of input, because the script on standard input is for the workbook and not for the programs that it starts. */
     @Override
     public Optional<String> ask(String prompt) {
         return Optional.empty();

@@ -15,8 +15,8 @@ import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.look.Look;
 
 /**
- * A screen for long work at which nobody types: pages flow, and below them one or more lines say how far it is, which are written
- * over where that can be done. Ctrl-C ends the program, as anywhere. Guarded by itself.
+ * A {@link Screen} for long, non-interactive work. Pages scroll, and progress lines below them are updated in place if the terminal allows
+ * that. Ctrl-C has its default effect and exits the program. Thread-safe.
  */
 public final class ProgressScreen implements Screen {
     private static final String UP = "\u001b[A";
@@ -36,7 +36,7 @@ public final class ProgressScreen implements Screen {
         this.columns = columns;
     }
 
-    /** The line goes to standard error, pages to standard output. */
+    /** Progress lines go to standard error, and pages to standard output. */
     public static ProgressScreen ofStandardStreams(Map<String, String> environment) {
         TerminalProvider provider = Terminals.provider();
         boolean watched = provider.isSystemStream(SystemStream.Error);
@@ -51,7 +51,7 @@ public final class ProgressScreen implements Screen {
         return width > 0 ? width : Look.UNKNOWN_COLUMNS;
     }
 
-    /** Whether the line is written over: then it may change every second, else it is better said now and then. */
+    /** Whether progress lines are updated in place. If so, they may change every second. Otherwise, callers should update them rarely. */
     public boolean isRepainted() {
         return look.motion() == Look.Motion.REPAINTS;
     }
@@ -108,7 +108,7 @@ public final class ProgressScreen implements Screen {
         painted = 0;
     }
 
-    /** Clears what is painted, and leaves the cursor where that began. */
+    /** The escape sequence that erases the progress lines and moves the cursor to their start. */
     private String erasing() {
         return String.join(UP, Collections.nCopies(painted, ERASE));
     }

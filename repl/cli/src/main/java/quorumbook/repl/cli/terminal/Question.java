@@ -2,7 +2,7 @@ package quorumbook.repl.cli.terminal;
 
 import org.jline.terminal.Size;
 
-/** A passing line that waits for a key. */
+/** The pager's question: a temporary line that is shown while the pager waits for a key. */
 record Question(Flow flow, String text) implements Typing {
     Question {
         flow.lock.lock();

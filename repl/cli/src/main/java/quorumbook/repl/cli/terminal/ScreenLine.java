@@ -22,7 +22,7 @@ import quorumbook.repl.page.RemoteCommands;
 import quorumbook.repl.page.look.Columns;
 import quorumbook.repl.page.timeline.State;
 
-/** JLine's editor for one line, sharing the window with a bottom line that ticks. */
+/** JLine's line editor, adapted to share the window with the status line and to accept remote commands. */
 class ScreenLine extends LineReaderImpl implements Typing, TypedInput {
     static final String CONTINUED = "  ...> ";
     private static final String ACCEPT_REMOTE = "quorumbook-accept-remote";
@@ -50,7 +50,7 @@ class ScreenLine extends LineReaderImpl implements Typing, TypedInput {
         widgets.put(CALLBACK_INIT, this::restoreUnfinished);
         variables.put(SECONDARY_PROMPT_PATTERN, "%P" + CONTINUED);
         variables.put(ERRORS, 0);
-        // Znodes and Java strings have exclamation marks and backslashes of their own.
+        // Turn off history expansion, because "!" and "\" are ordinary characters in znode paths and Java strings.
         option(Option.DISABLE_EVENT_EXPANSION, true);
         option(Option.COMPLETE_MATCHER_TYPO, false);
         option(Option.HISTORY_REDUCE_BLANKS, false);
@@ -99,7 +99,9 @@ class ScreenLine extends LineReaderImpl implements Typing, TypedInput {
                         codes.forEach(code -> keys.bind(new Reference(widget), KeyMap.esc() + code)));
     }
 
-    /** JLine types the rest of an escape sequence that it does not know, so each way to leave a known one gets a binding. */
+    /**
+     * JLine inserts the rest of an unknown escape sequence as text. So each unknown continuation of a known prefix is bound to be skipped.
+     */
     private static void bindUnknownKeys(KeyMap<Binding> keys) {
         List<String> prefixes = keys.getBoundKeys().keySet().stream()
                 .filter(known -> known.startsWith(KeyMap.esc()))
@@ -129,10 +131,11 @@ class ScreenLine extends LineReaderImpl implements Typing, TypedInput {
         }
     }
 
-    /** The keys of {@link #typeAhead} that no line has used; forgotten here. */
+    /** Removes and returns the keys of {@link #typeAhead} that no line has consumed. */
     String takeUnread() {
         StringBuilder unread = new StringBuilder();
-        // JLine does not say where its queue ends, and reading beyond it would take keys from the terminal.
+        // Append a marker, because JLine does not expose the end of its queue, and reading beyond it would take keys
+        // from the terminal.
         runMacro(Character.toString(END_OF_QUEUE));
         for (int key = readCharacter(); key != END_OF_QUEUE; key = readCharacter()) {
             unread.appendCodePoint(key);
@@ -145,7 +148,7 @@ class ScreenLine extends LineReaderImpl implements Typing, TypedInput {
         return readLine(prompt);
     }
 
-    /** Waits for a key or a remote command. A completion menu or a history search holds the lock, and is not disturbed. */
+    /** Waits for a key or a remote command. No remote command is taken while a completion menu or a history search holds the lock. */
     @Override
     public Binding readBinding(KeyMap<Binding> keys, KeyMap<Binding> local) {
         Optional<RemoteCommands> remote = remoteCommands.get();
@@ -161,7 +164,10 @@ class ScreenLine extends LineReaderImpl implements Typing, TypedInput {
         return super.readBinding(keys, local);
     }
 
-    /** JLine ends the input if the line is empty and the last key was Ctrl-D, and a remote command has no key. */
+    /**
+     * Reports Enter for a remote command, which has no key. JLine would signal end of input if the line is empty and the last key was
+     * Ctrl-D.
+     */
     @Override
     public String getLastBinding() {
         return remoteCommand.isEmpty() ? super.getLastBinding() : "\r";
@@ -192,7 +198,7 @@ class ScreenLine extends LineReaderImpl implements Typing, TypedInput {
         }
     }
 
-    /** The screen decides when to draw again: JLine would do so at once, in the middle of a tick. */
+    /** Leaves the redraw after a resize to the screen, because JLine would redraw immediately, even during an update of the status line. */
     @Override
     protected synchronized void handleSignal(Signal signal) {
         if (signal == Signal.WINCH) {
@@ -235,7 +241,7 @@ class ScreenLine extends LineReaderImpl implements Typing, TypedInput {
         String[] lines = buf.upToCursor().split("\n", -1);
         int rows = 0;
         for (int i = 0; i < lines.length; i++) {
-            // The continued prompt is padded to the width of the first.
+            // The prompt of a continuation line is padded to the width of the first prompt.
             int width = Columns.of(prompt.toString()) + Columns.of(lines[i]);
             rows += i < lines.length - 1 ? Math.max(1, (width + columns - 1) / columns) : width / columns;
         }

@@ -13,14 +13,14 @@ import quorumbook.repl.page.Conversation;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.page.Screen;
 
-/** Feeds a conversation from a script, an input at a time, as if it had been typed. */
+/** Submits the inputs of a script to a {@link Conversation} one at a time, as if they had been typed. */
 public final class ScriptedRun {
-    /** Exit status of a script one of whose turns failed. */
+    /** The exit status if an input of the script fails. */
     public static final int FAILED = 1;
 
     private ScriptedRun() {}
 
-    /** Runs the script to its end, to the first failed turn or to {@code /exit}; returns the exit status. */
+    /** Runs the script until its end, the first failed input or {@code /exit}, and returns the exit status. */
     public static int run(Conversation conversation, BufferedReader script, Screen screen) {
         int linesBefore = 0;
         for (String text = read(conversation, script); !text.isEmpty(); text = read(conversation, script)) {
@@ -48,7 +48,10 @@ public final class ScriptedRun {
         return 0;
     }
 
-    /** Blanks the input's lines, as a later input may equal it, and returns its line number. An added call of main gets the last. */
+    /**
+     * Returns the input's line number, and clears its lines so that a later, equal input finds its own. An input that is not in the script,
+     * such as an added call of main, gets the last line number.
+     */
     private static int crossOut(String input, List<String> lines) {
         List<String> own = input.lines().map(String::strip).toList();
         int start = Collections.indexOfSubList(lines, own);
@@ -60,8 +63,8 @@ public final class ScriptedRun {
     }
 
     /**
-     * All lines that are there now, so that a piped file is read as a file is. It waits for more only if the last input
-     * is not complete: the writer may be waiting for the answer. Empty at the end of the script.
+     * Reads all lines that are available, so that a piped file is handled as a whole. It waits for more only if the last input is
+     * incomplete, because the writing process may be waiting for output. Returns an empty string at the end of the script.
      */
     private static String read(Conversation conversation, BufferedReader script) {
         StringBuilder text = new StringBuilder();

@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 import org.jline.terminal.spi.SystemStream;
 import quorumbook.labs.io.DaemonThreads;
 
-/** Tells a script from no input at all, as under {@code nohup}, without using up any of it. */
+/** Detects whether standard input has a script or is empty, as under {@code nohup}, without consuming any of it. */
 public final class StandardInput {
-    /** An empty input ends at once. A silent pipe has a writer, who may be waiting for our first output. */
+    /** An empty input ends at once. A pipe that is silent for this long is not empty: its writer may be waiting for the first output. */
     private static final long SILENCE_SECONDS = 2;
 
     private final BufferedReader reader;
@@ -22,7 +22,7 @@ public final class StandardInput {
         reader = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
     }
 
-    /** The {@code nohup} of macOS redirects only the output. A background job that read the terminal would be stopped. */
+    /** Needed because {@code nohup} on macOS redirects only the output, and the system stops a background job that reads the terminal. */
     public static boolean isTerminal() {
         return Terminals.provider().isSystemStream(SystemStream.Input);
     }

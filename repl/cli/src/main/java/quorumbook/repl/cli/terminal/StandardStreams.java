@@ -6,7 +6,7 @@ import java.util.Properties;
 import java.util.stream.Stream;
 import quorumbook.repl.page.look.Look;
 
-/** What {@code System.out} and {@code System.err} can show. In a Windows console they use its code page, unlike JLine. */
+/** Determines what {@code System.out} and {@code System.err} can display. In a Windows console they use its code page, unlike JLine. */
 final class StandardStreams {
     private StandardStreams() {}
 

@@ -8,11 +8,11 @@ import quorumbook.repl.page.Status;
 import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.Row;
 
-/** The status as one row: the lesson, what goes on, each server. */
+/** Formats the status as one row: the lesson, the current activity, and the state of each server. */
 final class StatusWords {
     private StatusWords() {}
 
-    /** For the bottom of the window, cut to its width. */
+    /** The text of the status line, truncated to {@code columns}. */
     static String line(Status status, String phase, Look look, int columns) {
         List<Span> spans = new ArrayList<>();
         spans.add(Span.title(status.lesson()));
@@ -21,13 +21,13 @@ final class StatusWords {
         }
         servers(status).forEach(server -> spans.add(new Span(server.tone(), Texts.of("  {0}", server.text()))));
         if (Row.of(spans, look).columns() > columns && phase.isEmpty()) {
-            // The prompt has the lesson's name too.
+            // Drop the lesson's name, which the prompt shows too.
             spans.remove(0);
         }
         return Row.of(spans, look).cut(columns, look.words("…")).painted(look.colours());
     }
 
-    /** For where there is no bottom line: one line without what ticks. */
+    /** The status without the current activity, for a terminal that has no status line. */
     static String sentence(Status status, Look look) {
         List<Span> spans = new ArrayList<>();
         spans.add(Span.faint(status.lesson()));

@@ -19,18 +19,21 @@ import org.jline.utils.OSUtils;
 import org.slf4j.LoggerFactory;
 import quorumbook.repl.page.look.Look;
 
-/** Finds the terminal that this process was started in. */
+/** Opens the terminal in which this process was started, and determines its capabilities. */
 final class Terminals {
-    /** Terminals that JLine has no capabilities of, by those that it has. */
+    /** Maps terminal types for which JLine has no terminfo entry to equivalent types for which it has one. */
     private static final Map<String, String> SAME_CAPABILITIES =
             Map.of("tmux", "screen", "tmux-256color", "screen-256color");
 
-    /** Kept, or its level is forgotten with it: what JLine logs would be written over the prompt. */
+    /**
+     * JLine's log would overwrite the prompt, so it is turned off. This reference keeps the logger and its level from being
+     * garbage-collected.
+     */
     private static final Logger JLINE = Logger.getLogger("org.jline");
 
     private Terminals() {}
 
-    /** Empty if input or output goes elsewhere. */
+    /** Empty if standard input or standard output is not a terminal. */
     static Optional<Terminal> open(Map<String, String> environment) {
         JLINE.setLevel(Level.OFF);
         try {
@@ -38,9 +41,10 @@ final class Terminals {
             if (!provider.isSystemStream(SystemStream.Input) || !provider.isSystemStream(SystemStream.Output)) {
                 return Optional.empty();
             }
-            // Else JLine reports one Ctrl-C twice, as a signal and as a key.
+            // Otherwise JLine reports one Ctrl-C twice, as a signal and as a key.
             System.setProperty(TerminalBuilder.PROP_SOFTWARE_SIGNALS, "false");
-            // JLine's own dumb terminal knows no signals; ours is an ordinary one that is never told to do anything.
+            // JLine's dumb terminal does not support signals. So open an ANSI terminal instead, and never send it
+            // escape sequences.
             String wanted = isDumb(environment) ? "ansi" : knownType(environment.getOrDefault("TERM", ""));
             return Optional.of(OSUtils.IS_WINDOWS ? built(provider, wanted) : opened(provider, wanted));
         } catch (IOException | IllegalStateException | LinkageError e) {
@@ -49,9 +53,11 @@ final class Terminals {
         }
     }
 
-    /** A terminal that this machine has no description of is usually a new one, and those all imitate xterm. */
+    /**
+     * Returns the type to use. A type without a terminfo entry becomes xterm: it is usually a new terminal, and those all emulate xterm.
+     */
     static String knownType(String type) {
-        // Else JLine starts infocmp, which is a fifth of the time to the prompt.
+        // Try the built-in entries first. Otherwise JLine runs infocmp, which takes a fifth of the startup time.
         String capabilities = InfoCmp.getDefaultInfoCmp(SAME_CAPABILITIES.getOrDefault(type, type));
         if (capabilities != null) {
             return register(type, capabilities);
@@ -80,14 +86,15 @@ final class Terminals {
                 .systemOutput(TerminalBuilder.SystemOutput.SysOut)
                 .provider(provider.name())
                 .nativeSignals(true)
-                // Asks the terminal a question at start-up, whose answer may eat what was typed ahead.
+                // Grapheme detection queries the terminal at startup, and reading the reply may consume keys that were
+                // typed ahead.
                 .graphemeCluster(false)
                 .dumb(false)
                 .type(type)
                 .build();
     }
 
-    /** What JLine's builder comes to on a POSIX system, without its search. */
+    /** Creates the same terminal as JLine's builder on a POSIX system, but skips the builder's search. */
     private static Terminal opened(TerminalProvider provider, String type) throws IOException {
         Charset encoding = encoding(System.getProperty("native.encoding", ""));
         return provider.sysTerminal(
@@ -103,7 +110,9 @@ final class Terminals {
                 SystemStream.Output);
     }
 
-    /** That of the locale. ASCII usually means that no locale is set, and then the terminal most likely uses UTF-8. */
+    /**
+     * The locale's encoding, or UTF-8 if that is ASCII. ASCII usually means that no locale is set, and the terminal most likely uses UTF-8.
+     */
     static Charset encoding(String ofTheLocale) {
         try {
             Charset encoding = Charset.forName(ofTheLocale);
@@ -113,7 +122,7 @@ final class Terminals {
         }
     }
 
-    /** The quick one; where its library cannot be unpacked and run, the one that asks stty. */
+    /** The fast JNI provider, or the provider that runs stty if the native library cannot be unpacked and loaded. */
     static TerminalProvider provider() {
         try {
             return new JniTerminalProvider();
@@ -123,17 +132,18 @@ final class Terminals {
         }
     }
 
-    /** What this person and this terminal can take. */
+    /** The display options that the user's environment variables and this terminal allow. */
     static Look look(Terminal terminal, Map<String, String> environment) {
         Look look = Look.of(environment, Look.Output.TERMINAL);
         boolean asksStty = terminal instanceof TerminalExt found
                 && found.getProvider() != null
                 && "exec".equals(found.getProvider().name());
-        // Each look at the window's size is a process there: too dear for a line that ticks.
+        // With stty, each query of the window's size starts a process, which is too slow for a status line that is
+        // redrawn constantly.
         return asksStty ? new Look(look.colours(), look.signs(), Look.Motion.APPENDS) : look;
     }
 
-    /** Whether the terminal can do nothing but add text. */
+    /** Whether the terminal can only append text. */
     static boolean isDumb(Map<String, String> environment) {
         return "dumb".equals(environment.get("TERM"));
     }

@@ -18,12 +18,13 @@ import quorumbook.repl.page.look.Columns;
 import quorumbook.repl.page.look.Look;
 
 /**
- * What moves by itself, all in one thread: the bottom line, the spinner, and what happened while somebody types. Producers
- * never wait for the line editor: its lock may be held by whoever waits for them.
+ * Updates the window periodically, on one thread: the status line, the spinner, and output that arrives while the user types.
+ *
+ * <p>Threads that produce output never wait for the line editor, because the thread that holds the editor's lock may be waiting for them.
  */
 final class Ticking implements AutoCloseable {
     private static final Duration TICK = Duration.ofMillis(100);
-    /** Work that ends before is not announced. */
+    /** No spinner or progress message is shown for work that finishes sooner. */
     private static final Duration UNREMARKABLE = Duration.ofMillis(200);
 
     /** A program that prints without end must not fill the heap during a long edit. */
@@ -51,7 +52,7 @@ final class Ticking implements AutoCloseable {
     private volatile boolean suspended;
     private int turns;
 
-    /** What goes on, and since when. */
+    /** The description of the current activity, and its start time. */
     private record Phase(String words, Instant since) {
         static final Phase NONE = new Phase("", Instant.EPOCH);
     }
@@ -72,18 +73,18 @@ final class Ticking implements AutoCloseable {
         return bottom;
     }
 
-    /** Also while an editor has the window, so that the output of background programs waits. */
+    /** Whether the user is typing. Also true while an editor has the window, so that the output of background programs is buffered. */
     boolean isTyping() {
         return typing != Typing.NOBODY || suspended;
     }
 
-    /** Shows that status from now on. */
+    /** Starts showing the status from that source. */
     void begin(Supplier<Status> source) {
         status = source;
         following = true;
     }
 
-    /** Ticks at once, and then as before. */
+    /** Schedules an immediate update, in addition to the periodic ones. */
     void soon() {
         if (!executor.isShutdown()) {
             executor.execute(this::tick);
@@ -107,7 +108,7 @@ final class Ticking implements AutoCloseable {
         }
     }
 
-    /** Text that comes while somebody types: whole lines go above, the rest waits for its end. */
+    /** Queues text that arrives while the user types. Complete lines are printed above the input, and a partial line waits for its end. */
     void above(String text) {
         synchronized (above) {
             above.append(text);
@@ -118,7 +119,7 @@ final class Ticking implements AutoCloseable {
         soon();
     }
 
-    /** Whole lines that belong to nobody's output. */
+    /** Queues a notice: complete lines that are not part of a program's output. */
     void happened(String lines) {
         synchronized (above) {
             if (held != null) {
@@ -148,7 +149,7 @@ final class Ticking implements AutoCloseable {
         }
     }
 
-    /** Somebody types as long as the body runs. */
+    /** Runs {@code body} with that input line active, so that output is printed above the line. */
     <T> T during(Typing somebody, Supplier<T> body) {
         flow.lock.lock();
         try {
@@ -171,13 +172,13 @@ final class Ticking implements AutoCloseable {
         }
     }
 
-    /** What is done while the window is somebody else's. */
+    /** A task that uses the whole window, such as an editor. */
     @FunctionalInterface
     interface Guest<T, E extends Exception> {
         T run() throws E;
     }
 
-    /** Leaves the whole window to somebody else as long as the body runs. */
+    /** Hides the status line and suspends all updates while {@code body} uses the whole window. */
     <T, E extends Exception> T suspended(Guest<T, E> body) throws E {
         flow.lock.lock();
         try {
@@ -199,7 +200,7 @@ final class Ticking implements AutoCloseable {
         }
     }
 
-    /** Whether the state is in sight by itself; else the prompt has to say it. */
+    /** Whether the window can have a status line. If not, the prompt prints the status. */
     boolean keepsStateInSight() {
         return repaints && BottomLine.fits(terminal, terminal.getSize());
     }
@@ -225,14 +226,18 @@ final class Ticking implements AutoCloseable {
                 paintPhase();
             }
         } catch (RuntimeException e) {
-            // The next tick may fare better; without this the bottom line would stand still for ever.
+            // An uncaught exception would cancel all later updates and freeze the status line. The next update may
+            // succeed.
             Unexpected.logFailedPoll("the screen could not be brought up to date", e);
         } finally {
             flow.lock.unlock();
         }
     }
 
-    /** Under the lock of the flow, before writing: in a window that has just changed, the old line may be in the way. */
+    /**
+     * Redraws the status line after a resize, because the old one may be where text goes next. Call before writing, with {@link Flow#lock}
+     * held.
+     */
     void makeWay() {
         if (bottom.isMisplaced(terminal.getSize()) && !suspended) {
             paintBottom();
@@ -264,7 +269,8 @@ final class Ticking implements AutoCloseable {
         if (!following || !keepsStateInSight()) {
             bottom.hide();
         } else {
-            // At each tick: what is known of the servers has an age of its own, and half a second in all is the limit.
+            // Read the status at every update. The servers' state is already delayed, and the total delay must stay
+            // within half a second.
             String phaseWords = isTyping() ? phase.words() : "";
             bottom.show(StatusWords.line(status.get(), phaseWords, look, size.getColumns() - 1), size);
         }
@@ -287,14 +293,15 @@ final class Ticking implements AutoCloseable {
         } else {
             String spin = look.signs() == Look.Signs.GLYPHS ? SPINNER.charAt(turns++ % SPINNER.length()) + " " : "";
             String seconds = lasting.toSeconds() >= 2 ? " " + lasting.toSeconds() + " s" : "";
-            // A row that is full would wrap, and stay on the screen at each turn.
+            // Leave the last column free. A full row would wrap, and each frame of the spinner would stay on the
+            // screen.
             int room = size.getColumns() - 1 - spin.length() - seconds.length();
             flow.pass(spin + Columns.cut(look.words(current.words()), room, look.words("…")) + seconds);
         }
         announced = current.words();
     }
 
-    /** Gives the bottom row back at the end of a process that was not left in the ordinary way. */
+    /** Releases the status line's row from a shutdown hook, in case the process exits without {@link #close}. */
     void abort() {
         executor.shutdownNow();
         String farewell = bottom.farewell();

@@ -11,23 +11,23 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import quorumbook.repl.file.StoredFile;
 
-/** The file of what was typed before: for this user's eyes only, and readable even if a crash cut a character in two. */
+/** The file with the prompt's input history. Only its owner can read it, and it is repaired if a crash left half a UTF-8 character. */
 record TypedBefore(Path file) {
-    /** Returns once the file is there and JLine can read it. */
+    /** Creates or repairs the file, so that JLine can read it. */
     void prepare() throws IOException {
         if (Files.notExists(file)) {
             try {
                 create();
                 return;
             } catch (FileAlreadyExistsException e) {
-                // Another workbook that starts at the same moment was faster: the file is for both.
+                // Another workbook has just created the file. Both use the same one.
             }
         }
         byte[] bytes = StoredFile.bytes(file);
         try {
             StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
         } catch (CharacterCodingException e) {
-            // JLine would give up with an exception at the first prompt.
+            // Replace the malformed bytes, or JLine would throw an exception at the first prompt.
             Path mended = Files.createTempFile(folder(), "typed", ".mended");
             Files.writeString(mended, new String(bytes, StandardCharsets.UTF_8));
             Files.move(mended, file, StandardCopyOption.REPLACE_EXISTING);

@@ -1,15 +1,15 @@
 package quorumbook.repl.cli.terminal;
 
-/** Reads what a person types until Enter. */
+/** Reads one line of user input. */
 interface TypedInput {
-    /** What was typed before there was a prompt; it is taken as typed now. */
+    /** Passes keys that were typed before the prompt appeared. The next read treats them as input. */
     void typeAhead(String keys);
 
     /**
-     * The input, without its line end.
+     * Returns the input without its line break.
      *
      * @throws org.jline.reader.UserInterruptException on Ctrl-C
-     * @throws org.jline.reader.EndOfFileException on Ctrl-D, or when the terminal is gone
+     * @throws org.jline.reader.EndOfFileException on Ctrl-D, or if the terminal is closed
      */
     String read(String prompt);
 }

@@ -9,9 +9,9 @@ import quorumbook.repl.page.Conversation;
 import quorumbook.repl.page.Suggestion;
 
 /**
- * The input as JLine's completion wants to see it. It knows no words of ours: the word is whatever the suggestions replace.
+ * Adapts the input to JLine's completion API. The line is not split into words: its only word is the text that the suggestions replace.
  *
- * @param from where that word begins
+ * @param from the index at which that word begins
  */
 record TypedLine(String line, int cursor, int from, List<Suggestion> suggestions) implements CompletingParsedLine {
     static TypedLine of(String line, int cursor, List<Suggestion> suggestions) {
@@ -19,7 +19,7 @@ record TypedLine(String line, int cursor, int from, List<Suggestion> suggestions
         return new TypedLine(line, cursor, Math.max(0, Math.min(from, cursor)), suggestions);
     }
 
-    /** The word as it would be with this suggestion, from where the word begins. */
+    /** The whole word as it would be after this suggestion is applied. */
     String whole(Suggestion suggestion) {
         return line.substring(from, Math.max(from, suggestion.from())) + suggestion.text();
     }
@@ -72,7 +72,7 @@ record TypedLine(String line, int cursor, int from, List<Suggestion> suggestions
         return wordCursor();
     }
 
-    /** Tells JLine where an input ends, and asks for suggestions only when they are wanted. */
+    /** Tells JLine whether an input is complete, and computes suggestions only when JLine parses for completion. */
     record Reader(Conversation conversation) implements Parser {
         @Override
         public ParsedLine parse(String line, int cursor, ParseContext context) {

@@ -2,9 +2,11 @@ package quorumbook.repl.cli.terminal;
 
 import org.jline.terminal.Size;
 
-/** A line that somebody is typing, or a question that waits for a key: what goes on meanwhile must not disturb it. */
+/**
+ * The active input line, or a question that waits for a key. Background output uses these methods so that it does not overwrite the line.
+ */
 interface Typing {
-    /** Nobody types. */
+    /** Used while no input is being read. */
     Typing NOBODY = new Typing() {
         @Override
         public void printAbove(String text) {
@@ -23,19 +25,19 @@ interface Typing {
         public void putBack(Size size) {}
     };
 
-    /** Prints whole lines above what is being typed. */
+    /** Prints complete lines above the input line. */
     void printAbove(String text);
 
-    /** Paints elsewhere on the screen while the line keeps still. */
+    /** Runs code that draws elsewhere in the window, and keeps the input line from being redrawn meanwhile. */
     void still(Runnable painting);
 
-    /** Moves the cursor to where the line begins, in a window that has changed. */
+    /** Moves the cursor to the start of the input line, after the window was resized. */
     void liftBeforeResize(Size size);
 
-    /** Draws the line again from where the cursor is. */
+    /** Redraws the input line at the cursor's position. */
     void putBack(Size size);
 
-    /** The typing is over: where that leaves the flow. */
+    /** Called when the input has finished, to update the state of the scrolling output. */
     default void left(Flow flow) {
         flow.lineBegan();
     }

@@ -1,6 +1,6 @@
 /**
- * What a person sees and types: the line editor, the status line, pages on a screen, a script on standard input. The only
- * importer of JLine and the only code that prints. Knows nothing of lessons, clusters or Java: it talks to a conversation.
+ * The terminal user interface: the line editor, the status line, the pager, and scripts on standard input. Only this package imports JLine
+ * and prints. It does not depend on lessons, clusters or the Java engine, and reaches them only through {@code Conversation}.
  */
 @NullMarked
 package quorumbook.repl.cli.terminal;
