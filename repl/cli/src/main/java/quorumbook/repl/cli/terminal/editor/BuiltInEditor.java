@@ -27,12 +27,15 @@ import quorumbook.repl.page.look.Columns;
 import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.PageWriter;
 
-/** Nano with our own saving, questions and footer. Nano's are private and English, and its save changes the line ends. */
+/**
+ * JLine's nano editor with its own saving, questions and footer. Nano's versions are private and English only, and its save changes line
+ * ends.
+ */
 public final class BuiltInEditor extends CodeNano {
-    /** Nano has no operation that only repaints. This one does nothing else, because there are no suggestions. */
+    /** Nano has no operation that only repaints. Requesting suggestions has that effect, because there are never any. */
     private static final Operation REPAINT = Operation.LSP_SUGGESTION;
 
-    /** The title, the footer, and a few lines below the cursor. */
+    /** Rows for the title, the footer, and a few lines below the cursor. */
     private static final int RESERVED_ROWS = 7;
 
     private final EditedFile file;
@@ -211,7 +214,9 @@ public final class BuiltInEditor extends CodeNano {
         }
     }
 
-    /** The user may be unable to remove the cause without leaving the editor. Returns the message. */
+    /**
+     * Saves the text to a temporary file, because the user may have to leave the editor to fix the failure. Returns the message to show.
+     */
     private String saveCopy(IOException failure) {
         String reason = failure instanceof AccessDeniedException ? Texts.of("permission denied") : failure.getMessage();
         try {

@@ -14,7 +14,7 @@ import quorumbook.repl.page.look.Columns;
 
 /** JLine's nano, set up for code, with a buffer that corrects its cursor on lines with tabs or wide characters. */
 abstract class CodeNano extends Nano {
-    /** Nano's fixed width for line numbers, and its mark at the end of a full row. */
+    /** The columns that nano uses for line numbers and for its mark at the end of a full row. */
     private static final int MARGINS = 9;
 
     final CodeBuffer code;
@@ -74,7 +74,7 @@ abstract class CodeNano extends Nano {
             getLines().clear();
             getLines().addAll(snapshot.lines());
             wrapping = canWrap();
-            // Nano has no other way to lay out changed lines.
+            // A resize signal is the only way to make nano lay out changed lines.
             CodeNano.super.handle(Terminal.Signal.WINCH);
             gotoLine(0, snapshot.line());
             while (getFirstLineToDisplay() > snapshot.top()) {
@@ -104,7 +104,7 @@ abstract class CodeNano extends Nano {
             return getOffsetInLine() + getColumn();
         }
 
-        /** With spaces for tabs. */
+        /** The text of the line before the cursor, with tabs expanded to spaces. */
         String beforeCursor() {
             return Columns.cut(expanded(current()), cursor(), "");
         }
@@ -169,7 +169,10 @@ abstract class CodeNano extends Nano {
             return super.backspace(count);
         }
 
-        /** Nano converts the column only on a line with a tab or a surrogate pair. After a change it sets a column again. */
+        /**
+         * Converts the cursor's column to a character index. Nano does that itself only on a line with a tab or a surrogate pair. After the
+         * change, nano sets a column again.
+         */
         private void useIndexAsCursor() {
             if (current().codePoints().allMatch(point -> point != '\t' && Character.isBmpCodePoint(point))) {
                 super.moveToChar(beforeCursor().length(), CursorMovement.STILL);

@@ -86,7 +86,7 @@ final class EditedFile {
                 Files.deleteIfExists(recovery);
             } else {
                 AtomicFiles.writeOwnerOnly(recovery, text.getBytes(UTF_8));
-                // Its time records which version of the file was edited.
+                // The recovery file's modification time records which version of the file was edited.
                 Files.setLastModifiedTime(recovery, savedTime);
             }
         } catch (IOException e) {
@@ -98,14 +98,14 @@ final class EditedFile {
         keepUnsaved(savedText);
     }
 
-    /** A recovery file of an older version of the file becomes a backup, which is returned. */
+    /** If the recovery file belongs to an older version of the file, renames it to a backup and returns the backup. */
     Optional<Path> backUpOutdatedRecovery() throws IOException {
         return Files.exists(recovery) && Files.getLastModifiedTime(recovery).toMillis() < savedTime.toMillis()
                 ? Optional.of(Files.move(recovery, nextBackup()))
                 : Optional.empty();
     }
 
-    /** The unsaved text of an editor that was not left in the ordinary way. */
+    /** The unsaved text of an earlier edit that did not exit normally. */
     Optional<String> recoveredText() throws IOException {
         return Files.exists(recovery) ? Optional.of(new String(Files.readAllBytes(recovery), UTF_8)) : Optional.empty();
     }

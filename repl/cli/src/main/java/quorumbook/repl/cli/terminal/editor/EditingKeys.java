@@ -8,7 +8,10 @@ import quorumbook.repl.cli.terminal.editor.CodeNano.CodeBuffer;
 import quorumbook.repl.cli.terminal.editor.CodeNano.Snapshot;
 import quorumbook.repl.cli.terminal.editor.KeyReader.Keystroke;
 
-/** The keys that move the cursor or change the text. Nano has no undo, and cannot cut a file's only line. */
+/**
+ * Handles the keys that move the cursor or change the text. It implements undo, which nano lacks, and cutting, because nano cannot cut a
+ * file's only line.
+ */
 final class EditingKeys {
     private static final int INDENT = 4;
     private static final int UNDO_STEPS = 500;
@@ -75,7 +78,7 @@ final class EditingKeys {
         }
     }
 
-    /** A closing brace goes one level back, unless the line's indentation was chosen by hand. */
+    /** Inserts a character. A closing brace removes one level of indentation, unless the user has changed the line's indentation. */
     private void type(String character) {
         if (character.equals("}") && code.getLine() > 0) {
             int automatic = indentAfter(code.expanded(code.getLines().get(code.getLine() - 1)));

@@ -29,7 +29,7 @@ public record ExternalEditor(String variable, String command) {
     private static final String VS_CODE = "code|code-insiders|codium|cursor";
     private static final Pattern WAIT_OPTION = Pattern.compile("\\s(?:-w|--wait)\\b");
 
-    /** Nobody opens and closes an editor in less time. */
+    /** If the command exits sooner, the editor is probably still open: no user opens and closes an editor so fast. */
     private static final Duration AT_ONCE = Duration.ofSeconds(2);
 
     private static final int NOT_EXECUTABLE = 126;
@@ -77,7 +77,7 @@ public record ExternalEditor(String variable, String command) {
         return program().matches(VS_CODE + "|subl|zed") && !waits();
     }
 
-    /** Includes the content, because some file systems have coarse times. */
+    /** A value that changes when the file is saved. It includes the content, because some file systems have coarse timestamps. */
     private static List<Object> version(Path file) throws IOException {
         return List.of(Files.getLastModifiedTime(file), ByteBuffer.wrap(Files.readAllBytes(file)));
     }
@@ -102,7 +102,7 @@ public record ExternalEditor(String variable, String command) {
         return words;
     }
 
-    /** An unknown editor gets no line, because it might take that argument for a second file. */
+    /** An unknown editor gets no line number, because it might take that argument for a second file. */
     List<String> arguments(Path file, int line) {
         String program = program();
         if (program.matches(IN_TERMINAL + "|[gm]vim|emacsclient|gedit")) {
@@ -117,13 +117,13 @@ public record ExternalEditor(String variable, String command) {
         return List.of(program.matches("subl|zed") ? file + ":" + line : file.toString());
     }
 
-    /** The whole command names a program, whose path may then have spaces without quotes. */
+    /** Whether the whole command is the path of a program. Such a path may contain spaces without quotes. */
     private boolean isPath() {
         File path = new File(command);
         return path.isAbsolute() && path.isFile() && path.canExecute();
     }
 
-    /** Without its folder and extension. */
+    /** The name of the editor's program, in lower case and without its folder and extension. */
     private String program() {
         String path = isPath() ? command : command.replaceFirst("(?s)^(?:([\"'])(.*?)\\1|((?:\\\\ |\\S)+)).*", "$2$3");
         return path.replaceAll(".*[/\\\\]|\\.\\w+$", "").toLowerCase(Locale.ROOT);

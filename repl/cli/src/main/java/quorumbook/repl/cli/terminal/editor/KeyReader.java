@@ -3,7 +3,7 @@ package quorumbook.repl.cli.terminal.editor;
 import org.jline.keymap.BindingReader;
 import org.jline.reader.EndOfFileException;
 
-/** Reads whole keys, whatever {@code TERM} says. A key map would type the rest of an escape sequence that it does not know. */
+/** Reads whole keystrokes, independently of {@code TERM}. JLine's key map would insert the rest of an unknown escape sequence as text. */
 public record KeyReader(BindingReader reader) {
     private static final int ESCAPE = 27;
     private static final int DELETE = 127;
@@ -41,7 +41,7 @@ public record KeyReader(BindingReader reader) {
         return next == ' ' || next == '\t';
     }
 
-    /** Whether more of an escape sequence must follow that text, which comes after its Escape. */
+    /** Whether an escape sequence is incomplete. {@code sequence} is the text after the Escape character. */
     public static boolean isUnfinished(String sequence) {
         return sequence.matches("\\e*(?:[\\[O][0-?]*|\\[\\[)?");
     }
