@@ -1,4 +1,4 @@
-/** The one class that JShell's own instrumentation calls by name. Knows nothing of who asks for the stop. */
+/** The class that JShell's instrumentation calls by name to check for a stop. It does not depend on the code that requests the stop. */
 @NullMarked
 package REPL;
 
