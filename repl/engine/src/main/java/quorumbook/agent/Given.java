@@ -20,9 +20,9 @@ public final class Given {
     private Given() {}
 
     /**
-     * The value that the exercise gave under {@code name}.
+     * The exercise's given value with that name.
      *
-     * @throws IllegalArgumentException when there is none of that name
+     * @throws IllegalArgumentException if there is no such value
      */
     public static String value(String name) {
         Map<String, String> given = Workers.environment().values();
@@ -36,12 +36,12 @@ public final class Given {
         return WorkerInstance.ofCaller().orElseThrow().argument(index);
     }
 
-    /** Where this JVM reaches the ensemble; empty where the cluster has no ZooKeeper. */
+    /** The ZooKeeper connect string for this JVM. Empty if the cluster has no ZooKeeper. */
     public static String connectString() {
         return Workers.environment().connectString();
     }
 
-    /** Where this JVM reaches the brokers; empty where the cluster has no Kafka. */
+    /** The Kafka bootstrap servers for this JVM. Empty if the cluster has no Kafka. */
     public static String bootstrapServers() {
         return Workers.environment().bootstrapServers();
     }

@@ -12,12 +12,12 @@ import quorumbook.agent.worker.WorkerInstance;
 
 /** The in-memory databases that the {@link WorkerInstance}s of this JVM share. The kit's {@code Database} calls these methods. */
 public final class GivenDatabase {
-    /** A statement waits for a lock for longer than a paused worker holds it. */
+    /** The lock timeout is longer than the time for which a paused worker holds a lock. */
     private static final String SETTINGS = ";LOCK_TIMEOUT=120000;DB_CLOSE_ON_EXIT=FALSE";
 
     private GivenDatabase() {}
 
-    /** H2 drops a database with its last connection, so the calling instance keeps one until it stops. */
+    /** H2 drops a database when its last connection closes, so the calling instance keeps a connection open until it stops. */
     public static void create(String name, String script) throws SQLException {
         Connection connection = untraced(name).getConnection();
         TracedJdbc.closeOnStop(WorkerInstance.ofCaller().orElseThrow(), connection);
@@ -26,12 +26,12 @@ public final class GivenDatabase {
         }
     }
 
-    /** What the learner's program gets. */
+    /** The traced data source that the learner's program uses. */
     public static DataSource dataSource(String name) {
         return TracedJdbc.of(untraced(name), WorkerInstance.ofCaller().orElseThrow());
     }
 
-    /** The first column of each row, or the error: a table does not exist for a moment while a program alters it. */
+    /** Returns the first column of each row, or the exception's text, because a table is briefly missing while a program alters it. */
     public static String query(String name, String sql) {
         try (Connection connection = untraced(name).getConnection();
                 Statement statement = connection.createStatement();

@@ -25,9 +25,9 @@ import quorumbook.agent.trace.TracedProducer;
 import quorumbook.agent.worker.WorkerInstance;
 import quorumbook.agent.worker.WorkerLogs;
 
-/** The learner's {@code admin}, and producers and consumers of text that know the lab's brokers. */
+/** Creates the learner's {@code admin}, and producers and consumers of strings that connect to the exercise's brokers. */
 public final class GivenKafka {
-    /** Weak, because nothing tells when the learner closes a producer. */
+    /** Holds weak references, because this class is not notified when the learner closes a producer. */
     private static final Set<AutoCloseable> OPEN =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
@@ -50,7 +50,7 @@ public final class GivenKafka {
         return SnippetRunner.share("admin", closedLater(Admin.create(configuration(Map.of()))));
     }
 
-    /** A producer of text; {@code more} overrides or adds to its configuration. */
+    /** A producer of strings. {@code more} overrides or adds to its configuration. */
     public static KafkaProducer<String, String> producer(Map<String, ?> more) {
         KafkaProducer<String, String> producer = WorkerLogs.isCapturing() || ProducerLimits.areSet()
                 ? new TracedProducer<>(configuration(more), new StringSerializer(), new StringSerializer())
@@ -58,7 +58,7 @@ public final class GivenKafka {
         return closedLater(producer);
     }
 
-    /** A consumer of text in that group, from the earliest offset if the group has none yet. */
+    /** A consumer of strings in that group. It starts at the earliest offset if the group has no committed offset. */
     public static KafkaConsumer<String, String> consumer(String group, Map<String, ?> more) {
         Map<String, Object> configuration = new HashMap<>();
         configuration.put(ConsumerConfig.GROUP_ID_CONFIG, group);
@@ -90,7 +90,7 @@ public final class GivenKafka {
             return client;
         }
         OPEN.add(client);
-        // The predefined admin belongs to the prompt.
+        // The predefined admin must outlive the learner's program, because the prompt uses it.
         if (!(client instanceof Admin)) {
             ProgramResources.track(client);
         }

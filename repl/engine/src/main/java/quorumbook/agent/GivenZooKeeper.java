@@ -12,7 +12,7 @@ import quorumbook.agent.thread.Daemons;
 import quorumbook.agent.worker.WorkerLogs;
 import quorumbook.labs.history.Event;
 
-/** The learner's {@code zk}: a client of the lab's ensemble whose events are shown above the prompt. */
+/** Creates the learner's {@code zk}: a client of the exercise's ensemble whose events are shown above the prompt. */
 public final class GivenZooKeeper {
     private static final int SESSION_TIMEOUT_MILLIS = 10_000;
     private static final long FIRST_CONNECTION_SECONDS = 5;
@@ -40,7 +40,7 @@ public final class GivenZooKeeper {
         }
     }
 
-    /** Returns as soon as a server has ended the session. The client needs another 100 ms to clean up. */
+    /** Closes the client, but returns as soon as a server has closed the session. The client needs another 100 ms to clean up. */
     private static void end(ZooKeeper client) {
         Thread closing = Daemons.start("zk-closing", () -> closeNow(client));
         try {
@@ -60,7 +60,7 @@ public final class GivenZooKeeper {
         }
     }
 
-    /** Tells the learner of session events and of watches that fired. */
+    /** Shows session events and triggered watches to the learner. */
     private static final class SessionWatcher implements Watcher {
         private final CountDownLatch connected = new CountDownLatch(1);
 
