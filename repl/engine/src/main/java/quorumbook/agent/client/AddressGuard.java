@@ -14,9 +14,9 @@ import quorumbook.agent.protocol.Environment;
 import quorumbook.agent.protocol.Notice;
 import quorumbook.agent.worker.Workers;
 
-/** Refuses a {@link UsualAddress} in the learner's Java, unless a server of the lab listens there. */
+/** Refuses a {@link UsualAddress} in the learner's Java, unless a server of the exercise listens there. */
 public final class AddressGuard {
-    /** Programs often start a server of their own there, and connect to it with a plain socket. */
+    /** Plain sockets may use this port, because programs often start a server of their own on it. */
     private static final int COMMON_SERVER_PORT = 9090;
 
     private static final Pattern BOOTSTRAP_SERVERS =
@@ -24,12 +24,12 @@ public final class AddressGuard {
 
     private AddressGuard() {}
 
-    /** @throws IllegalArgumentException if the connect string has such an address */
+    /** @throws IllegalArgumentException if the connect string has an address that {@link #isForeign} rejects */
     static void refuseConnectString(String connectString) {
         refuse(connectString.replaceFirst("/.*", ""), "connectString()");
     }
 
-    /** @param configuration as a Kafka client lists it when it is created */
+    /** @param configuration the text that a Kafka client logs when it is created */
     static void refuseKafkaConfiguration(String configuration) {
         Matcher servers = BOOTSTRAP_SERVERS.matcher(configuration);
         while (servers.find()) {
@@ -41,7 +41,7 @@ public final class AddressGuard {
         for (String each : addresses.split(",")) {
             String address = each.strip();
             if (isForeign(address, Workers.environment())) {
-                // Curator, or the learner's own retry loop, may swallow the exception.
+                // Also send a notice, because Curator or the learner's own retry loop may swallow the exception.
                 Notice.FOREIGN_ADDRESS.send(address, instead);
                 throw new IllegalArgumentException(Notice.FOREIGN_ADDRESS.inEnglish(address, instead));
             }
@@ -49,8 +49,9 @@ public final class AddressGuard {
     }
 
     /**
-     * The playground listens on 2181 and 9092, and an exercise may give the learner a port such as 22181. A name such as {@code
-     * kafka:9092} is still another host.
+     * Whether the address is a {@link UsualAddress} outside the exercise's cluster. A local port may belong to the cluster: the playground
+     * listens on 2181 and 9092, and an exercise may give the learner a port such as 22181. A name such as {@code kafka:9092} is always
+     * another host.
      */
     static boolean isForeign(String address, Environment lab) {
         return UsualAddress.of(address)
@@ -64,7 +65,7 @@ public final class AddressGuard {
                 .anyMatch(port::equals);
     }
 
-    /** A plain {@code Socket} asks the default proxy selector before it connects. */
+    /** Checks plain sockets too, through the default proxy selector, which a {@code Socket} queries before it connects. */
     public static void guardSockets() {
         Optional<ProxySelector> before = Optional.ofNullable(ProxySelector.getDefault());
         ProxySelector.setDefault(new ProxySelector() {

@@ -34,7 +34,7 @@ public final class KafkaSettings {
 
     private KafkaSettings() {}
 
-    /** Says that the lab, and not the program, has chosen the settings with these names for the next client that this thread creates. */
+    /** Records that the exercise, and not the program, has chosen these settings for the next client that this thread creates. */
     public static void imposedOnNextClient(Set<String> names) {
         IMPOSED.set(names);
     }

@@ -15,10 +15,11 @@ import org.slf4j.spi.SLF4JServiceProvider;
 import quorumbook.agent.worker.LearnerFrames;
 
 /**
- * The slf4j provider of the learner's JVM. The system property {@code slf4j.provider} names it.
+ * The slf4j provider of the agent JVM. The system property {@code slf4j.provider} names it.
  *
- * <p>If the learner's own libraries have a backend such as Logback, all code but the clients gets that one: Spring Boot and many
- * programs cast slf4j's objects to its classes. The clients always get our loggers, which {@link AgentLogger} explains.
+ * <p>If the learner's own libraries have a backend such as Logback, all code except the ZooKeeper and Kafka clients uses that backend,
+ * because Spring Boot and many programs cast slf4j's objects to its classes. The clients always get an {@link AgentLogger}, whose Javadoc
+ * explains why.
  */
 public final class Slf4jProvider implements SLF4JServiceProvider {
     /** System property of a JVM that has the learner's own libraries. Other JVMs do not search their jars for a backend. */
@@ -27,7 +28,7 @@ public final class Slf4jProvider implements SLF4JServiceProvider {
     private static final List<String> CLIENTS =
             List.of("org.apache.kafka.", "org.apache.zookeeper.", "org.apache.curator.", "io.netty.");
 
-    /** It is on the workbook's own class path, with settings that turn it off. */
+    /** This provider is ignored: it comes from the workbook's own class path, with settings that turn it off. */
     private static final String OF_THE_WORKBOOK = "org.slf4j.simple.SimpleServiceProvider";
 
     private final Map<String, Logger> loggers = new ConcurrentHashMap<>();
@@ -38,7 +39,7 @@ public final class Slf4jProvider implements SLF4JServiceProvider {
     private final Optional<ILoggerFactory> backendFactory = backend.map(SLF4JServiceProvider::getLoggerFactory)
             .or(() -> hasOwnLibraries ? factoryForSlf4j1() : Optional.empty());
 
-    /** For slf4j. */
+    /** Called by slf4j through reflection. */
     public Slf4jProvider() {}
 
     private static Optional<SLF4JServiceProvider> startBackend() {
@@ -60,12 +61,12 @@ public final class Slf4jProvider implements SLF4JServiceProvider {
                             binder.getMethod("getLoggerFactory").invoke(singleton))
                     .filter(factory -> !factory.getClass().getSimpleName().equals("SimpleLoggerFactory"));
         } catch (ReflectiveOperationException | LinkageError e) {
-            // There is none, or it does not work with slf4j 2.
+            // There is no such backend, or it does not work with slf4j 2.
             return Optional.empty();
         }
     }
 
-    /** slf4j calls this for each logger that it is asked for. */
+    /** slf4j calls this for every logger that is requested, so the result can depend on the caller. */
     @Override
     public ILoggerFactory getLoggerFactory() {
         return backendFactory.filter(any -> !isAskedByAClient()).orElse(this::ourLogger);

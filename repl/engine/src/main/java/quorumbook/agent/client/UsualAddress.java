@@ -5,8 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An address that tutorials use, such as {@code localhost:2181} or {@code kafka2:9092}. A server of the user's own may listen
- * there, so Java clients refuse it and tools replace it, unless it is the lab's own.
+ * An address that tutorials use, such as {@code localhost:2181} or {@code kafka2:9092}. A server of the user's own may listen there, so
+ * Java clients refuse it and tools replace it, unless it belongs to the exercise's cluster.
  *
  * @param isLocal whether the host is this machine
  * @param number the number at the end of a name such as {@code kafka2}; 0 if there is none

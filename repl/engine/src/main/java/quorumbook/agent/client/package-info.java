@@ -1,9 +1,9 @@
 /**
- * Sees each ZooKeeper or Kafka client being created, through what the client logs. It refuses addresses outside the
- * lab, and records the settings. The entry is {@link quorumbook.agent.client.Slf4jProvider}.
+ * Detects the creation of each ZooKeeper or Kafka client from what the client logs. It refuses addresses outside the exercise's cluster,
+ * and records the settings. The entry point is {@link quorumbook.agent.client.Slf4jProvider}.
  *
- * <p>Runs in an agent JVM, on whichever thread logs. It holds nothing that must be closed. The workbook also uses
- * {@code UsualAddress}, for the tools.
+ * <p>Runs in an agent JVM, on whichever thread logs. It holds nothing that must be closed. The workbook also uses {@code UsualAddress}, for
+ * the tools.
  */
 @NullMarked
 package quorumbook.agent.client;
