@@ -8,9 +8,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import quorumbook.agent.protocol.GeneratedNames;
 
-/** Knows which of the learner's code has run at the prompt, and keeps replaced code from running. See {@link GeneratedNames#ownerOf} for the names. */
+/**
+ * Tracks which of the learner's code has run at the prompt, and stops replaced code from running. Code is identified by its owner, a name
+ * that {@link GeneratedNames#ownerOf} derives from the class name.
+ */
 public final class CodeVersions {
-    /** An ended owner is removed, so that its next version gets a new flag. */
+    /** {@link #end} removes the owner's entry, so that the next version of its code gets a new flag. */
     private static final Map<String, AtomicBoolean> HAS_ENDED_BY_OWNER = new ConcurrentHashMap<>();
 
     private static final ClassValue<AtomicBoolean> HAS_ENDED = new ClassValue<>() {
@@ -30,7 +33,7 @@ public final class CodeVersions {
         }
     }
 
-    /** The owners whose code has run, and has not been ended. */
+    /** The owners whose code has run, and for which {@link #end} has not been called since. */
     public static Set<String> started() {
         return Collections.unmodifiableSet(HAS_ENDED_BY_OWNER.keySet());
     }

@@ -26,7 +26,7 @@ public final class PortableCalls {
         return runtime.getName().replaceFirst("^\\d+", Long.toString(getPid(runtime)));
     }
 
-    /** In a sandbox it never fails, but many machines cannot resolve their own name. */
+    /** Falls back to the loopback address. The JDK's method never fails in a sandbox, but many machines cannot resolve their own name. */
     public static InetAddress getLocalHost() {
         try {
             return InetAddress.getLocalHost();

@@ -26,7 +26,7 @@ public final class ProgramInstances {
         private volatile @Nullable Object instance;
     }
 
-    /** Stands for a program's instance in a serialized object, and among the resources of the code that has created it. */
+    /** Represents a program's instance in a serialized object, and in {@link ProgramResources}. */
     public record Reference(Class<?> type) implements Serializable {
         private Object readResolve() {
             return withoutWaiting(type);
@@ -41,7 +41,9 @@ public final class ProgramInstances {
 
     private ProgramInstances() {}
 
-    /** Creates it at the first call, and throws whatever its constructor throws. The next call then tries again. */
+    /**
+     * Returns the program's instance, and creates it at the first call. If the constructor throws, so does this, and the next call retries.
+     */
     public static <T> T of(Class<T> type) {
         State state = STATES.get(type);
         synchronized (state) {
@@ -60,7 +62,10 @@ public final class ProgramInstances {
         }
     }
 
-    /** For an inner class that a library creates, which an initializer may be waiting for. */
+    /**
+     * Returns the instance even if its initializers are running. For an inner class that a library creates while an initializer waits for
+     * it.
+     */
     public static Object withoutWaiting(Class<?> type) {
         Object instance = STATES.get(type).instance;
         return instance == null ? of(type) : instance;
@@ -90,7 +95,7 @@ public final class ProgramInstances {
         }
     }
 
-    /** For a static class of the program that a library creates by its name. */
+    /** Like {@link #initialize}, but does not wait for running initializers. For a static nested class that a library creates by name. */
     public static void initializeWithoutWaiting(Class<?> type) {
         if (!STATES.get(type).hasBegunStatics) {
             initialize(type);

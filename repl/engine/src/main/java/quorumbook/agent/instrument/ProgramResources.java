@@ -18,7 +18,7 @@ import quorumbook.agent.thread.StoppableTask;
 public final class ProgramResources {
     private static final ThreadLocal<StoppableTask> SNIPPET = new InheritableThreadLocal<>();
 
-    /** Is initialized once in each thread that runs the learner's code. */
+    /** Its initializer registers the current thread, once for each thread that runs the learner's code. */
     private static final ThreadLocal<Boolean> IS_TRACKED = ThreadLocal.withInitial(() -> {
         if (Thread.currentThread().getClass().getName().endsWith("VirtualThread")) {
             track(Thread.currentThread());
@@ -28,18 +28,20 @@ public final class ProgramResources {
         return true;
     });
 
-    // All guarded by the class.
+    // The lock of the class guards these three fields.
     private static final IdentityHashMap<Thread, StoppableTask> SNIPPET_BY_THREAD = new IdentityHashMap<>();
     private static final IdentityHashMap<Object, Resource> ALL = new IdentityHashMap<>();
     private static int sizeAfterPruning;
 
     /**
-     * @param snippet the snippet that has created it, on its own thread or on one that it has started
+     * One tracked thread, executor, client or shutdown hook.
+     *
+     * @param snippet the snippet that created it, on the snippet's thread or on a thread that the snippet started
      * @param creators the owners of the code that was on the stack then; see {@link GeneratedNames#ownerOf}
      */
     public record Resource(
             Object value, @Nullable StoppableTask snippet, Set<String> creators, AtomicBoolean isClosed) {
-        /** Whether it would keep a program of its own from ending. */
+        /** Whether the resource has threads that would keep a standalone program from exiting. */
         public boolean hasThreads() {
             if (value instanceof Thread thread) {
                 return thread.isAlive();
@@ -99,7 +101,7 @@ public final class ProgramResources {
         var unused = IS_TRACKED.get();
     }
 
-    /** What this thread and its descendants create belongs to the snippet that it runs. */
+    /** Attributes the resources that this thread and its child threads create to that snippet. */
     public static void beginSnippet(StoppableTask snippet) {
         SNIPPET.set(snippet);
         noteSnippetOfThread();
@@ -110,7 +112,7 @@ public final class ProgramResources {
         SNIPPET_BY_THREAD.put(Thread.currentThread(), SNIPPET.get());
     }
 
-    /** It is known only for a thread that has run the learner's code. */
+    /** Whether the thread belongs to the snippet. False if the thread has not run the learner's code. */
     public static synchronized boolean belongsTo(Thread thread, StoppableTask snippet) {
         return snippet.equals(SNIPPET_BY_THREAD.get(thread));
     }
