@@ -9,12 +9,12 @@ import quorumbook.labs.kit.Message;
 import quorumbook.labs.text.Texts;
 
 /**
- * What the late rule and the teacher have added to a result. The receipt knows nothing of it.
+ * The flags, notes and comment that the late rule and the teacher's marks add to a result. They are not stored in the receipt.
  *
  * @param notes whole sentences, which the learner may read
  * @param comment the teacher's own words; may be empty
  * @param source the file and line of the override, for the teacher only; empty if there is none
- * @param changes those of the notes that say what has changed since the mark was given
+ * @param changes the notes that say what has changed since the mark was given; a subset of {@code notes}
  */
 public record Adjustment(Set<Flag> flags, List<Sentence> notes, String comment, String source, List<Sentence> changes) {
     public static final Adjustment NONE = new Adjustment(Set.of(), List.of(), "", "", List.of());
@@ -48,7 +48,7 @@ public record Adjustment(Set<Flag> flags, List<Sentence> notes, String comment, 
         return marked;
     }
 
-    /** Such as {@code late}. */
+    /** The flags as words for display, such as {@code late}. */
     public List<String> labels() {
         return flags.stream()
                 .sorted()

@@ -3,10 +3,10 @@ package quorumbook.repl.grading.rubric;
 import java.math.BigDecimal;
 
 /**
- * A check's part in the points of its exercise, after the cap of a failed check of safety.
+ * The points of one check, after any cap that a failed safety check has put on the exercise.
  *
- * @param id the check's
- * @param safety whether its failure caps the exercise
- * @param open whether a person must look before this can be called nothing: it was not judged, and not by the learner's doing
+ * @param id the id of the check
+ * @param safety whether a failure of the check caps the points of the exercise
+ * @param open whether the check could not be judged, through no fault of the learner, so that its points are not final
  */
 public record CheckPoints(String id, BigDecimal earned, BigDecimal max, boolean safety, boolean open) {}

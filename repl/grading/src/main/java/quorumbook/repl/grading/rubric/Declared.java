@@ -9,10 +9,10 @@ import quorumbook.labs.ExtendedCheck;
 import quorumbook.labs.LabChecks;
 
 /**
- * The checks of an exercise, as its lab declares them.
+ * The checks that an exercise declares.
  *
- * @param checks their ids, in the exercise's order
- * @param safety those of them that hold before anything is done
+ * @param checks the ids of the checks, in the exercise's order
+ * @param safety the ids of the safety checks, which pass even before the learner has done anything
  * @param hasExtended whether there is an extended check, which is not among {@code checks}
  */
 public record Declared(List<String> checks, Set<String> safety, boolean hasExtended) {
@@ -39,7 +39,7 @@ public record Declared(List<String> checks, Set<String> safety, boolean hasExten
                 : checks;
     }
 
-    /** What a check is worth where no rubric says anything of it. */
+    /** The default share of a check, which applies if the rubric does not mention the check. */
     Worth.Share share(String check) {
         if (!checks.contains(check)) {
             return Worth.Share.NONE;

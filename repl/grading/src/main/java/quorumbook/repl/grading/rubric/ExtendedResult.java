@@ -10,8 +10,8 @@ import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Outcome;
 
 /**
- * A stored result as today's rubric counts it. The rubric of its run may have asked for the extended check, or not. If that check gives
- * no points, it becomes a note, so that it neither fails the exercise nor keeps its points open.
+ * A stored result, adapted to the current rubric, which may treat the extended check differently from the rubric of the run. If the
+ * extended check gives no points, it is replaced by a note, so that it neither fails the exercise nor keeps its points open.
  */
 record ExtendedResult(AttemptResult result, Adjustment note) {
     static ExtendedResult of(AttemptResult stored, Worth worth) {

@@ -13,7 +13,7 @@ import quorumbook.repl.grading.result.AttemptResult.Blame;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Outcome;
 
-/** {@link Rubric}'s formula, for one result. */
+/** Computes the points of one result. {@link Rubric} describes the formula. */
 final class Formula {
     private static final BigDecimal NOTHING = new BigDecimal("0.00");
 
@@ -64,7 +64,7 @@ final class Formula {
                 .orElse(NOTHING);
     }
 
-    /** One for each check of the result; what those are worth that it does not name comes last, as one. */
+    /** The shares of each check in the result, followed by the total shares of the declared checks that are missing from it. */
     private List<BigDecimal> shares() {
         List<BigDecimal> shares = new ArrayList<>();
         Set<String> unnamed = new HashSet<>(worth.checks().keySet());
@@ -85,7 +85,7 @@ final class Formula {
         return named.add(BigDecimal.valueOf(Math.max(0, missing - unnamed.size())));
     }
 
-    /** The amount in parts like those given, each in hundredths, and together exactly the amount. */
+    /** Divides the amount in proportion to the parts. The pieces have two decimals, and add up to exactly the amount. */
     static List<BigDecimal> divided(BigDecimal amount, List<BigDecimal> parts) {
         BigDecimal whole = sum(parts);
         List<BigDecimal> divided = new ArrayList<>();
@@ -107,7 +107,7 @@ final class Formula {
                 .orElse(max);
     }
 
-    /** The failed check of safety with the lowest cap. */
+    /** The failed safety check with the lowest cap. */
     private Optional<CheckResult> failedSafety() {
         return result.checks().stream()
                 .filter(check -> check.verdict() == Outcome.FAIL)
@@ -129,12 +129,12 @@ final class Formula {
                 .map(each -> each.max().subtract(each.earned()))
                 .reduce(NOTHING, BigDecimal::add);
         BigDecimal all = isCharged() ? open : open.add(rest);
-        // What a cap takes anyway is not open.
+        // Points above the cap cannot be earned, so they do not count as open.
         BigDecimal earned = checks.stream().map(CheckPoints::earned).reduce(NOTHING, BigDecimal::add);
         return all.min(most.subtract(earned));
     }
 
-    /** Whether nobody can tell what the check would have said; one that a failure kept from running is no such case. */
+    /** Whether the check's real verdict is unknown. A check that was skipped because another check failed is not open. */
     private boolean isOpen(CheckResult check) {
         if (isCharged()) {
             return false;
@@ -148,8 +148,8 @@ final class Formula {
     private boolean isSkippedForAFail(CheckResult check, Set<String> seen) {
         Optional<CheckResult> unmet = result.unmetPrerequisite(check);
         if (unmet.isEmpty()) {
-            // The trial ended early. The cause can be any check, also a later one, so an unknown one leaves it in
-            // doubt.
+            // The trial ended early. Any check can be the cause, even a later one, so an unknown check leaves the cause
+            // unclear.
             return result.has(Outcome.FAIL)
                     && !result.has(Outcome.UNKNOWN)
                     && result.trouble().isEmpty();
@@ -159,6 +159,7 @@ final class Formula {
                 || needed.verdict() == Outcome.SKIPPED && seen.add(needed.id()) && isSkippedForAFail(needed, seen);
     }
 
+    /** Whether the run could not be completed and the learner is to blame. No points are open in that case. */
     private boolean isCharged() {
         return result.trouble().isPresent() && result.blame() == Blame.LEARNER;
     }

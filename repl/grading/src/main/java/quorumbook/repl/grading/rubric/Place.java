@@ -19,15 +19,16 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import quorumbook.lessons.text.DecodedText;
 import quorumbook.lessons.text.NotTextException;
 
-/** A value in a YAML file that knows on which line it stands, to say so when it is refused. */
+/** A value in a YAML file, together with its file and line for error messages. */
 public record Place(String file, int line, Node node) {
-    /** The top of a file. */
+    /** Reads the root value of a file. {@code ifEmpty} is the error message for an empty file. */
     public static Place read(Path file, String ifEmpty) throws IOException {
         String name = file.toString();
         try {
             LoadSettings settings =
                     LoadSettings.builder().setLabel(name).setUseMarks(true).build();
-            // A file that was copied from a web page has no-break spaces, and no id or number contains one.
+            // Replace the no-break spaces that a file has if it was copied from a web page. No id or number contains
+            // one.
             String text = DecodedText.read(file).text().replaceAll("\\p{Zs}", " ");
             Optional<Node> root = new Compose(settings).composeString(text);
             if (root.isEmpty()) {
@@ -52,7 +53,7 @@ public record Place(String file, int line, Node node) {
         return node instanceof ScalarNode;
     }
 
-    /** The entries, which may have these keys and no others. */
+    /** The entries of this mapping. Throws if it has a key that is not allowed. */
     public Map<String, Place> keys(String... allowed) {
         Map<String, Place> entries = entries();
         entries.forEach((key, place) -> {
@@ -63,7 +64,7 @@ public record Place(String file, int line, Node node) {
         return entries;
     }
 
-    /** The entries in the file's order; a key that is there twice is refused. */
+    /** The entries of this mapping, in the file's order. Throws if a key occurs twice. */
     public Map<String, Place> entries() {
         if (!(node instanceof MappingNode mapping)) {
             throw refused("here should be lines of the form 'name: value'");

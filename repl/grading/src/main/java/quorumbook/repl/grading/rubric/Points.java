@@ -9,16 +9,16 @@ import java.util.Optional;
 import quorumbook.labs.text.Texts;
 
 /**
- * What one attempt is worth, in hundredths. The checks' points and {@code rest} add up to {@code earned} and {@code max}
- * exactly, so that a format which adds up rows and one which states a sum agree.
+ * The points of one attempt, with two decimals. The checks' points and {@code rest} add up to {@code earned} and {@code max} exactly, so a
+ * report that adds up rows agrees with a report that states the total.
  *
- * @param earned what is certain: it does not fall when a person looks at what is open
- * @param max what the exercise is worth, whatever became of it
- * @param open how much of the rest could not be judged; never to be shown as a zero that somebody earned
- * @param checks in the result's order
- * @param beforeLateRule the same without a late penalty, which learners are shown separately
- * @param rest what is left of {@code max} for checks that the result does not name; nobody earned it
- * @param capped why less was earned than the checks that passed are worth, a sentence
+ * @param earned the points that are certain; a review of the open points cannot lower them
+ * @param max the maximum of the exercise, whatever the result is
+ * @param open the points that could not be judged; they must never be shown as if the learner had earned zero
+ * @param checks the points of each check, in the result's order
+ * @param beforeLateRule {@code checks} without the late penalty, which learners are shown separately
+ * @param rest the part of {@code max} for checks that are missing from the result; it is never earned
+ * @param capped a sentence that explains why the passed checks earned less than they are worth
  */
 public record Points(
         BigDecimal earned,
@@ -35,17 +35,17 @@ public record Points(
         checks = List.copyOf(checks);
     }
 
-    /** Whether these points are not the last word, since something could not be judged. */
+    /** Whether these points are not final, because something could not be judged. */
     public boolean areOpen() {
         return open.signum() > 0;
     }
 
-    /** True for a mark whose maximum the rubric has lowered to less than its points. */
+    /** True if the rubric's maximum was lowered to less than the points of the teacher's mark. */
     public boolean exceedMaximum() {
         return earned.compareTo(max) > 0;
     }
 
-    /** Each check loses in proportion. */
+    /** Deducts a percentage. Each check loses points in proportion. */
     public Points reducedBy(int percent) {
         BigDecimal share = BigDecimal.valueOf(100L - percent, 2);
         BigDecimal left = earned.multiply(share).setScale(2, RoundingMode.HALF_UP);
@@ -65,7 +65,7 @@ public record Points(
                 capped);
     }
 
-    /** The checks are then worth nothing, and one more entry after them has all points. */
+    /** Overrides the points. The checks are set to zero, and an added {@link #OVERRIDE} entry has all the points. */
     public Points setTo(BigDecimal points) {
         BigDecimal zero = BigDecimal.ZERO.setScale(2);
         List<CheckPoints> entries = new ArrayList<>();

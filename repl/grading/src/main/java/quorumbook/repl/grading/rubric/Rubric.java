@@ -10,20 +10,21 @@ import java.util.Set;
 import quorumbook.repl.grading.result.AttemptResult;
 
 /**
- * What a course gives for each exercise and check. The formula, for an exercise of P points (10 if nothing is said):
- *
+ * The points that a course gives for each exercise and check. This is the formula for an exercise of P points (10 by default):
  * <ol>
- *   <li>Each declared check has shares: those stored in its result, else 1, and none for safety. If the rubric names
- *       checks of the exercise, they have what it says, and the others 1. It is worth P × its shares ÷
- *       all shares, in hundredths, rounded so that the checks add up to P. Shares that add up to P are points.
- *   <li>A check that passed earns what it is worth; another earns the partial share that its result stores, or nothing.
- *   <li>A failed check of safety caps the exercise at P × its {@code cap} (0 if nothing is said); what the checks earned is
- *       then cut in proportion.
- *   <li>What was not judged, and not by the learner's doing, is open: it earned nothing, and is never said to be worth zero.
+ * <li>Each declared check has a number of shares: the number stored in its result, or else 1, and 0 for a safety check. If the rubric lists
+ * checks of the exercise, these have the rubric's shares, and the others have 1. A check is worth P × its shares ÷ all shares, rounded to
+ * two decimals so that the checks add up to P. If the shares add up to P, they equal the points.
+ * <li>A passed check earns its full points. Any other check earns the partial share that is stored in its result, or nothing.
+ * <li>A failed safety check caps the exercise at P × its {@code cap} (0 by default). The points of the checks are then reduced in
+ * proportion.
+ * <li>Points are <em>open</em> if they could not be judged, through no fault of the learner. Open points are not earned, but they are never
+ * shown as a zero.
  * </ol>
  *
- * A check is about safety if its lab says so, since it holds before anything is done, or if the rubric says {@code safety:
- * true}; {@code safety: false} makes an ordinary check of it. So the untouched lab earns nothing.
+ * <p>A safety check is one that the exercise declares as such, because it passes before anything is done, or that the rubric marks with
+ * {@code safety: true}. {@code safety: false} makes it an ordinary check. Safety checks have no shares by default, so an untouched exercise
+ * earns nothing.
  */
 public final class Rubric {
     private final BigDecimal points;
@@ -42,7 +43,7 @@ public final class Rubric {
         this.exercises = Map.copyOf(exercises);
     }
 
-    /** Ten points for every exercise, shared by its checks of progress; a broken check of safety leaves none. */
+    /** The default rubric: ten points for each exercise, divided among its ordinary checks. A failed safety check gives zero points. */
     public static Rubric plain(Map<String, Declared> exercises) {
         return new Rubric(Worth.DEFAULT, worths(Worth.DEFAULT, exercises));
     }
@@ -56,14 +57,14 @@ public final class Rubric {
     /**
      * Reads a course's rubric.
      *
-     * @param known the checks of each exercise there is: a name that is not among them is refused
-     * @throws RubricException with file and line, if the rubric says something that cannot be meant
+     * @param known the checks of every exercise; any other name in the file is an error
+     * @throws RubricException with file and line, if the rubric is invalid
      */
     public static Rubric read(Path file, Map<String, Declared> known) throws IOException {
         return RubricFile.read(file, known);
     }
 
-    /** Empty for the default points. */
+    /** The file that the rubric was read from; empty for the default rubric. */
     public Optional<Path> file() {
         return file;
     }
@@ -73,12 +74,11 @@ public final class Rubric {
         return listed;
     }
 
-    /** What the result is worth. */
     public Points score(AttemptResult result) {
         return scored(result).points();
     }
 
-    /** The result with what it is worth. It has the extended check only if that can change the points. */
+    /** The result with its points. It contains the extended check only if that check can change the points. */
     public Scored scored(AttemptResult result) {
         Worth worth = worth(result.exercise());
         ExtendedResult fitted = ExtendedResult.of(result, worth);

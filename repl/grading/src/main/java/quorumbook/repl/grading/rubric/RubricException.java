@@ -1,6 +1,6 @@
 package quorumbook.repl.grading.rubric;
 
-/** A rubric says something that cannot be meant; the message begins with file and line. */
+/** Thrown for an invalid rubric. The message begins with the file and line. */
 public final class RubricException extends IllegalArgumentException {
     private static final long serialVersionUID = 1;
 

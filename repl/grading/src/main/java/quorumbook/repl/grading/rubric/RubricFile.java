@@ -11,11 +11,11 @@ import java.util.TreeSet;
 import quorumbook.labs.ExtendedCheck;
 
 /**
- * A rubric's file:
+ * Parses a rubric file, such as this one:
  *
  * <pre>
- * points: 10                # of an exercise that says nothing else
- * extended: true            # runs the extended check, without points; an exercise may say this too
+ * points: 10                # the default for each exercise
+ * extended: true            # runs the extended check, without points; can also be set for one exercise
  * exercises:
  *   zookeeper/tree: 5
  *   zookeeper/lock:
@@ -106,7 +106,7 @@ final class RubricFile {
         return keys.containsKey("points") ? keys.get("points").number(BigDecimal.ZERO, MOST_POINTS) : otherwise;
     }
 
-    /** What is said of a check; what is left unsaid is as its lab has it. */
+    /** Parses the entry of one check. {@code otherwise} has the exercise's defaults for the keys that are missing. */
     private static Worth.Share share(Place place, Worth.Share otherwise) {
         if (place.isScalar()) {
             return new Worth.Share(place.number(BigDecimal.ZERO, MOST_POINTS), otherwise.safety(), otherwise.cap());

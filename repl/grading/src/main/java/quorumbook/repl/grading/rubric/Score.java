@@ -6,8 +6,8 @@ import java.util.List;
 import quorumbook.labs.text.Texts;
 
 /**
- * The points of one result, or the total of several. While a part is open, no text shows a plain number, which a reader
- * would take as final.
+ * The points of one result, or the total of several. While the teacher still has to review a part, no text shows a plain number, because a
+ * reader would take it as final.
  */
 public record Score(BigDecimal earned, BigDecimal max, BigDecimal open, boolean isForAPerson) {
     private static final Score NOTHING =
@@ -43,12 +43,12 @@ public record Score(BigDecimal earned, BigDecimal max, BigDecimal open, boolean 
         return isForAPerson ? Texts.of("{0} so far{1}: a person has to look", points, stillOpen) : points;
     }
 
-    /** The same share of another maximum. */
+    /** Converts points from one maximum to another. */
     public static BigDecimal scaled(BigDecimal points, BigDecimal from, BigDecimal to) {
         return from.signum() == 0 ? points : points.multiply(to).divide(from, 2, RoundingMode.HALF_UP);
     }
 
-    /** Without zeros at its end. */
+    /** Formats a number without trailing zeros. */
     public static String plain(BigDecimal number) {
         return number.signum() == 0 ? "0" : number.stripTrailingZeros().toPlainString();
     }

@@ -8,7 +8,7 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Outcome;
 
-/** A result and what it is worth: what every format is given. */
+/** A result with its points and adjustments. This is the input of every report format. */
 public record Scored(AttemptResult result, Points points, Adjustment adjustment) {
 
     public Scored with(Adjustment next) {
@@ -24,7 +24,7 @@ public record Scored(AttemptResult result, Points points, Adjustment adjustment)
         return !adjustment.source().isEmpty();
     }
 
-    /** The adjustments of these results, each after its exercise. */
+    /** The adjustments of these results as text, one for each exercise, in the form {@code exercise: text}. */
     public static String notes(List<Scored> results) {
         return results.stream()
                 .filter(each -> !each.adjustment.text().isEmpty())
@@ -33,8 +33,8 @@ public record Scored(AttemptResult result, Points points, Adjustment adjustment)
     }
 
     /**
-     * Whether the points are not the last word: something could not be judged, or all that was judged passed and the learner
-     * is to blame for the rest.
+     * Whether the teacher must review the points. Either something could not be judged, or all judged checks passed and the learner is to
+     * blame that the others were not judged.
      */
     public boolean isForAPerson() {
         if (is(Adjustment.Flag.OVERRIDDEN)) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import quorumbook.labs.ExtendedCheck;
 import quorumbook.repl.grading.result.CheckResult;
 
-/** What a rubric says of one exercise: its points, and what it says of single checks. */
+/** The rubric's settings for one exercise: its points, and the shares of individual checks. */
 record Worth(BigDecimal points, Map<String, Share> checks, boolean hasExtended, boolean setsShares) {
     static final BigDecimal DEFAULT = BigDecimal.TEN;
 
@@ -19,12 +19,12 @@ record Worth(BigDecimal points, Map<String, Share> checks, boolean hasExtended, 
         this(points, checks, false, !checks.isEmpty());
     }
 
-    /** What is said of that exercise where no rubric says more than its points. */
+    /** The settings of an exercise for which the rubric gives only the points. */
     static Worth of(BigDecimal points, Declared declared) {
         return of(points, declared, Map.of());
     }
 
-    /** The same, where {@code said} says something else of single checks. */
+    /** The settings of an exercise, in which {@code said} overrides the default shares of individual checks. */
     static Worth of(BigDecimal points, Declared declared, Map<String, Share> said) {
         Map<String, Share> checks = new HashMap<>();
         declared.safety().forEach(check -> checks.put(check, Share.SAFETY));
@@ -37,7 +37,7 @@ record Worth(BigDecimal points, Map<String, Share> checks, boolean hasExtended, 
         return Optional.ofNullable(checks.get(ExtendedCheck.ID)).filter(any -> hasExtended);
     }
 
-    /** For a rubric that sets shares. The checks that it does not name have one each, whatever the exercise declares. */
+    /** A copy in which the rubric sets the shares. Checks that the rubric does not list get one share, whatever the exercise declares. */
     Worth settingShares() {
         return new Worth(points, checks, hasExtended, true);
     }
@@ -49,7 +49,10 @@ record Worth(BigDecimal points, Map<String, Share> checks, boolean hasExtended, 
                 .orElse(of(check.id()).shares());
     }
 
-    /** A safety check that was judged with a share costs only that share, unless the rubric sets the exercise's checks. */
+    /**
+     * Whether a failure of the check caps the exercise. A safety check whose result has shares of its own costs only those shares, unless
+     * the rubric sets the shares of this exercise.
+     */
     boolean caps(CheckResult check) {
         boolean hasOwnShare = !setsShares && check.shares().orElse(0) > 0;
         return of(check.id()).safety() && !hasOwnShare;
@@ -60,11 +63,11 @@ record Worth(BigDecimal points, Map<String, Share> checks, boolean hasExtended, 
     }
 
     /**
-     * A check's part in its exercise.
+     * How one check counts in its exercise.
      *
-     * @param shares how many shares of the exercise's points it is worth
-     * @param safety whether its failure caps the whole exercise
-     * @param cap the fraction of the exercise's points that is then the most
+     * @param shares how many shares of the exercise's points the check is worth
+     * @param safety whether a failure of the check caps the whole exercise
+     * @param cap the fraction of the exercise's points that can still be earned after such a failure
      */
     record Share(BigDecimal shares, boolean safety, BigDecimal cap) {
         static final Share EQUAL = new Share(BigDecimal.ONE, false, BigDecimal.ZERO);

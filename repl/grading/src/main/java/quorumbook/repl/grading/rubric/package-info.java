@@ -1,6 +1,6 @@
 /**
- * What a verdict is worth: a course's rubric, and the one formula by which every format states points. Knows results, and
- * nothing of how they were found or how they are shown.
+ * Converts verdicts to points, with a course's rubric and one formula for all report formats. This package uses results, but does not
+ * depend on how they are produced or shown.
  */
 @NullMarked
 package quorumbook.repl.grading.rubric;
