@@ -19,7 +19,7 @@ import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.ScriptClass;
 import quorumbook.repl.input.SubmittedProgram;
 
-/** A program's file that was handed in by itself. It lacks what {@code /submit} adds: helpers and predictions. */
+/** A program file that was handed in directly. It lacks what {@code /submit} adds: helpers and predictions. */
 public record BareProgram(Book book, LessonId exercise, String text) {
     private static final int MAX_NAMES_SHOWN = 5;
 
@@ -63,7 +63,10 @@ public record BareProgram(Book book, LessonId exercise, String text) {
         return notes;
     }
 
-    /** Only the compiler knows inherited members, so a name counts only if its error has that name too. */
+    /**
+     * The names that the file uses without declaring them. A name counts only if a compiler error mentions it, because only the compiler
+     * knows the inherited members.
+     */
     private List<String> undeclared(AttemptResult result) {
         Set<String> inErrors = Stream.concat(
                         Stream.of(result.output()), result.checks().stream().map(CheckResult::actual))

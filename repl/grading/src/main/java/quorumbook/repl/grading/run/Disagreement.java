@@ -23,7 +23,7 @@ public enum Disagreement {
         this.note = note;
     }
 
-    /** For the learner. */
+    /** The explanation that the learner sees. */
     public String note() {
         return note;
     }

@@ -12,15 +12,15 @@ import quorumbook.repl.engine.program.LeftOutCode;
 import quorumbook.repl.engine.program.TrialLine;
 
 /**
- * What became of one submission.
+ * The report of one submission's run, with the other evidence that the run collected.
  *
- * @param transcript what the learner would have seen while it ran, its beginning and its end
+ * @param transcript the beginning and the end of the output that the learner would have seen
  * @param failed the inputs that reported an error, by their number, counted from 1
- * @param limits what was ended because it was too long or too much, a sentence each that begins with {@code limit:}
- * @param trialLines the lines of its program that no worker has run
- * @param took from a ready cluster to the verdict
- * @param spent what that and the time before and after it went into
- * @param serverLogs what each server has written last since the attempt began, unless it passed, by the server's name
+ * @param limits a sentence for each limit that the submission has reached; each begins with {@code limit:}
+ * @param trialLines the lines of the program that no worker has run
+ * @param took the time from a ready cluster to the verdict
+ * @param spent the time of each stage, including the stages before and after {@code took}
+ * @param serverLogs the end of each server's log since the attempt began, by server name; empty after a pass
  */
 public record Examined(
         Report report,
@@ -36,7 +36,7 @@ public record Examined(
         serverLogs = Map.copyOf(serverLogs);
     }
 
-    /** About the code of that submission which the check has not run. Each verdict begins with them, even a pass. */
+    /** Warnings about code in the submission that the check has not run. They are shown before every verdict, even a pass. */
     public List<String> warnings(String submission, Lab lab) {
         List<String> leftOut =
                 lab.programs() > 0 ? LeftOutCode.before(report, submission, trialLines, List.of()) : List.of();

@@ -10,7 +10,7 @@ import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.store.RunRecord;
 
 /**
- * The run that counts, with what only the process that ran it knows.
+ * The run that counts for a submission: its stored record, and the details that are known only to the process that ran it.
  *
  * @param spent includes the time of a discarded run
  */
@@ -19,19 +19,23 @@ public record GradedRun(RunRecord record, RunResult ending, Spent spent) {
         return record.result();
     }
 
-    /** What made one check unknown may have made another one fail. */
+    /** Even a failed run is retried if a check is unknown, because the same cause may have made the other check fail. */
     boolean needsRetry() {
         return result().verdict() == Outcome.UNKNOWN || result().hasUndecidedCheck();
     }
 
-    /** An unknown retry replaces no verdict, unless the infrastructure failed. Then the next {@code grade} tries again. */
+    /**
+     * Chooses between this retry and the first run. An unknown retry does not replace a verdict, unless the infrastructure failed. In that
+     * case the next {@code grade} command tries again.
+     */
     GradedRun after(GradedRun first) {
         boolean knowsLess = result().verdict() == Outcome.UNKNOWN
                 && result().blame() != Blame.INFRASTRUCTURE
                 && first.result().verdict() != Outcome.UNKNOWN;
-        // A retry for the extended check must not cost the ordinary pass.
+        // If the retry was for the extended check, the learner must not lose the pass of the ordinary checks.
         boolean losesPass = first.hasReachedExtended() && !hasReachedExtended();
-        // A retry for the scoring run must not change the fail, or cost a check that has passed.
+        // If the retry was for the scoring run, the verdict must remain a fail, and the learner must not lose a passed
+        // check.
         boolean losesPoints = first.record.history().filter(ScoringRun::isIn).isPresent() && !confirms(first);
         return knowsLess || losesPass || losesPoints ? first.insteadOf(this) : insteadOf(first);
     }

@@ -15,12 +15,12 @@ import java.util.function.Supplier;
 import quorumbook.repl.grading.result.AttemptResult;
 
 /**
- * Papers judged by several runners side by side, each verdict kept as soon as it is there. What a run before has judged is
- * not judged again; where nobody could tell, be it one check of many, it is tried once more on a cluster that nobody has used.
+ * Grades tasks with several runners in parallel, and stores each result as soon as it is available. A task that an earlier run has judged
+ * is not run again. If even one check is unknown, the task is run once more on a new cluster.
  */
 public final class Grading {
     private static final long TICK_SECONDS = 1;
-    /** So many submissions in a row that nobody could begin to judge: there is no use in going on. */
+    /** Grading stops once no servers could be started for this many submissions in a row. */
     private static final int MOST_WITHOUT_SERVERS = 3;
 
     private final Ledger ledger;
@@ -29,7 +29,7 @@ public final class Grading {
     private final Duration timeout;
     private final Watcher watcher;
     private final AtomicInteger working = new AtomicInteger();
-    /** Open once everything is judged, or it was stopped. */
+    /** Released when everything is judged, or when grading is stopped. */
     private final CountDownLatch settled = new CountDownLatch(1);
 
     private volatile boolean stopped;
@@ -48,16 +48,16 @@ public final class Grading {
     private int earlier;
     private long begun;
 
-    /** Where verdicts are kept. All methods may be called by several threads at once. */
+    /** Stores the results. Implementations must be thread-safe. */
     public interface Ledger {
-        /** What an earlier run has judged: the same text with the same seed, under the same terms. */
+        /** The result of an earlier run for the same text and seed under the same conditions, if there is one. */
         Optional<AttemptResult> finished(Paper paper);
 
-        /** Keeps a result and all that was seen on the way to it. */
+        /** Stores a result with all evidence of its run. */
         void keep(Paper paper, GradedRun graded) throws IOException;
     }
 
-    /** Is told how it goes, once a second and when somebody is done. */
+    /** Receives the progress once a second, and whenever a task starts or finishes. */
     public interface Watcher {
         /** For a caller that shows no progress. */
         Watcher NONE = new Watcher() {};
@@ -68,8 +68,8 @@ public final class Grading {
     }
 
     /**
-     * @param runners one more runner, with clusters of its own
-     * @param timeout how long one paper may take in all before its runner is given up
+     * @param runners creates a runner with clusters of its own
+     * @param timeout how long one task may take in total before its runner is replaced
      */
     public Grading(Ledger ledger, Results results, Supplier<Runner> runners, Duration timeout, Watcher watcher) {
         this.ledger = ledger;
@@ -80,10 +80,10 @@ public final class Grading {
     }
 
     /**
-     * Returns once everything is judged, or it was stopped or came to a standstill: then what has been judged.
+     * Blocks until everything is judged, grading is stopped, or servers can no longer be started. Returns the results so far.
      *
-     * @throws IOException if a verdict could not be kept; those before are
-     * @throws IllegalStateException if somebody who judges broke down through an error of ours
+     * @throws IOException if a result could not be stored; the earlier results remain stored
+     * @throws IllegalStateException if a grading thread failed because of a bug in Quorumbook
      */
     public List<AttemptResult> grade(List<Paper> papers, int jobs, WorkList.Shapes shapes)
             throws InterruptedException, IOException {
@@ -130,9 +130,9 @@ public final class Grading {
     }
 
     /**
-     * Ends it in good order: what is being judged now is not, and is judged when somebody goes on.
+     * Stops grading cleanly. The running tasks are abandoned, and are judged when grading is resumed.
      *
-     * @return whether there was anything left to end
+     * @return whether grading was still in progress
      */
     public boolean stop() {
         boolean going = !over && !stopped;
@@ -142,12 +142,12 @@ public final class Grading {
         return going;
     }
 
-    /** Whether it was ended before everything was judged. */
+    /** Whether grading was stopped before everything was judged. */
     public boolean wasStopped() {
         return stopped && !over;
     }
 
-    /** Why it ended before everything was judged, if no servers could be had any more: a sentence. */
+    /** If grading ended early because servers could no longer be started, the reason as a sentence. */
     public synchronized Optional<String> standstill() {
         return standstill;
     }
@@ -161,14 +161,14 @@ public final class Grading {
                 Optional<String> without = judge(judge, keeper, paper.get());
                 count(without);
                 if (without.isPresent()) {
-                    // Others may still be served.
+                    // Postpone the tasks that need this kind of cluster, because other kinds may still start.
                     list.putLast(worker);
                 }
                 end(worker);
                 paper = list.next(worker);
             }
         } catch (InterruptedException e) {
-            // Stopped, which is said where it was asked for.
+            // Grading was stopped. The caller that stopped it reports that.
             Thread.currentThread().interrupt();
         } catch (RuntimeException | Error e) {
             breakDown(e);
@@ -186,7 +186,7 @@ public final class Grading {
         }
     }
 
-    /** Without a word, the papers that are left would be missing in the end, and nobody would know. */
+    /** Records the failure and stops grading. Otherwise the remaining tasks would silently be missing from the results. */
     private void breakDown(Throwable why) {
         synchronized (this) {
             broken = broken.or(() -> Optional.of(why));
@@ -194,7 +194,7 @@ public final class Grading {
         stop();
     }
 
-    /** Tells why there were no servers to judge it on, if there were none. */
+    /** Grades the task and stores its result. If no servers could be started, returns the reason. */
     private Optional<String> judge(RetryingGrader judge, Keeper keeper, Paper paper) throws InterruptedException {
         GradedRun graded = judge.judge(paper);
         keeper.keep(() -> keep(paper, graded));
@@ -222,7 +222,7 @@ public final class Grading {
         }
     }
 
-    /** What one submission leaves may be too much to be written down: that must not end the night of all others. */
+    /** Stores the run, or an unknown result if its evidence is too large to write. One submission must not stop the whole class. */
     private AttemptResult kept(Paper paper, GradedRun graded) throws IOException {
         try {
             ledger.keep(paper, graded);
@@ -234,7 +234,7 @@ public final class Grading {
         }
     }
 
-    /** What the time of all that was judged in this run went into; what goes on side by side is added up. */
+    /** The time of each stage, summed over all tasks of this run, including tasks that ran in parallel. */
     public synchronized Spent spent() {
         return spent;
     }

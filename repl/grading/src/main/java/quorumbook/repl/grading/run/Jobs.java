@@ -6,18 +6,18 @@ import quorumbook.labs.cluster.ClusterSpec.Initially;
 import quorumbook.labs.reset.Reset;
 
 /**
- * How many submissions of a class are judged side by side.
+ * How many submissions of a class are graded in parallel.
  *
- * @param all at most, whatever their exercises
+ * @param all the maximum number of jobs, for any exercise
  * @param haveSpares whether each job has a spare cluster
  */
 public record Jobs(int all, boolean haveSpares) {
-    /** A cluster of the largest shape, the learner's programs, and our share of them. */
+    /** The memory of one job: the largest cluster, the learner's programs, and the job's share of the grader's own memory. */
     private static final long MEMORY_OF_ONE = 1200L << 20;
 
     private static final long MEMORY_OF_THE_REST = 800L << 20;
 
-    /** For so many papers on this machine, where nobody has named a number. */
+    /** The default for this number of tasks on this machine. */
     public static Jobs usual(int papers) {
         return usual(papers, processors(), fitting());
     }
@@ -27,22 +27,22 @@ public record Jobs(int all, boolean haveSpares) {
         return asked(oneForEach(processors, fitting), papers, fitting);
     }
 
-    /** So many for so many papers, whatever the exercise. */
+    /** The jobs for a number that the user has requested, for any exercise. */
     public static Jobs asked(int jobs, int papers) {
         return asked(jobs, papers, fitting());
     }
 
-    /** They have spares if they may have another paper to judge, and the memory holds both clusters. */
+    /** The jobs get spare clusters if there are more tasks than jobs, and the memory is enough for two clusters for each job. */
     static Jobs asked(int jobs, int papers, long fitting) {
         return new Jobs(jobs, papers > jobs && 2L * jobs <= fitting);
     }
 
-    /** Whether every submission on that shape does, and the next one needs servers that run. */
+    /** Whether a cluster of this kind cannot be reset after a submission, and the next submission needs running servers. */
     public static boolean spoilsServers(ClusterSpec shape) {
         return Reset.blocker(shape).isPresent() && shape.initially() == Initially.RUNNING;
     }
 
-    /** One for each processor, as far as the memory goes. */
+    /** The number of jobs for this machine: one for each processor, limited by the memory. */
     public static int here() {
         return oneForEach(processors(), fitting());
     }
@@ -55,7 +55,7 @@ public record Jobs(int all, boolean haveSpares) {
         return Runtime.getRuntime().availableProcessors();
     }
 
-    /** How many the memory holds; one for each processor if it is not known. */
+    /** How many jobs fit into the memory; one for each processor if its size is unknown. */
     private static long fitting() {
         return ManagementFactory.getOperatingSystemMXBean() instanceof com.sun.management.OperatingSystemMXBean system
                 ? (system.getTotalMemorySize() - MEMORY_OF_THE_REST) / MEMORY_OF_ONE

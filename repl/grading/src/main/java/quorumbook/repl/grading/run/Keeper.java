@@ -1,20 +1,20 @@
 package quorumbook.repl.grading.run;
 
 /**
- * Lets each result be kept while the next paper is judged: a disk that has to be waited for keeps nobody from judging. Nobody
- * interrupts it, so what is being written is written to its end. For one thread.
+ * Stores each result on a background thread while the next task is graded, so that a slow disk does not delay grading. That thread is never
+ * interrupted, so a write always completes. Not thread-safe.
  */
 final class Keeper implements AutoCloseable {
     private Thread last = new Thread();
 
-    /** Waits until what came before is kept, and begins with this. */
+    /** Waits for the previous write to finish, and starts this one. */
     void keep(Runnable keeping) throws InterruptedException {
         last.join();
         last = new Thread(keeping, "quorumbook-keeper");
         last.start();
     }
 
-    /** Waits until all is kept, also if it is interrupted. */
+    /** Waits for the last write to finish, even if the calling thread is interrupted. */
     @Override
     public void close() {
         boolean interrupted = false;

@@ -2,19 +2,19 @@ package quorumbook.repl.grading.run;
 
 import java.time.Duration;
 
-/** Measures one stage of an attempt after the other. For one thread. */
+/** Measures the time of an attempt's consecutive stages. Not thread-safe. */
 final class Laps {
     private Spent spent = Spent.nothing();
     private long begun = System.nanoTime();
 
-    /** What has passed since the last lap went into that. */
+    /** Adds the time since the previous call, or since the timer was created, to the stage. */
     void lap(Stage stage) {
         long now = System.nanoTime();
         spent = spent.and(stage, Duration.ofNanos(now - begun));
         begun = now;
     }
 
-    /** Of what went into one, so much went into another. */
+    /** Moves a part of the measured time from one stage to another. */
     void move(Duration part, Stage from, Stage to) {
         spent = spent.and(from, part.negated()).and(to, part);
     }

@@ -15,9 +15,11 @@ import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ScriptClass;
 
-/** Finds the definitions of the lessons' examples that a program uses. At the prompt, it got them when the learner ran the examples. */
+/**
+ * Finds the definitions from the lessons' examples that a program uses. At the prompt, they exist because the learner has run the examples.
+ */
 record LessonHelpers(Book book, LessonId exercise, Map<String, String> given) {
-    /** Each name is searched for in all lessons. */
+    /** Limits the work, because each name is searched for in all lessons. */
     private static final int MAX_NAMES = 100;
 
     private static final Set<String> NO_HELPERS = Set.of("this", "super", "java", "javax", "org", "com", "quorumbook");
@@ -62,7 +64,7 @@ record LessonHelpers(Book book, LessonId exercise, Map<String, String> given) {
                 || (path.endsWith("*") && ClassLoader.getSystemResource(path.replace("*", name + ".class")) != null);
     }
 
-    /** If an exercise does not name its methods, any of the starter's may be one. */
+    /** Whether the learner must write this method. If the exercise lists no required methods, all names in its starter code count. */
     private boolean isAskedFor(String name) {
         List<String> required = RequiredMethods.of(book.lab(exercise).orElseThrow());
         return required.isEmpty()
@@ -78,7 +80,7 @@ record LessonHelpers(Book book, LessonId exercise, Map<String, String> given) {
                         .filter(example -> example.contains(word(name)) || example.startsWith("import "))
                         .flatMap(example -> InputReader.FOR_VALID_JAVA.split(example).stream())
                         .map(ParsedInput::of)
-                        // The variables of other lessons belong to other servers.
+                        // Ignore the variables of other lessons, because they refer to other servers.
                         .filter(input -> lesson.equals(exercise) || !input.isVariable())
                         .flatMap(input -> defining(name, input).stream())
                         .reduce((earlier, later) -> later)
@@ -88,7 +90,7 @@ record LessonHelpers(Book book, LessonId exercise, Map<String, String> given) {
 
     private static Optional<String> defining(String name, ParsedInput input) {
         if (input.isImport()) {
-            // A whole package could make other names of the program ambiguous, as java.sql does with Date.
+            // Import only this name. A wildcard import could make other names ambiguous, as java.sql does with Date.
             return isImported(word(name), input.text())
                     ? Optional.of(input.text().replace("*", name))
                     : Optional.empty();

@@ -38,8 +38,8 @@ public final class LimitNotes {
     }
 
     /**
-     * A stored note has lost its template, so this composes the notes that the submission can get, and takes the equal one. Any
-     * other note stays as it was stored.
+     * Makes a stored note translatable. A stored note has lost its template, so this builds all notes that the submission could get, and
+     * returns the one that equals it. If none does, it returns the stored note.
      */
     public static String translatable(String stored, String submission, Limits limits) {
         Stream<String> notes =

@@ -4,11 +4,11 @@ import java.time.Duration;
 import quorumbook.repl.grading.store.Receipt;
 
 /**
- * What one submission may take before it is ended; what its cluster holds then is judged all the same.
+ * The limits at which a submission is stopped. The state of its cluster at that point is still judged.
  *
- * @param whole for all its inputs together; what one may take, {@link TimeLimit} says
- * @param output characters that it may print
- * @param kept characters that are kept of the beginning of its output, and of the end
+ * @param whole the time for all inputs together; {@link TimeLimit} has the limit for one input
+ * @param output how many characters the submission may print
+ * @param kept how many characters are retained from the beginning of the output, and also from its end
  */
 public record Limits(Duration whole, long output, int kept) {
     /** Five minutes, eight million characters. */
@@ -16,7 +16,7 @@ public record Limits(Duration whole, long output, int kept) {
         return new Limits(Duration.ofMinutes(5), 8_000_000, 32_000);
     }
 
-    /** Those that it was judged under. */
+    /** The limits under which the receipt's submission was judged. */
     public static Limits of(Receipt receipt) {
         return receipt.timeLimit().map(usual()::withWhole).orElse(usual());
     }

@@ -5,14 +5,14 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.file.Sha256;
 
 /**
- * One learner's submission to one exercise, to be judged.
+ * One learner's submission to one exercise that is to be graded.
  *
- * @param sha256 of the text, in hexadecimal digits
- * @param seed what the names and values of its attempt are drawn from
- * @param extended whether the extended check follows a pass
+ * @param sha256 the hash of the text, in hexadecimal digits
+ * @param seed the seed from which the attempt's given values are drawn
+ * @param extended whether the extended check runs after a pass
  */
 public record Paper(String learner, LessonId exercise, String text, String sha256, long seed, boolean extended) {
-    /** Every digit of it survives in JSON, whose readers may take numbers for floating-point ones. */
+    /** Seeds have 48 bits, so that they lose no digit in JSON readers that parse numbers as floating-point values. */
     private static final long SEEDS = 1L << 48;
 
     public Paper(String learner, LessonId exercise, String text, String sha256, long seed) {
@@ -27,10 +27,7 @@ public record Paper(String learner, LessonId exercise, String text, String sha25
         return new Paper(learner, exercise, text, Sha256.of(text), seed);
     }
 
-    /**
-     * The seed of a learner's attempt in a run with that seed: the same on every machine, whoever else is graded, in
-     * whatever order.
-     */
+    /** Derives the seed of a learner's attempt from the run's seed. It does not depend on the machine, the other learners or the order. */
     public static long seed(long run, String learner, String exercise) {
         byte[] hash = Sha256.digest(run + "\n" + learner + "\n" + exercise);
         return Math.floorMod(ByteBuffer.wrap(hash).getLong(), SEEDS);

@@ -11,11 +11,11 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Outcome;
 
-/** A verdict of then beside a verdict of now. */
+/** Compares a stored result with the report of a new judgement. */
 public final class Replay {
     private Replay() {}
 
-    /** What is judged otherwise than before, a sentence for each check; a check that came or went is one as well. */
+    /** One sentence for each check whose verdict has changed, and for each check that was added or removed. */
     public static List<String> changes(AttemptResult then, Report now) {
         Map<String, String> before = new LinkedHashMap<>();
         for (CheckResult check : then.checks()) {

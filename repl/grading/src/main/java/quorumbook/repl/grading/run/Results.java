@@ -33,13 +33,13 @@ import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.store.RunRecord;
 
-/** Writes down, as the one result that all formats are made from, what became of a submission. */
+/** Converts the outcome of a submission's run to an {@link AttemptResult}, from which all report formats are made. */
 public final class Results {
 
     private final Book book;
     private final Supplier<Engine> engine;
     private final Clock clock;
-    /** One result of each exercise. Asking the book for every learner would read the lesson's file and build its checks each time. */
+    /** Caches an empty result for each exercise. Otherwise the lesson would be read and its checks built again for every learner. */
     private final Map<LessonId, Optional<AttemptResult>> blanks = new ConcurrentHashMap<>();
 
     public Results(Book book, Engine engine, Clock clock) {
@@ -70,7 +70,7 @@ public final class Results {
         return new GradedRun(record, run, seen.map(Examined::spent).orElseGet(Spent::nothing));
     }
 
-    /** The result of a try that came to a report. */
+    /** The result of a run that produced a report. */
     public AttemptResult judged(Paper paper, Examined examined, boolean again) {
         Report report = examined.report();
         Lesson lesson = book.lesson(paper.exercise())
@@ -100,19 +100,19 @@ public final class Results {
         return result(paper, trouble, notes, checks, examined.transcript(), examined.took(), again);
     }
 
-    /** Nothing could be judged through a fault of ours. */
+    /** The result of a task that could not be judged because of an infrastructure failure. */
     public AttemptResult troubled(Paper paper, String sentence, boolean again) {
         return result(paper, Optional.of(sentence), List.of(), List.of(), "", Duration.ZERO, again);
     }
 
-    /** In place of a try whose evidence could not be serialized, such as for lack of memory. */
+    /** Replaces a run whose evidence could not be serialized, for example for lack of memory. */
     public GradedRun unwritable(Paper paper, GradedRun graded, Throwable failure) {
         String why = "It was judged, and what was seen could not be written down (" + failure + "). "
                 + Unexpected.loggedForResult(failure);
         return of(paper, new RunResult.Crashed(why), graded.result().again());
     }
 
-    /** What the results without a run are made from. Empty if the course has no such exercise. */
+    /** A template for the results that have no run. Empty if the course has no such exercise. */
     public Optional<AttemptResult> blank(LessonId exercise) {
         return blanks.computeIfAbsent(
                 exercise, id -> book.lab(id).map(any -> troubled(new Paper("", id, "", "", 0), "", false)));
@@ -152,8 +152,8 @@ public final class Results {
     }
 
     /**
-     * A stored result has lost its templates, so this judges its history again. Each check maps to itself with a translated hint.
-     * A stored check that says anything else is not among the keys, and is shown as it was stored.
+     * Maps each check's result to an equal one that can be translated and has a translated hint. A stored result has lost its templates, so
+     * this judges its history again. A stored check whose text differs is not among the keys, and is shown as it was stored.
      */
     public static Map<CheckResult, CheckResult> translatable(Book book, LessonId exercise, History history) {
         Optional<Lab> lab = book.lab(exercise);

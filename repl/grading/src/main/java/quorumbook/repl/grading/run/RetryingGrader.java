@@ -33,7 +33,7 @@ public final class RetryingGrader implements AutoCloseable {
     private static final Duration OUTAGE_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration OUTAGE_POLL = Duration.ofSeconds(1);
 
-    /** An exercise that compares timings runs alone in this process. The lock is fair, so that it gets its turn. */
+    /** An exercise that compares timings takes the write lock, to run alone in this process. The lock is fair, so it is not starved. */
     private static final ReadWriteLock MACHINE = new ReentrantReadWriteLock(true);
 
     private final Results results;
@@ -62,9 +62,10 @@ public final class RetryingGrader implements AutoCloseable {
         return limit.plus(OVERHEAD);
     }
 
-    /** @throws InterruptedException also if the caller or the JVM began to stop meanwhile */
+    /** @throws InterruptedException if the thread is interrupted, or the caller or the JVM began to stop during the run */
     public GradedRun judge(Paper paper) throws InterruptedException {
-        // Also on the first try: a fail that another job's load has caused would not be tried again.
+        // Lock for the first try too. If another job's load made it fail, there would be no retry, because a fail is
+        // final.
         Lock turn = results.lab(paper).comparesTimings() ? MACHINE.writeLock() : MACHINE.readLock();
         turn.lockInterruptibly();
         try {
@@ -126,7 +127,7 @@ public final class RetryingGrader implements AutoCloseable {
 
     private synchronized Runner runner() {
         if (closed) {
-            // Nothing would end a new runner's servers.
+            // A runner that is created after close() would never be closed, and its servers would keep running.
             throw new ClusterException("Grading has been ended.");
         }
         if (runner.isEmpty()) {

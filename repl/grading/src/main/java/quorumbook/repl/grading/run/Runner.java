@@ -36,7 +36,7 @@ public interface Runner extends AutoCloseable {
         return true;
     }
 
-    /** Ends its servers and JVMs. */
+    /** Stops the runner's servers and JVMs. */
     @Override
     void close();
 }
