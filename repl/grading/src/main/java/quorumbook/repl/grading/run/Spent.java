@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The time of one attempt or of many, by what it went into; what took none is not in it. */
+/** The time that one or more attempts spent in each stage. Stages that took no time are left out. */
 public record Spent(Map<Stage, Duration> times) {
     public Spent {
         Map<Stage, Duration> ordered = new EnumMap<>(Stage.class);
@@ -38,12 +38,12 @@ public record Spent(Map<Stage, Duration> times) {
         return sum;
     }
 
-    /** Zero if nothing went into it. */
+    /** The time spent in the stage; zero if there is none. */
     public Duration on(Stage stage) {
         return times.getOrDefault(stage, Duration.ZERO);
     }
 
-    /** As it is shown: {@code starting servers 1.2 s, the submission 0.4 s}. */
+    /** For example {@code starting servers 1.2 s, the submission 0.4 s}. */
     @Override
     public String toString() {
         return times.entrySet().stream()

@@ -1,12 +1,12 @@
 package quorumbook.repl.grading.run;
 
-/** What the time of an attempt goes into, in the order in which it does. */
+/** The stages of a graded attempt whose time is measured, in the order in which they run. */
 public enum Stage {
     SERVERS("starting servers"),
     RESET("cleaning them"),
-    /** What a lab does on ready servers before the learner's first line. */
+    /** The exercise creates its starting state on the ready servers, before the learner's first line. */
     PREPARING("preparing the exercise"),
-    /** Until the one that runs the learner's snippets is there; those of copies belong to the checks that want them. */
+    /** Waiting for the agent JVM to start. The time to start the workers' JVMs counts as {@link #CHECKS}. */
     JVM("the learner's JVM"),
     SUBMISSION("the submission"),
     CHECKS("its checks"),

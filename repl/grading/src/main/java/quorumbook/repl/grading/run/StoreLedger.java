@@ -19,11 +19,12 @@ import quorumbook.repl.grading.store.Task;
 import quorumbook.repl.runtime.JavaLevelNotes;
 
 /**
- * Verdicts kept in an output folder, each with what it rests on.
+ * Stores grading results in a {@link Store}, and decides whether a stored result can be reused.
  *
- * @param sandbox what the learner's code is locked in
+ * @param sandbox the kind of sandbox in which the learner's code runs
  * @param timeLimit how long one submission may run
- * @param rejudgingVersion the running version, if all unknown results are judged again, and the failures that another version found or that use newer Java
+ * @param rejudgingVersion the running version, if rejudging was requested. All unknown results are then graded again, and so are failures
+ *     that another version found or whose code uses a newer Java level.
  */
 public record StoreLedger(Store store, Book book, String sandbox, Duration timeLimit, Optional<String> rejudgingVersion)
         implements Grading.Ledger {
@@ -32,7 +33,7 @@ public record StoreLedger(Store store, Book book, String sandbox, Duration timeL
         this(store, book, sandbox, timeLimit, Optional.empty());
     }
 
-    /** Trouble of ours is not finished: an engine that was down may be up again. Nor are most unknown results. */
+    /** An infrastructure failure is not reused, because a Docker engine that was down may be up again. Nor are most unknown results. */
     @Override
     public Optional<AttemptResult> finished(Paper paper) {
         Task task = new Task(
@@ -55,8 +56,9 @@ public record StoreLedger(Store store, Book book, String sandbox, Duration timeL
     }
 
     /**
-     * A submission can cause an unknown itself, such as by stopping all servers. That shows when two runs of {@code grade} give the very
-     * same reasons. A result stores a reason only as English text, in which all our checks call an overloaded machine "busy".
+     * Whether the submission itself causes the unknown verdict, for example by stopping all servers. This is assumed if two runs of
+     * {@code grade} give exactly the same reasons, and none is an overloaded machine. Reasons are stored only as English text, so this
+     * looks for "busy", the word that all built-in checks use for overload.
      */
     private boolean isUnknownForGood(Task task, Paper paper) {
         List<List<String>> reasons = store.attemptsAt(task).stream()
@@ -86,7 +88,7 @@ public record StoreLedger(Store store, Book book, String sandbox, Duration timeL
         return result.verdict() == (result.check(ExtendedCheck.ID).isPresent() ? Outcome.UNKNOWN : Outcome.PASS);
     }
 
-    /** For a run whose workers each choose their own sandbox. */
+    /** Like {@link #finished}, but accepts any sandbox, for a run whose queue workers each choose their own. */
     public Optional<AttemptResult> finishedInAnySandbox(Paper paper) {
         return Stream.of(Engine.CONTAINER, Engine.NO_SANDBOX)
                 .flatMap(each ->
@@ -99,7 +101,7 @@ public record StoreLedger(Store store, Book book, String sandbox, Duration timeL
         keep(paper, graded.record());
     }
 
-    /** The same for a paper that was judged in another process. */
+    /** Stores a run that was graded in another process. */
     public void keep(Paper paper, RunRecord run) throws IOException {
         String shape = book.lab(paper.exercise()).orElseThrow().cluster().describe();
         store.keep(run, new RunInput(shape, Optional.of(paper.text()), Optional.of(timeLimit)));

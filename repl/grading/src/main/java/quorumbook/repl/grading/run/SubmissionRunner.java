@@ -68,7 +68,7 @@ public final class SubmissionRunner implements Runner {
     private volatile String fileName = "";
     private volatile Translator transcriptLanguage = Translator.ENGLISH;
 
-    /** @param interpreters creates those of one submission, inside or outside the sandbox */
+    /** @param interpreters creates the interpreters for one submission, inside or outside the sandbox */
     public SubmissionRunner(
             Program program, Book book, BiFunction<Station, Screen, Interpreters> interpreters, Limits limits) {
         this.program = program;
@@ -79,13 +79,13 @@ public final class SubmissionRunner implements Runner {
         this.limits = limits;
     }
 
-    /** Without a sandbox, and with the usual limits. */
+    /** A runner without a sandbox, and with the default limits. */
     public static SubmissionRunner trusting(Program program, Book book) {
         return new SubmissionRunner(
                 program, book, (station, screen) -> Interpreters.of(program, station, screen), Limits.usual());
     }
 
-    /** If these jobs leave room for it, starts the next submission's servers while the current one runs. */
+    /** If these jobs have spare clusters, the runner starts the next submission's servers while the current submission runs. */
     public SubmissionRunner withSparesFor(Jobs jobs) {
         keepsSpare = jobs.haveSpares();
         return this;
@@ -97,17 +97,17 @@ public final class SubmissionRunner implements Runner {
         return this;
     }
 
-    /** Failed checks name this file with its lines, instead of the lines alone. */
+    /** Makes failed checks show this file's name with their line numbers. */
     public void nameFile(Path file) {
         fileName = String.valueOf(file.getFileName());
     }
 
-    /** Not for grading: with a last failure, a report may skip checks that would earn points. */
+    /** Sets the listener of fault searches. Not for grading: if it supplies an earlier failure, a report may skip checks with points. */
     public void followSearches(SearchListener listener) {
         searchListener = listener;
     }
 
-    /** Only for a transcript that is shown. One that is stored stays English. */
+    /** Sets the transcript's language. Use it only for a transcript that is shown, because a stored transcript must be in English. */
     public void translateTranscript(Translator language) {
         transcriptLanguage = language;
     }
@@ -124,7 +124,7 @@ public final class SubmissionRunner implements Runner {
         if (servers == Servers.NEW) {
             clusters.close();
         }
-        // No spare starts beside a second try: the first may have failed because the machine was busy.
+        // Start no spare cluster during a second try, because the first may have failed on a busy machine.
         clusters.lookAhead(keepsSpare && servers == Servers.REUSED);
         Laps laps = new Laps();
         AtomicReference<Runnable> onFlood = new AtomicReference<>(() -> {});
@@ -155,7 +155,7 @@ public final class SubmissionRunner implements Runner {
         return checked.result(laps.spent());
     }
 
-    /** @param doubt why the report must not count, if it must not */
+    /** @param doubt the reason why the report must not count; empty if it counts */
     private record Checked(Examined examined, Optional<String> doubt) {
         RunResult result(Spent spent) {
             return doubt.isPresent()
@@ -176,11 +176,12 @@ public final class SubmissionRunner implements Runner {
     private RunResult noServers(Lab lab, SessionHost host, ClusterException failure) {
         if (clusters.refusal(lab).isPresent()
                 || host.interpreters().refusal(lab).isPresent()) {
-            // This runtime cannot run this exercise. That is no outage, and must not stop the grading of others.
+            // This runtime cannot run this exercise. That is not an outage, and must not stop the grading of other
+            // exercises.
             throw failure;
         }
         Unexpected.log("No servers could be started for " + lab.id() + ".", failure);
-        // The session adds advice for a learner at the prompt.
+        // Unwrap the cause, because the session has added advice that is meant for a learner at the prompt.
         Throwable reason = failure.getCause() instanceof ClusterException cause ? cause : failure;
         return new RunResult.NoServers(String.valueOf(reason.getMessage()));
     }
@@ -204,10 +205,11 @@ public final class SubmissionRunner implements Runner {
         }
         attempt.runner().setSearchListener(searchListener);
         attempt.runner().requestExtendedCheck(paper.extended());
-        // The session would wait for an interpreter that hangs.
+        // If an input is still running, bypass the session, which would wait for the hanging interpreter.
         Report report = returned ? session.check() : attempt.check();
         laps.lap(Stage.CHECKS);
-        // Trouble that has left only the extended check unknown takes nothing from the ordinary pass.
+        // An infrastructure failure that has made only the extended check unknown does not invalidate the ordinary
+        // pass.
         boolean onlyExtendedIsUnknown = report.isSolved() && report.outcome() == Outcome.UNKNOWN;
         Optional<String> doubt = session.infrastructureFailure()
                 .filter(any -> !onlyExtendedIsUnknown)
@@ -231,7 +233,10 @@ public final class SubmissionRunner implements Runner {
                 doubt);
     }
 
-    /** Returns false if an input did not stop, and its thread was abandoned. Adds those of the program to {@code trialLines}. */
+    /**
+     * Runs the inputs, and adds the program's trial lines to {@code trialLines}. Returns false if an input did not stop, and its thread was
+     * abandoned.
+     */
     private boolean runInputs(AttemptSession session, TimedInputs inputs, String submission, List<TrialLine> trialLines)
             throws InterruptedException {
         BackgroundTask<Object> task = BackgroundTask.run("quorumbook-submission", () -> {
@@ -286,7 +291,10 @@ public final class SubmissionRunner implements Runner {
         }
     }
 
-    /** Also ends the servers if this submission could affect the next: it may still run, or has filled their memory. */
+    /**
+     * Closes the session. Also stops the servers if this submission could affect the next, because it may still be running or has filled
+     * their memory.
+     */
     private void cleanUp(SessionHost host, Optional<Attempt> attempt) throws InterruptedException {
         BackgroundTask<Object> closing = BackgroundTask.run("quorumbook-leaving", () -> {
             try (host) {

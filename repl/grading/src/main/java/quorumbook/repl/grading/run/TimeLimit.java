@@ -3,7 +3,7 @@ package quorumbook.repl.grading.run;
 import java.time.Duration;
 import quorumbook.repl.file.MarkerLine;
 
-/** How long one input of a submission may take: a minute, or what a line {@code // time limit: 5 s} says. */
+/** The time limit for one input of a submission: one minute, unless the submission has a line such as {@code // time limit: 5 s}. */
 final class TimeLimit {
     private static final Duration USUAL = Duration.ofSeconds(60);
     private static final MarkerLine WRITTEN = new MarkerLine("time limit ?: ?([0-9]{1,4}) ?s");

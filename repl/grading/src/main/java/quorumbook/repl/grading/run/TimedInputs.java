@@ -39,7 +39,7 @@ final class TimedInputs {
     private boolean over;
     private Optional<Patience> patience = Optional.empty();
     private Optional<String> doubt = Optional.empty();
-    /** Why an input had longer than its time: those after it have that much less of the time for all. */
+    /** Why an input's timeout was extended. The later inputs then have less of the total time, so its timeout is inconclusive too. */
     private Optional<String> stretched = Optional.empty();
 
     /** @param cpuMeter starts to measure the CPU time that is available to an input */
@@ -50,7 +50,7 @@ final class TimedInputs {
         this.cpuMeter = cpuMeter;
     }
 
-    /** Returns when all inputs have been run, or one of the limits has ended them. */
+    /** Returns when all inputs have run, or a limit has stopped the submission. */
     void run(String submission) {
         Duration each = TimeLimit.of(submission);
         ScheduledFuture<?> watch = in(limits.whole(), () -> endLate(LimitNotes.totalTime(limits)));
@@ -113,7 +113,10 @@ final class TimedInputs {
         return now;
     }
 
-    /** As its author has stopped it at the prompt. On a busy machine it may not have done yet what it did there. */
+    /**
+     * Interrupts an input after the time at which the learner interrupted it at the prompt. If it was starved of CPU, it gets more time,
+     * because it may not have got as far as it did at the prompt.
+     */
     private synchronized void stopAsTyped(int number, Duration after, int times) {
         if (current == number && !over) {
             Optional<String> starved = starved(after);
@@ -157,7 +160,7 @@ final class TimedInputs {
         return doubt;
     }
 
-    /** Stops what runs, and runs no more; the first reason is kept. */
+    /** Interrupts the running input, and skips the rest. Only the reason of the first call is recorded. */
     synchronized void end(String reason) {
         if (!over) {
             over = true;

@@ -17,8 +17,8 @@ import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.repl.course.Book;
 
 /**
- * Papers that wait to be judged, by the shape of the cluster that they want: who has a cluster gets papers for it as long as
- * there are any. Guarded by itself.
+ * The waiting grading tasks, grouped by the kind of cluster that they need. A worker gets tasks for its current cluster as long as there
+ * are any. Thread-safe.
  */
 public final class WorkList {
     private final Map<Shape, Deque<Paper>> waiting = new LinkedHashMap<>();
@@ -26,26 +26,26 @@ public final class WorkList {
     private final Set<Shape> last = new HashSet<>();
 
     /**
-     * What a paper's cluster looks like.
+     * A kind of cluster that tasks need.
      *
-     * @param atOnce how many workers at most have such a cluster; 1 or more
+     * @param atOnce how many workers may have such a cluster at the same time; at least 1
      */
     public record Shape(String words, int atOnce) {
         static Shape of(ClusterSpec cluster, Jobs jobs) {
             if (cluster instanceof HandInstalled) {
-                // Two ensembles installed by hand may want the same ports.
+                // Two ensembles that learners install manually may use the same ports.
                 return new Shape(cluster.toString(), 1);
             }
             return new Shape(cluster.toString(), jobs.all());
         }
     }
 
-    /** Tells the shape that a paper wants. */
+    /** Determines the kind of cluster that a task needs. */
     @FunctionalInterface
     public interface Shapes {
         Shape of(Paper paper);
 
-        /** Those of the book's exercises. */
+        /** Uses the clusters that the course's exercises declare. */
         static Shapes of(Book book, Jobs jobs) {
             return paper -> Shape.of(book.lab(paper.exercise()).orElseThrow().cluster(), jobs);
         }
@@ -59,7 +59,7 @@ public final class WorkList {
                 .add(paper));
     }
 
-    /** The next paper for that worker; empty if nothing waits, or nothing that can be done beside what others do. */
+    /** The next task for the worker; empty if no task is waiting, or none may run in parallel with those of the other workers. */
     synchronized Optional<Paper> next(int worker) {
         Optional<Shape> own = Optional.ofNullable(held.remove(worker));
         Optional<Shape> shape = own.filter(waiting::containsKey).or(this::another);
@@ -75,12 +75,12 @@ public final class WorkList {
         return Optional.of(next);
     }
 
-    /** What that worker is at comes last from now on, when nothing else waits. */
+    /** Postpones the worker's current kind of cluster until no other tasks are available. */
     synchronized void putLast(int worker) {
         Optional.ofNullable(held.remove(worker)).ifPresent(last::add);
     }
 
-    /** The one with the most work for each who is at it. */
+    /** Chooses the kind of cluster with the most waiting tasks per worker. Postponed kinds come last. */
     private Optional<Shape> another() {
         return waiting.keySet().stream()
                 .filter(shape -> holders(shape) < shape.atOnce())
