@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 
-/** What is written here is on the disk when the method returns, so that it outlives a power cut. */
+/** File helpers of the store. A write is synced to the disk before its method returns, so that it survives a power cut. */
 final class Disk {
     private Disk() {}
 
@@ -27,19 +27,19 @@ final class Disk {
         }
     }
 
-    /** Sees a file that somebody else has written on the disk. */
+    /** Syncs a file that other code has written. */
     static void force(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.force(true);
         }
     }
 
-    /** The folder of something that lies in one. */
+    /** The parent folder of a path that is known to have one. */
     static Path folderOf(Path file) {
         return Objects.requireNonNull(file.getParent());
     }
 
-    /** What went wrong, in the few words that stand in brackets in a sentence. */
+    /** A short description of the failure, to be put in parentheses in a message. */
     static String why(Exception e) {
         return e instanceof AccessDeniedException
                 ? "permission denied: " + e.getMessage()

@@ -4,18 +4,18 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** Any words as the name of a file, the same on every system: what is not plain ASCII is written as in an address. */
+/** Encodes any text as a file name that is valid on every system. Special characters are percent-encoded, as in a URL. */
 final class FileName {
     private FileName() {}
 
-    /** The reverse of {@link #of}; empty for a name that it did not make. */
+    /** The reverse of {@link #of}; empty if the name is not validly encoded. */
     static Optional<String> words(String name) {
         return name.matches("(?:[^%]|%[0-9A-F]{2})++")
                 ? Optional.of(URLDecoder.decode(name.replace("+", "%2B"), StandardCharsets.UTF_8))
                 : Optional.empty();
     }
 
-    /** Different words have different names, and a name has no meaning to a file system. */
+    /** Different texts give different names, and no name has a special meaning such as {@code ..} has. */
     static String of(String words) {
         StringBuilder name = new StringBuilder();
         for (byte each : words.getBytes(StandardCharsets.UTF_8)) {

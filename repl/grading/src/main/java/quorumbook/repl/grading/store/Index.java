@@ -20,16 +20,16 @@ import quorumbook.repl.grading.result.Outcome;
 import tools.jackson.core.JacksonException;
 
 /**
- * The file {@code index.jsonl}: a line for each attempt that is kept, in the order in which runs came to them. One that a later
- * run comes to again has a line again, and its earlier ones mean nothing. Guarded by its store.
+ * The file {@code index.jsonl}, which has a line for each stored attempt, in the order in which runs produced or reused them. When a later
+ * run reuses an attempt, its line is appended again, and its earlier lines are ignored. Guarded by the {@link Store}.
  */
 final class Index {
     private final Path file;
-    /** By their receipts. */
+    /** The lines, by the path of their receipt. */
     private final Map<String, Line> lines = new LinkedHashMap<>();
 
     private final List<String> remarks = new ArrayList<>();
-    /** How many bytes of the file are whole lines. */
+    /** The length in bytes of the file's complete lines. */
     private long whole;
 
     private Index(Path file) {
@@ -40,8 +40,8 @@ final class Index {
      * One attempt.
      *
      * @param submitted SHA-256 of the text that was run; empty if none was
-     * @param receipt the receipt's folder below the store's, with slashes
-     * @param sha256 of its {@code receipt.json}
+     * @param receipt the receipt's folder, relative to the store's folder, with forward slashes
+     * @param sha256 the hash of the receipt's {@code receipt.json}
      */
     record Line(
             String learner,
@@ -56,12 +56,12 @@ final class Index {
         static final Comparator<Line> BY_TIME =
                 Comparator.comparing(Line::gradedAt).thenComparing(Line::attempt);
 
-        /** Whether a text of that learner was run for that exercise. */
+        /** Whether this attempt ran a submission of that learner for that exercise. */
         boolean isOfText(String learner, String exercise) {
             return this.learner.equals(learner) && this.exercise.equals(exercise) && !submitted.isEmpty();
         }
 
-        /** The one that belongs to a receipt as it is on the disk. */
+        /** Computes the line for a receipt from its files on the disk. */
         static Line of(Receipt receipt) throws IOException {
             return of(
                     receipt.result(),
@@ -90,7 +90,7 @@ final class Index {
         }
     }
 
-    /** Reads the lines that are whole. What was torn off behind them is cut away, and told. */
+    /** Reads the complete lines. An incomplete last line is dropped, and reported in {@link #remarks}. */
     static Index open(Path file) throws IOException {
         Index index = new Index(file);
         if (Files.exists(file)) {
@@ -126,7 +126,7 @@ final class Index {
         lines.put(line.receipt(), line);
     }
 
-    /** One for each attempt, the one that a run came to last at the end. */
+    /** One line for each attempt. The attempt that was most recently produced or reused is last. */
     List<Line> lines() {
         return List.copyOf(lines.values());
     }
@@ -135,9 +135,9 @@ final class Index {
         return List.copyOf(remarks);
     }
 
-    /** Appends one line behind the whole ones, and sees it on the disk. */
+    /** Appends a line after the last complete one, and syncs it to the disk. */
     void append(Line line) throws IOException {
-        // Opened each time: a thread that is interrupted in a channel closes it, for the others too.
+        // Open a new channel each time, because an interrupt would close a shared channel for all threads.
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             channel.truncate(whole);
             channel.position(whole);
@@ -148,7 +148,7 @@ final class Index {
         }
     }
 
-    /** Writes the file anew without these lines. */
+    /** Rewrites the file without these lines. */
     void drop(List<Line> gone) throws IOException {
         gone.forEach(line -> lines.remove(line.receipt()));
         StringBuilder left = new StringBuilder();

@@ -3,7 +3,7 @@ package quorumbook.repl.grading.store;
 import java.util.Comparator;
 import quorumbook.repl.grading.result.AttemptResult;
 
-/** An attempt whose receipt is whole. */
+/** A stored attempt whose receipt is complete and unchanged. */
 record Kept(Index.Line line, Task task, AttemptResult result) {
     static final Comparator<Kept> BY_TIME = Comparator.comparing(Kept::line, Index.Line.BY_TIME);
 

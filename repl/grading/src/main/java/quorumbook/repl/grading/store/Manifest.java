@@ -17,12 +17,13 @@ import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The first thing that is read of a receipt, and the last that is written: {@code receipt.json}.
+ * The content of {@code receipt.json}, which describes a receipt. It is read first and written last.
  *
- * @param format {@link #FORMAT}
+ * @param format always {@link #FORMAT}
+ * @param shape the description of the cluster
  * @param submitted SHA-256 of the text that was run; empty if none was
- * @param timeLimit how long it might run; receipts of the first versions do not say
- * @param files SHA-256 of each other file of the receipt, by its path in it, with slashes
+ * @param timeLimit how long the submission was allowed to run; empty in receipts of the first versions
+ * @param files SHA-256 of each other file of the receipt, by its relative path with forward slashes
  */
 record Manifest(
         String format,
@@ -78,7 +79,7 @@ record Manifest(
         return MAPPER.writer(SerializationFeature.INDENT_OUTPUT).writeValueAsString(this) + "\n";
     }
 
-    /** @throws IllegalArgumentException if the text is no receipt of this format */
+    /** @throws IllegalArgumentException if the text is not a manifest of this format */
     static Manifest parse(String text) {
         try {
             String format = MAPPER.readTree(text).path("format").asString("");

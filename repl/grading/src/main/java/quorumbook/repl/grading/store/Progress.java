@@ -1,6 +1,6 @@
 package quorumbook.repl.grading.store;
 
-/** Is told how far the reading or writing of a grades folder has come. */
+/** Receives the progress of reading or writing a grades folder. */
 @FunctionalInterface
 public interface Progress {
     Progress NONE = (done, all) -> {};

@@ -25,13 +25,13 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.ResultJson;
 
 /**
- * What is kept of one attempt.
+ * The stored record of one graded attempt.
  *
- * @param folder where all of it is
- * @param shape of the cluster, in the words of its lab
+ * @param folder the folder that has all its files
+ * @param shape the exercise's description of the cluster
  * @param submission the text that was run, if there was one
- * @param timeLimit how long it might run, if the receipt says so
- * @param history the file of what the checks saw ({@code HistoryFile}), if it came to a check
+ * @param timeLimit how long the submission was allowed to run, if that was recorded
+ * @param history the {@code HistoryFile} that the checks judged, if they ran
  */
 public record Receipt(
         Path folder,
@@ -44,10 +44,10 @@ public record Receipt(
     private static final Set<String> OF_DESKTOPS = Set.of(".ds_store", "thumbs.db", "desktop.ini");
 
     /**
-     * Reads a receipt and compares all its files with the checksums that were taken when it was kept.
+     * Reads a receipt, and verifies all its files against the checksums in its manifest.
      *
      * @param place the receipt's folder, or its {@code receipt.json}
-     * @throws StoreException if it is no receipt, or if a file of it was changed, lost or added since
+     * @throws StoreException if it is not a receipt, or if a file was changed, removed or added after it was stored
      */
     public static Receipt read(Path place) throws StoreException {
         Path folder = place.endsWith(Manifest.FILE) ? Disk.folderOf(place.toAbsolutePath()) : place;
@@ -77,7 +77,7 @@ public record Receipt(
         there.remove(Manifest.FILE);
         Set<String> changed = new TreeSet<>();
         for (Map.Entry<String, String> each : manifest.files().entrySet()) {
-            // only what was found in the folder is opened: a receipt may come from anybody, and name any file
+            // Open only files that were found in the folder, because a receipt is untrusted and may name any path.
             if (!there.remove(each.getKey())) {
                 changed.add(each.getKey() + " is missing");
             } else if (!Sha256.ofFile(folder.resolve(each.getKey())).equals(each.getValue())) {
@@ -110,7 +110,7 @@ public record Receipt(
                         .filter(history -> manifest.files().containsKey(Manifest.HISTORY)));
     }
 
-    /** What Finder and Explorer leave in every folder that a person has looked into. */
+    /** Whether this is one of the metadata files that Finder and Explorer create in the folders that a user opens. */
     private static boolean isOfADesktop(String file) {
         String name = file.substring(file.lastIndexOf('/') + 1);
         return name.startsWith("._") || OF_DESKTOPS.contains(name.toLowerCase(Locale.ROOT));
@@ -125,7 +125,7 @@ public record Receipt(
                 "The receipt in " + folder + " is not as it was kept: " + what + ". Nothing is concluded from it.");
     }
 
-    /** All that is below the folder and is no folder, links as such left out: what they lead to is not in it. */
+    /** The relative paths of all regular files below the folder. Symbolic links are left out, because they may point outside it. */
     private static Set<String> files(Path folder) throws IOException {
         try (Stream<Path> all = Files.walk(folder)) {
             return all.filter(each -> Files.isRegularFile(each, LinkOption.NOFOLLOW_LINKS))
@@ -135,7 +135,7 @@ public record Receipt(
     }
 
     /**
-     * Writes a receipt into a folder that is there and empty; the folder's name is not yet on the disk.
+     * Writes a receipt into an existing, empty folder. The folder's own entry in its parent is not synced to the disk.
      *
      * @return the checksum of its {@code receipt.json}
      */

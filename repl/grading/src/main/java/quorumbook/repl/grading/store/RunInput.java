@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What a receipt needs to repeat a run.
+ * The inputs of a run that a receipt stores, so that the run can be repeated.
  *
- * @param shape of the cluster, in the words of its lab
+ * @param shape the exercise's description of the cluster
  * @param submission the text that was run, if there was one: its SHA-256 is the result's {@code submitted}
  */
 public record RunInput(String shape, Optional<String> submission, Optional<Duration> timeLimit) {

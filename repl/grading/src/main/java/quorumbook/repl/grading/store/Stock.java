@@ -12,13 +12,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What earlier runs have left in the folder: found out when it is opened, and the index made to agree with it. */
+/** Finds and verifies the receipts of earlier runs when a store is opened, and updates the index to match them. */
 final class Stock {
     private final Path out;
     private final Index index;
-    /** Whole attempts, in the order in which runs came to them. */
+    /** The attempts with intact receipts, in the order of the index. */
     private final List<Kept> kept = new ArrayList<>();
-    /** Attempts whose receipts were changed since. */
+    /** The attempts whose receipts were changed after they were stored. */
     private final List<Index.Line> inDoubt = new ArrayList<>();
 
     private final List<String> remarks = new ArrayList<>();
@@ -58,7 +58,7 @@ final class Stock {
         forgetWhatWasTakenOut();
         List<Index.Line> lines = index.lines();
         AtomicInteger done = new AtomicInteger();
-        // The checksums of a term's receipts take seconds, so all processors compute them.
+        // The checksums of a semester's receipts take seconds, so all processors compute them.
         List<Checked> checked = lines.parallelStream()
                 .map(line -> {
                     progress.reached(done.getAndIncrement(), lines.size());
@@ -91,7 +91,7 @@ final class Stock {
         }
     }
 
-    /** Whoever takes folders out of the receipts takes their verdicts off the pages, and is told so once. */
+    /** Drops deleted receipt folders from the index, and reports them once. Their verdicts then disappear from the reports. */
     private void forgetWhatWasTakenOut() throws IOException {
         List<Index.Line> gone = index.lines().stream()
                 .filter(line -> Files.notExists(out.resolve(line.receipt())))
@@ -119,7 +119,7 @@ final class Stock {
         }
     }
 
-    /** What a run left that died between keeping a receipt and noting it, or an index that was lost. */
+    /** Reads a receipt that is missing from the index, because a run crashed before it updated the index, or the index was lost. */
     private Optional<Kept> stray(String place) throws IOException {
         try {
             Receipt receipt = Receipt.read(out.resolve(place));

@@ -25,19 +25,19 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.ResultJson;
 
 /**
- * The output folder of grading, held by one run at a time. What it holds it holds whole: an attempt is in it, checked and
- * on the disk, or not at all. All methods may be called by several threads at once.
+ * The output folder of grading, which one run at a time locks. Storing is atomic: an attempt is either complete, verified and synced to the
+ * disk, or absent. Thread-safe.
  */
 public final class Store implements AutoCloseable {
     private final Path out;
     private final LockFile hold;
     private final Index index;
     private final List<String> remarks;
-    /** By learner and exercise. */
+    /** The attempts whose receipts were changed after they were stored, by learner and exercise. */
     private final Map<List<String>, List<Index.Line>> inDoubt;
-    /** Whole attempts by learner and exercise, in the order in which runs came to them; guarded by this. */
+    /** The intact attempts by learner and exercise, in the order of the index. Guarded by this. */
     private final Map<List<String>, List<Kept>> kept = new HashMap<>();
-    /** The same by their ids; guarded by this. */
+    /** The intact attempts by their ids. Guarded by this. */
     private final Map<String, Kept> byAttempt = new HashMap<>();
 
     private final UnjudgedFiles unjudged;
@@ -58,9 +58,9 @@ public final class Store implements AutoCloseable {
     }
 
     /**
-     * Opens the folder, which is made if need be, and sees to what an earlier run left unfinished.
+     * Opens the folder, creates it if necessary, and cleans up what an earlier run left unfinished.
      *
-     * @throws StoreException if another run holds the folder or it cannot be written
+     * @throws StoreException if another run has locked the folder, or it cannot be written
      */
     public static Store open(Path out, Progress progress) throws StoreException {
         try {
@@ -105,17 +105,17 @@ public final class Store implements AutoCloseable {
         return out.resolve("receipts");
     }
 
-    /** Where receipts are until they are whole; on the same disk, so that they can be moved in one step. */
+    /** The folder for receipts that are still being written. It is on the same disk, so that they can be moved atomically. */
     private static Path unfinished(Path out) {
         return out.resolve(".unfinished");
     }
 
-    /** What was found out of order when the folder was opened, a sentence each; such attempts count as not made. */
+    /** A sentence for each problem that was found when the folder was opened. A damaged attempt is treated as if it was never made. */
     public List<String> remarks() {
         return remarks;
     }
 
-    /** Keeps a file of the whole run's under that name, over what there was; it is on the disk when the method returns. */
+    /** Writes or replaces a file that belongs to the whole run, and syncs it to the disk. */
     public void keep(String name, String text) throws StoreException {
         try {
             AtomicFiles.writeDurably(out.resolve(name), text);
@@ -125,12 +125,12 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    /** The newest attempt at this task that is kept whole, whatever it came to. */
+    /** The newest intact attempt at this task, whatever its verdict is. */
     public synchronized Optional<AttemptResult> finished(Task task) {
         return newest(task.learner(), task.exercise(), each -> each.task().equals(task));
     }
 
-    /** All attempts at this task that are kept whole, the newest first. */
+    /** All intact attempts at this task, the newest first. */
     public synchronized List<AttemptResult> attemptsAt(Task task) {
         return attempts(task.learner(), task.exercise()).stream()
                 .filter(each -> each.task().equals(task))
@@ -173,7 +173,7 @@ public final class Store implements AutoCloseable {
         return List.of(line.learner(), line.exercise());
     }
 
-    /** Of each learner and exercise, the result that a run came to last, unless its receipt was changed since. */
+    /** The most recently produced or reused result of each learner and exercise, unless its receipt was changed afterwards. */
     public synchronized List<AttemptResult> latest() {
         return withUnjudged(last());
     }
@@ -195,8 +195,8 @@ public final class Store implements AutoCloseable {
     }
 
     /**
-     * Notes that a run came to these results, which are kept, and returns all that count by now: of each learner and exercise
-     * the one that a run came to last. So what this run did not judge stays as an earlier one left it.
+     * Makes these stored results the latest of their learner and exercise, and returns {@link #latest()}. Results of earlier runs that this
+     * run did not replace remain valid.
      */
     public synchronized List<AttemptResult> settle(List<AttemptResult> run) throws IOException {
         Set<String> came = run.stream()
@@ -215,7 +215,7 @@ public final class Store implements AutoCloseable {
         return latest();
     }
 
-    /** What is kept of the attempt with that id, if it has a receipt here. */
+    /** Reads the receipt of the attempt with this id, if the store has it. */
     public Optional<Receipt> receipt(String attempt) throws StoreException {
         Kept found;
         synchronized (this) {
@@ -226,7 +226,7 @@ public final class Store implements AutoCloseable {
                 : Optional.of(Receipt.read(out.resolve(found.line().receipt())));
     }
 
-    /** The text of a result that has a receipt here. This reads one file, where {@link #receipt} reads and verifies all. */
+    /** The submitted text of a stored result. This reads only one file, whereas {@link #receipt} reads and verifies all. */
     public Optional<String> submission(AttemptResult result) throws IOException {
         Kept found;
         synchronized (this) {
@@ -241,21 +241,21 @@ public final class Store implements AutoCloseable {
                         .filter(text -> Sha256.of(text).equals(result.submitted()));
     }
 
-    /** Whether any receipt, whole or not, is of the same learner and exercise. */
+    /** Whether there is any receipt, intact or not, for the result's learner and exercise. */
     private boolean hasReceipts(AttemptResult result) {
         List<String> answer = List.of(result.learner(), result.exercise());
         return kept.containsKey(answer) || inDoubt.containsKey(answer);
     }
 
     /**
-     * Keeps one attempt, and returns the folder of its receipt once all of it is on the disk.
+     * Stores one attempt, and returns the folder of its receipt once all files are synced to the disk.
      *
-     * @throws StoreException if the disk is full or cannot be written: then the attempt counts as not made
+     * @throws StoreException if the disk is full or cannot be written; the attempt is then treated as if it was never made
      */
     public Path keep(RunRecord run, RunInput input) throws StoreException {
         AttemptResult result = run.result();
         Path draft = unfinished(out).resolve(FileName.of(result.attempt()));
-        // Whatever goes wrong, be it an error of the machine's, what it leaves must not fill the disk.
+        // Delete the draft after any failure, even an Error, so that drafts cannot fill the disk.
         try (Closeable leftovers = () -> Folders.delete(draft)) {
             Files.createDirectory(draft);
             String sum = Receipt.write(draft, run, input);
@@ -281,7 +281,7 @@ public final class Store implements AutoCloseable {
         return place;
     }
 
-    /** The results of all attempts that are kept, by learner, exercise and time. */
+    /** The results of all stored attempts, sorted by learner, exercise and time. */
     public synchronized List<AttemptResult> all() {
         return withUnjudged(kept.values().stream().flatMap(List::stream));
     }
@@ -295,7 +295,7 @@ public final class Store implements AutoCloseable {
                 .toList();
     }
 
-    /** Lets other runs have the folder. */
+    /** Releases the lock on the folder. */
     @Override
     public void close() {
         hold.close();

@@ -2,7 +2,7 @@ package quorumbook.repl.grading.store;
 
 import java.io.IOException;
 
-/** The output folder or a receipt cannot be used; the message is a sentence for the person who gave it. */
+/** Thrown if the output folder or a receipt cannot be used. The message is a sentence for the user. */
 public final class StoreException extends IOException {
     private static final long serialVersionUID = 1L;
 

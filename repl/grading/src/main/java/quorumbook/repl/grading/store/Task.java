@@ -5,15 +5,15 @@ import java.util.Optional;
 import quorumbook.repl.grading.result.AttemptResult;
 
 /**
- * What an attempt was to find out, and under what terms: once that is done, it need not be done again.
+ * Identifies what an attempt has graded, and under which conditions. A stored attempt with an equal key can be reused.
  *
  * @param submitted SHA-256 of the text to run; empty if there is none
- * @param sandbox what the learner's code is locked in
- * @param timeLimit how long the text may run; empty if there is none, and for receipts that do not say
+ * @param sandbox the kind of sandbox in which the learner's code runs
+ * @param timeLimit how long the text may run; empty if there is none, or the receipt does not record it
  */
 public record Task(
         String learner, String exercise, String submitted, long seed, String sandbox, Optional<Duration> timeLimit) {
-    /** The one that came to that result. */
+    /** The key of the attempt that produced this result. */
     public static Task of(AttemptResult result, Optional<Duration> timeLimit) {
         return new Task(
                 result.learner(),

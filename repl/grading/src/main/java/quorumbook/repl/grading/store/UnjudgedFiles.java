@@ -23,8 +23,8 @@ import quorumbook.repl.grading.result.Engine;
 import tools.jackson.core.JacksonException;
 
 /**
- * Reads the results that releases up to 1.11.0 have stored for work that was missing or unreadable. A learner's share one file. Guarded by
- * its store.
+ * Reads the results that releases up to 1.11.0 have stored for work that was missing or unreadable. There is one file for each learner.
+ * Guarded by the {@link Store}.
  */
 final class UnjudgedFiles {
     static final String FILE = "unjudged.json";
@@ -47,7 +47,7 @@ final class UnjudgedFiles {
         this.receipts = receipts;
     }
 
-    /** Reads a learner's file, if there is one. A damaged file costs no verdict, so it is reported and left out. */
+    /** Reads a learner's file, if there is one. The file has no verdicts, so a damaged file is only reported and skipped. */
     void read(String learner, Consumer<String> remarks) {
         Path file = file(learner);
         if (!Files.exists(file)) {

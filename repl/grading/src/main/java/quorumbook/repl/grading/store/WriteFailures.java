@@ -9,9 +9,12 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import quorumbook.labs.kit.Message;
 
-/** The outputs that could not be written. On Windows that is any file which a spreadsheet has open, and it must not hold up the others. */
+/**
+ * Collects the outputs that could not be written, so that one failure does not prevent the other outputs. On Windows, writing fails for any
+ * file that is open in a spreadsheet program.
+ */
 public final class WriteFailures {
-    /** A full disk fails the page of every learner. */
+    /** Limits the messages, because on a full disk the page of every learner fails. */
     private static final int MOST_MESSAGES = 10;
 
     private final Map<Path, String> messages = new ConcurrentSkipListMap<>();
@@ -20,14 +23,14 @@ public final class WriteFailures {
         void run() throws IOException;
     }
 
-    /** Returns whether that file or folder was written, which also ends an earlier failure. */
+    /** Runs the write, and returns whether it succeeded. A success clears any earlier failure of that output. */
     public boolean attempt(Path output, Write write) {
         try {
             write.run();
             messages.remove(output);
             return true;
         } catch (IOException e) {
-            // A failed move also names our temporary file.
+            // Name only the target of a failed move, because the exception's message also has our temporary file.
             String why = e instanceof FileSystemException move && move.getOtherFile() != null
                     ? move.getOtherFile()
                     : Disk.why(e);

@@ -1,6 +1,6 @@
 /**
- * The folder that a run of grading writes to: a receipt for each attempt, and an index of them. Knows nothing of how an
- * attempt is made, nor of the formats that are rendered from its results.
+ * The output folder of grading: a receipt for each attempt, and an index of them. This package does not depend on how attempts are run, or
+ * on the report formats.
  */
 @NullMarked
 package quorumbook.repl.grading.store;
