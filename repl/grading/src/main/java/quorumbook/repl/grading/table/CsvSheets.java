@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A text, split at each separator that it may have. */
+/** Parses a CSV text once for each possible separator, so that the caller can choose the best result. */
 final class CsvSheets {
     /** Excel's hint at the separator, and the fence around a table that was copied from Markdown. */
     private static final Pattern MARKUP = Pattern.compile("sep=.?|```\\w*");
@@ -16,7 +16,7 @@ final class CsvSheets {
     private CsvSheets() {}
 
     static List<Sheet> of(String text) {
-        // The comma is last: in a list with one column it is part of a name.
+        // The comma has the lowest priority, because in a list with one column it is part of a name.
         return Stream.of("\t", ";", "|", ",")
                 .map(separator -> sheet(text, separator))
                 .toList();
@@ -40,7 +40,7 @@ final class CsvSheets {
         try {
             return rows(text, reader(separator).trimWhitespacesAroundQuotes(true));
         } catch (CsvParseException e) {
-            // Such as the title '"Autumn" class'. The library cannot allow both.
+            // Needed for a title such as '"Autumn" class'. The library cannot enable both options at once.
             return rows(text, reader(separator).allowExtraCharsAfterClosingQuote(true));
         }
     }
@@ -58,7 +58,10 @@ final class CsvSheets {
         return String.join("\n", lines.subList((int) rows.get(index).line() - 1, end));
     }
 
-    /** A cell without its closing mark takes in a line that is added, or ends at the opening mark of another cell. */
+    /**
+     * Whether all quoted cells of the row are closed. An unclosed cell either absorbs the line that is appended here, or ends at the
+     * opening quotation mark of another cell, which is a parse error.
+     */
     private static boolean isClosed(String row, String separator) {
         try {
             return reader(separator).trimWhitespacesAroundQuotes(true).ofCsvRecord(row + "\nend").stream()

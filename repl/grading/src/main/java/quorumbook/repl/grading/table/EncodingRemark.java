@@ -7,7 +7,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import quorumbook.lessons.text.DecodedText;
 
-/** Tells the teacher that characters of a file may be wrong, and quotes some so that they can judge. */
+/** Warns the teacher that characters of a file may be wrongly decoded, and quotes an example for them to check. */
 public final class EncodingRemark {
     private static final int BEFORE = 20;
 

@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a kind of table looks like.
+ * Describes one kind of table: how its header, columns and data rows are recognised.
  *
- * @param <C> its columns
+ * @param <C> the type that identifies a column
  */
 public interface Layout<C> {
     Optional<C> column(String heading);
@@ -18,7 +18,7 @@ public interface Layout<C> {
     /** Whether these cells are certainly data, and so neither a title nor a line of a comment. */
     boolean isData(Map<C, String> cells);
 
-    /** Gets a row with more cells than the header, which is refused unless this joins them. */
+    /** Called for a row with more cells than the header. Such a row is refused, unless this method joins the extra cells. */
     default Row joinExtraCells(Row row, Map<C, Integer> columns, int width, String separator) {
         return row;
     }

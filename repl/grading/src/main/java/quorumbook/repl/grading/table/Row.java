@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 /**
  * One row of a file, without the spaces around its cells.
  *
- * @param line where it begins
+ * @param line the number of the line on which the row begins
  */
 public record Row(long line, List<String> cells) {
     private static final int LONGEST_EXCERPT = 60;
@@ -32,7 +32,7 @@ public record Row(long line, List<String> cells) {
         return cells.stream().anyMatch(cell -> cell.lines().count() > 1);
     }
 
-    /** Its beginning, for a message. */
+    /** The beginning of the row, to be quoted in a message. */
     String excerpt() {
         String text = cells.stream()
                 .filter(cell -> !cell.isEmpty())

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One way to read a file: a sheet of a workbook, or a text split at one separator.
+ * One way to read a file: a sheet of an xlsx file, or a CSV text split at one separator.
  *
- * @param name empty for a text
- * @param separator empty for a workbook
- * @param rows without empty ones
- * @param unclosed the first row that runs on into later lines because a quotation mark is missing
+ * @param name empty for CSV
+ * @param separator empty for xlsx
+ * @param rows the non-empty rows
+ * @param unclosed the first row that continues into later lines because a quotation mark is missing
  */
 record Sheet(String name, String separator, List<Row> rows, Optional<Row> unclosed) {}

@@ -10,11 +10,11 @@ import java.util.function.Consumer;
 import quorumbook.lessons.text.LimitedInput;
 
 /**
- * The rows of a CSV or xlsx file, with its encoding, separator or sheet, and header found.
+ * The rows of a CSV or xlsx file, whose encoding, separator or sheet, and header were detected automatically.
  *
- * @param separator empty for a workbook
- * @param columns the position of each understood column; empty if there is no header
- * @param rows below the header, without empty ones
+ * @param separator empty for an xlsx file
+ * @param columns the position of each recognised column; empty if there is no header
+ * @param rows the non-empty rows below the header
  * @param <C> the columns of its {@link Layout}
  */
 public record Table<C>(Path file, String separator, List<String> header, Map<C, Integer> columns, List<Row> rows) {
@@ -34,7 +34,7 @@ public record Table<C>(Path file, String separator, List<String> header, Map<C, 
         return new TableReader<>(file, layout, remarks).read(bytes, maxBytes);
     }
 
-    /** The row's cells in the understood columns. */
+    /** The row's cells in the recognised columns. */
     public Map<C, String> cells(Row row) {
         Map<C, String> cells = new HashMap<>();
         columns.forEach((column, index) -> cells.put(column, row.cell(index)));

@@ -19,7 +19,7 @@ public final class TableEditor<C> {
     private final NavigableMap<Long, Row> rows = new TreeMap<>();
     private final StringBuilder added = new StringBuilder();
 
-    /** @param text from which the table was read */
+    /** @param text the text from which the table was read */
     public TableEditor(Table<C> table, String text) {
         this.table = table;
         lineEnd = text.contains("\r\n") ? "\r\n" : "\n";
@@ -62,7 +62,7 @@ public final class TableEditor<C> {
         return Stream.of(cells).map(TableEditor::quoted).collect(Collectors.joining(table.separator(), "", lineEnd));
     }
 
-    /** A spreadsheet may split at another separator than the file's. */
+    /** Quotes a cell that contains any common separator, because a spreadsheet program may not split at the file's own. */
     private static String quoted(String cell) {
         return cell.matches("[^,;|\t\"\r\n]*") ? cell : "\"" + cell.replace("\"", "\"\"") + "\"";
     }

@@ -17,14 +17,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.lessons.text.DecodedText;
 
-/** Finds a file's header, and accounts for every other row. */
+/** Finds a file's header and reads the rows below it. Rows and columns that are not read are reported. */
 record TableReader<C>(Path file, Layout<C> layout, Consumer<String> remarks) {
     /** The first bytes of .xlsx and .ods, and of .xls. Blackboard's ".xls" is text, and is read. */
     private static final Set<String> WORKBOOKS = Set.of("504b0304", "d0cf11e0");
 
     private static final Pattern ADDRESS_OR_ID = Pattern.compile("\\S+@\\S+|\\p{Alpha}{0,3}\\d{4,}");
 
-    /** Saves looking up each number of a large gradebook. */
+    /** Matches cells that could be headings. This avoids a lookup for each number of a large gradebook. */
     private static final Pattern HEADING = Pattern.compile("\\D.{0,80}", Pattern.DOTALL);
 
     /** A row that can be the header. */
@@ -34,7 +34,7 @@ record TableReader<C>(Path file, Layout<C> layout, Consumer<String> remarks) {
         }
     }
 
-    /** The header is the row, and the separator or sheet the one, with which most columns are understood. */
+    /** Reads the table with the header row, and the separator or sheet, that gives the most recognised columns. */
     Table<C> read(byte[] bytes, int maxBytes) throws IOException {
         List<Sheet> sheets = sheets(bytes, maxBytes);
         Optional<Header<C>> header = sheets.stream()
@@ -70,7 +70,7 @@ record TableReader<C>(Path file, Layout<C> layout, Consumer<String> remarks) {
         DecodedText decoded = DecodedText.of(bytes);
         EncodingRemark.of(file, decoded).ifPresent(remarks);
         try {
-            // Files that were joined have a byte order mark each.
+            // Concatenated files contain one byte order mark for each part.
             return CsvSheets.of(decoded.text().replace("\uFEFF", ""));
         } catch (CsvParseException e) {
             throw new IOException("it is no table. Save it as CSV", e);
@@ -93,7 +93,7 @@ record TableReader<C>(Path file, Layout<C> layout, Consumer<String> remarks) {
                 .filter(header -> !header.columns().isEmpty());
     }
 
-    /** Empty if the row is no header. One known word beside an id, such as the role "Student", does not make it one. */
+    /** The columns that this row names; empty if it is not a header. One known word beside an id, such as the role "Student", is data. */
     private Map<C, Integer> columns(Row row) {
         Map<C, Integer> columns = new HashMap<>();
         for (int i = row.cells().size() - 1; i >= 0; i--) {
@@ -106,7 +106,7 @@ record TableReader<C>(Path file, Layout<C> layout, Consumer<String> remarks) {
         return !isData && layout.isHeader(columns.keySet()) ? columns : Map.of();
     }
 
-    /** Files that were joined repeat the header. */
+    /** The table below the header. Repetitions of the header, which concatenated files have, are skipped. */
     private Table<C> below(Header<C> header) {
         List<Row> rows = new ArrayList<>();
         Sheet sheet = header.sheet();
@@ -129,7 +129,7 @@ record TableReader<C>(Path file, Layout<C> layout, Consumer<String> remarks) {
         return new Table<>(file, sheet.separator(), header.row().cells(), header.columns(), List.copyOf(rows));
     }
 
-    /** Two stray quotation marks make one valid cell of the rows between them. */
+    /** Whether a cell contains a data row. This happens if two stray quotation marks turn the rows between them into one valid cell. */
     private boolean containsARow(Table<C> table, Row row) {
         return !table.separator().isEmpty()
                 && row.cells().stream()
