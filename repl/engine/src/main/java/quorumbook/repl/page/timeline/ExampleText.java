@@ -11,9 +11,9 @@ import quorumbook.labs.search.Counterexample.Role;
 import quorumbook.labs.text.Texts;
 
 /**
- * A search's failing case as lines of text.
+ * The failing case of a fault search, as lines of text.
  *
- * @param quotes the learner's code at the lines that the steps name, the nearest to the failure first
+ * @param quotes the learner's code at the lines that the steps refer to, with the line nearest to the failure first
  */
 public record ExampleText(List<Line> lines, List<Quote> quotes) {
 
@@ -23,7 +23,7 @@ public record ExampleText(List<Line> lines, List<Quote> quotes) {
 
     public record Line(Kind kind, Role role, String text) {}
 
-    /** A line of code under the name that the steps give it, cut to fit one row. */
+    /** A line of code, truncated to fit one row, and the location by which the steps refer to it, such as "line 12". */
     public record Quote(SourceLine source, String place, String text) {}
 
     /** Has no lines unless the failure is that of a search's case, or of calls that are not linearizable. */
@@ -39,7 +39,7 @@ public record ExampleText(List<Line> lines, List<Quote> quotes) {
                 steps.map(StepColumns::quotes).orElse(List.of()));
     }
 
-    /** A step may take several lines. */
+    /** Reduces the number of steps until they fit in {@code rows} lines. A step may take several lines. */
     private static StepColumns fitted(Counterexample example, int rows) {
         StepColumns columns = new StepColumns(example, rows);
         for (int steps = rows - 1; steps > 0 && columns.lines().size() > rows; steps--) {
@@ -48,7 +48,7 @@ public record ExampleText(List<Line> lines, List<Quote> quotes) {
         return columns;
     }
 
-    /** A text by itself, translated and with its ids shortened. */
+    /** Translates a single text and shortens the ids in it. */
     public static String brief(String text) {
         return new ShortNames(Stream.of(text)).apply(text);
     }

@@ -16,14 +16,14 @@ import quorumbook.labs.search.Counterexample;
 import quorumbook.repl.i18n.Translator;
 
 /**
- * What is shown with a failed check: exceptions, where the threads wait, the clients' settings and the last printed lines.
+ * The details that are shown with a failed check: exceptions, where the threads wait, the clients' settings and the last printed lines.
  *
- * @param worker whose log has the most important of them
+ * @param worker the worker whose log has the most important of these details
  */
 public record FailureDetails(List<Row> rows, Optional<String> worker) {
     public static final FailureDetails NONE = new FailureDetails(List.of(), Optional.empty());
 
-    /** A NullPointerException says what was null at the end of its message. */
+    /** Long enough for the message of a NullPointerException, which names the null value at its end. */
     private static final int MAX_HEADLINE = 160;
 
     private static final Pattern CUT_OFF = Pattern.compile("(ConnectionLoss|SessionExpired|Interrupt(ed)?)Exception");
@@ -31,9 +31,9 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
     /** @param label empty if the row continues the one above */
     public record Row(String label, String text) {}
 
-    /** How much is shown. */
+    /** The amount of detail: the width, and the numbers of stack frames and of printed lines. */
     public enum Size {
-        /** Beside the labels, in a terminal of 80 columns and 24 rows. */
+        /** Fits beside the labels in a terminal of 80 columns and 24 rows. */
         SCREEN(67, 2, 2),
         PAGE(200, 4, 5);
 
@@ -47,7 +47,7 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
             this.lines = lines;
         }
 
-        /** A method and a file's name can take half of a row, so the deciding line of code may take two. */
+        /** The method and file name can take half of a row, so the most relevant line of code may take two rows. */
         private int codeWidth() {
             return Math.max(width, 120);
         }
@@ -72,7 +72,8 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
                 phases(events.subList(last + 1, events.size())).findFirst().orElse(Instant.MAX);
         Instant phaseBegin = phases(events.subList(0, last)).reduce(Instant.MIN, (earlier, later) -> later);
         Optional<Counterexample> example = Counterexample.at(history, failure);
-        // A case has workers of its own, whatever their names.
+        // Each case of a search starts new workers, which may have the same names as earlier ones. So use only the
+        // output of this phase.
         List<Event.Output> output = history.all(Event.Output.class).stream()
                 .filter(event -> event.at().isBefore(phaseEnd)
                         && (example.isEmpty() || event.at().isAfter(phaseBegin)))
@@ -128,7 +129,9 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
         return printed.subList(Math.max(0, printed.size() - size.lines), printed.size());
     }
 
-    /** An example has the calls among its steps. It also tells whose threads matter. */
+    /**
+     * If there is a counterexample, it selects the workers whose threads are shown, and the calls are omitted because its steps show them.
+     */
     private static void addClients(List<Row> rows, ClientDetails clients, Optional<Counterexample> example, Size size) {
         clients.secondsWaited().ifPresent(seconds -> {
             List<String> threads = first(clients.threads(example, size.codeWidth()), size.frames);
@@ -152,7 +155,10 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
         return all.subList(0, Math.min(count, all.size()));
     }
 
-    /** The one that ended a call, and the last one that the program never saw. Without those, the last one that it printed. */
+    /**
+     * Selects the exception that ended a call, and the last uncaught one of a callback, thread or task. If there is neither, selects the
+     * last exception that the program caught and printed.
+     */
     private static List<Event.Output> exceptions(List<Event.Output> all, History untilFailure, Size size) {
         List<Event.Output> output =
                 all.stream().filter(each -> !isOfAVictim(each, untilFailure)).toList();
@@ -164,7 +170,7 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
         return unhandled.isEmpty() ? last(output, Set.of(Kind.CAUGHT)).stream().toList() : unhandled;
     }
 
-    /** Whether the lab has killed that worker, and the exception says no more than that its connection or session is gone. */
+    /** Whether the trial killed that worker, and the exception only reports a lost connection, an expired session or an interrupt. */
     private static boolean isOfAVictim(Event.Output thrown, History history) {
         return thrown.entry().exception().stream()
                         .anyMatch(trace -> CUT_OFF.matcher(trace.headline()).find())
@@ -172,7 +178,7 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
                         .anyMatch(gone -> gone.client().equals(thrown.worker()));
     }
 
-    /** Then the trial has accepted the exception. */
+    /** Whether a later call of that worker returned normally, which means that the trial accepted the exception. */
     private static boolean returnedSince(Event.Output thrown, History history) {
         return history.all(Event.Called.class).stream()
                 .anyMatch(call -> call.worker().equals(thrown.worker())
@@ -195,7 +201,8 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
                 && call.value().equals(headline))) {
             rows.add(new Row(Message.of("exception"), withWorker(thrown, MAX_HEADLINE)));
         }
-        // The line that wraps an exception says less than the line that caused it.
+        // Show the frames of the innermost cause, because the line that wraps an exception is less useful than the line
+        // that caused it.
         ExceptionTrace origin = chain.stream()
                 .filter(trace -> !trace.frames().isEmpty())
                 .reduce((outer, cause) -> cause)

@@ -7,13 +7,13 @@ import java.util.Map;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.text.Texts;
 
-/** Puts operations that were acknowledged one after the other into one moment, and numbers the moments anew. */
+/** Merges a series of consecutive acknowledged operations into one moment, and renumbers the moments. */
 final class Folding {
     private static final int TOGETHER = 4;
 
     private final Timeline timeline;
     private final List<Moment> moments = new ArrayList<>();
-    /** The new number of each moment, and of the end. */
+    /** The new number for each old moment, by index, and in the last element for the end of the timeline. */
     private final int[] numbers;
 
     private Folding(Timeline timeline) {

@@ -11,8 +11,8 @@ import java.util.Set;
 import quorumbook.labs.cluster.Proof;
 
 /**
- * Puts every moment into one summary row. The same action on several servers shares a row, and so do operations with the
- * same outcome between two faults or phases.
+ * Groups the moments into summary rows. The same action on several servers shares a row, and so do operations with the same outcome between
+ * two faults or phases.
  */
 final class Grouping {
     private static final Duration SAME_ACTION = Duration.ofSeconds(3);
@@ -22,7 +22,7 @@ final class Grouping {
     private final Ranking ranking;
     private final List<List<Moment>> groups = new ArrayList<>();
     private final Map<Outcome, List<Moment>> operations = new HashMap<>();
-    /** The last group that a reader would see between two server actions. */
+    /** The last group that is important enough to separate two server actions. Role changes and details do not separate them. */
     private List<Moment> previous = new ArrayList<>();
 
     private record Outcome(Sign sign, List<String> broken) {}
@@ -31,7 +31,7 @@ final class Grouping {
         this.ranking = ranking;
     }
 
-    /** In the order of their first moments. */
+    /** The rows, in the order of their first moments. */
     static List<SummaryRow> rows(Timeline timeline) {
         Grouping grouping = new Grouping(new Ranking(timeline.moments()));
         timeline.moments().forEach(grouping::add);

@@ -9,17 +9,17 @@ import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import quorumbook.labs.text.Texts;
 
-/** The model of the templates in {@code jte/timeline}, for a page of its own or one that holds several timelines. */
+/** The model of the templates in {@code jte/timeline}. A page may show one timeline or several. */
 public record HtmlTimeline(Timeline timeline, Naming naming, Drawing drawing) {
     /**
-     * @param prefix what the ids in it begin with, so that no other timeline on the page has the same; may be empty
-     * @param what is shown, for whoever does not see it: {@code The attempt}
+     * @param prefix makes this timeline's HTML ids unique on the page; may be empty
+     * @param what the name of the timeline for screen readers, such as "The attempt"
      */
     public HtmlTimeline(Timeline timeline, String prefix, String what) {
         this(timeline, new Naming(prefix, what), new Drawing(timeline));
     }
 
-    /** What its pieces need of CSS, once on a page; the colours it defines are for the page around it too. */
+    /** The CSS for timelines, to be included once per page. The rest of the page also uses the colours that it defines. */
     public static String style() {
         return resource("picture.css");
     }
@@ -32,7 +32,7 @@ public record HtmlTimeline(Timeline timeline, Naming naming, Drawing drawing) {
         }
     }
 
-    /** A sentence: how many moments, in how long, since when. */
+    /** The timeline's introduction, which gives the number of moments, the duration and the start time. */
     public String about() {
         int count = timeline.moments().size();
         String length = count == 0

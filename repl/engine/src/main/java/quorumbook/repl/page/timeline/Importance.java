@@ -37,7 +37,7 @@ enum Importance {
         this.plural = plural;
     }
 
-    /** Kinds that a reader need not tell apart have the same name. */
+    /** The plural name, which several kinds share if the difference does not matter to a reader. */
     String plural() {
         return plural;
     }

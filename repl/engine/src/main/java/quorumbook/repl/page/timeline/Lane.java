@@ -5,7 +5,10 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.text.Texts;
 import quorumbook.labs.text.WorkerNames;
 
-/** Whose doings stand below each other. Servers come first, in the order of their numbers, then who asked them. */
+/**
+ * One column of a timeline, with the events of a server, a client or another participant. Lanes sort by kind, with the servers first, in
+ * the order of their numbers.
+ */
 public record Lane(Kind kind, String name) implements Comparable<Lane> {
     static final Lane LEARNER = new Lane(Kind.LEARNER, Texts.of("you"));
     static final Lane WORKBOOK = new Lane(Kind.WORKBOOK, Texts.of("workbook"));
@@ -14,7 +17,9 @@ public record Lane(Kind kind, String name) implements Comparable<Lane> {
     private static final Comparator<Lane> ORDER =
             Comparator.comparing(Lane::kind).thenComparing(Lane::place).thenComparing(Lane::name);
 
-    /** What stands behind a lane. */
+    /**
+     * The kind of participant. {@code DATA} is the znode tree or a topic, and {@code WORKBOOK} has the trial's own observations and notes.
+     */
     public enum Kind {
         SERVER(Texts.of("server")),
         DATA(Texts.of("data")),

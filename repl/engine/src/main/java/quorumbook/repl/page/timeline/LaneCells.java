@@ -33,7 +33,7 @@ final class LaneCells {
                 new Span(tone, "  " + padded(time(moment), timeColumns) + "  "));
     }
 
-    /** The column before the first lane, which flags a broken claim. */
+    /** The column before the first lane, which flags a moment at which a check failed. */
     static Span margin(Moment moment) {
         return moment.broken().isEmpty() ? Span.plain(" ") : Span.bad("✗");
     }
@@ -46,7 +46,7 @@ final class LaneCells {
         return Span.plain(cell(' '));
     }
 
-    /** A lane between the moment of that number and the next. */
+    /** The piece of a lane's vertical line between the moment with that number and the next. */
     Span line(Lane lane, int number) {
         Optional<State> state = timeline.state(lane, number);
         if (state.isEmpty()) {

@@ -16,8 +16,8 @@ import quorumbook.repl.page.Tone;
 import quorumbook.repl.page.look.Columns;
 
 /**
- * A timeline as a page: time runs down, each lane is a column, each moment a row that also says everything in words. Where
- * nothing happens for long the time is folded; operations that were acknowledged one after the other share a row.
+ * Renders a timeline as a {@link Page}. Time runs down, each lane is a column, and each moment is a row with a description in text. A long
+ * time without events is shown as one row, and so is a series of consecutive acknowledged operations.
  */
 public final class LanePage {
     private static final Duration LONG = Duration.ofSeconds(3);
@@ -36,13 +36,13 @@ public final class LanePage {
         this.cells = new LaneCells(timeline, lanes.size() <= 4 ? 3 : 2);
     }
 
-    /** All of it. */
+    /** Renders the whole timeline. */
     public static Page of(Timeline timeline) {
         return new LanePage(timeline, timeline.lanes())
                 .page(1, timeline.moments().size(), 0);
     }
 
-    /** What happened around the moment of that number. */
+    /** Renders an excerpt around the moment with that number. */
     public static Page around(Timeline timeline, int number) {
         int first = Math.max(1, number - AROUND);
         int last = Math.min(timeline.moments().size(), number + AROUND);
@@ -51,7 +51,7 @@ public final class LanePage {
                 .then(NearbyActions.outside(timeline, first, last));
     }
 
-    /** Each lane's heading takes a row. So if there are many, those in which nothing happens are left out. */
+    /** Each lane's heading takes a row. So if there are many lanes, those without events in the excerpt are left out. */
     private static List<Lane> lanesOfExcerpt(Timeline timeline, int first, int last) {
         if (timeline.lanes().size() <= FEW_LANES) {
             return timeline.lanes();
@@ -79,7 +79,7 @@ public final class LanePage {
         return Page.writing().lanes(rows).done();
     }
 
-    /** How many moments from that one share a row. */
+    /** The number of moments, starting at index {@code from}, that share one row. */
     private static int together(List<Moment> moments, int from) {
         int to = from;
         while (to < moments.size() && moments.get(to).isOrdinary()) {
@@ -88,7 +88,7 @@ public final class LanePage {
         return to - from >= TOGETHER ? to - from : 1;
     }
 
-    /** The names of the lanes, each above its own. */
+    /** The heading rows, in which each lane's name is above its column. */
     private List<Part.LaneRow> header(int first) {
         List<Part.LaneRow> rows = new ArrayList<>();
         for (int named = 0; named < lanes.size(); named++) {
@@ -115,14 +115,14 @@ public final class LanePage {
         boolean isPointed = moment.number() == pointed;
         List<Span> text = new ArrayList<>();
         text.add(new Span(isPointed ? Tone.STRONG : Tone.PLAIN, moment.words()));
-        // An excerpt names the claims once, because they would make each row wrap.
+        // An excerpt names the failed claims only once, because repeating them would make each row wrap.
         boolean repeatsClaims = pointed > 0
                 && !isPointed
                 && moment.broken().equals(timeline.moments().get(pointed - 1).broken());
         if (repeatsClaims && !moment.broken().isEmpty()) {
             text.add(Span.bad(Texts.of(". Also broken")));
         } else if (!moment.broken().isEmpty()) {
-            // Each is a sentence with its own full stop.
+            // Each claim is a sentence with its own full stop, so a space is enough to separate them.
             text.add(Span.bad(Texts.of(". Broken here: {0}", Texts.join(" ", moment.broken()))));
         }
         List<Span> lead = cells.lead(moment, isPointed ? Tone.STRONG : Tone.FAINT);
@@ -144,7 +144,7 @@ public final class LanePage {
         return new Part.LaneRow(lead, picture(group), below(last.number()), List.of(Span.plain(words)));
     }
 
-    /** A row that stands for time in which nothing happened. */
+    /** The row that represents a long time without events before {@code next}, if there was such a time. */
     private Optional<Part.LaneRow> fold(Moment next) {
         if (next.number() == 1) {
             return Optional.empty();
@@ -184,7 +184,7 @@ public final class LanePage {
         return lanes.stream().map(lane -> cells.line(lane, number)).toList();
     }
 
-    /** What the drawn characters mean, those that are there. */
+    /** Explains the symbols that occur in these moments. */
     private List<Part.LaneRow> legend(List<Moment> shown) {
         Set<Sign> signs = EnumSet.noneOf(Sign.class);
         shown.forEach(moment -> moment.marks().forEach(mark -> signs.add(mark.sign())));

@@ -15,7 +15,7 @@ import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.search.ConflictingCalls;
 import quorumbook.labs.text.Texts;
 
-/** Tells what we looked at, and what was noted. */
+/** Converts the trial's observations and notes to timeline marks. */
 final class Looks {
     private Looks() {}
 
@@ -73,7 +73,7 @@ final class Looks {
         if (ConflictingCalls.NOTE.matches(noted)) {
             return seen("found calls that no order fits");
         }
-        // The stored name has the path with its placeholder.
+        // The note's name contains the path with an unfilled placeholder, so fill in the given values.
         return seen(Znodes.CZXID
                 .subjectOf(noted)
                 .filter(path -> path.startsWith("$"))
@@ -119,9 +119,9 @@ final class Looks {
     }
 
     /**
-     * A topic that was read.
+     * The mark for reading a topic.
      *
-     * @param lost how many records are not there, of those that were acknowledged
+     * @param lost the number of acknowledged records that are missing from the topic
      */
     static Mark read(Event.LogSeen log, int lost) {
         int count = log.entries().size();

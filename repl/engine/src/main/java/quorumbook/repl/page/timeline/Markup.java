@@ -1,10 +1,10 @@
 package quorumbook.repl.page.timeline;
 
-/** Text that is put into HTML or SVG: whoever wrote it, it is shown and never obeyed. */
+/** Escapes untrusted text for HTML and SVG, so that a browser displays it and never interprets it as markup. */
 public final class Markup {
     private Markup() {}
 
-    /** The text fit for an element and for an attribute in quotes. */
+    /** Escapes the text for use in an element's content or in a quoted attribute. */
     public static String escaped(String text) {
         StringBuilder safe = new StringBuilder(text.length() + 16);
         text.codePoints().forEach(c -> {
@@ -20,13 +20,13 @@ public final class Markup {
         return safe.toString();
     }
 
-    /** Characters that show nothing, or turn the direction of what follows, could make text read otherwise than it is. */
+    /** False for invisible characters and for those that change the writing direction, because they could disguise the text. */
     private static boolean isShown(int c) {
         return c == '\n'
                 || c == '\t'
                 || switch (Character.getType(c)) {
                     case Character.CONTROL, Character.SURROGATE, Character.UNASSIGNED -> false;
-                    // Many editors and tools end a line there.
+                    // Many editors and tools treat these two as line breaks.
                     case Character.LINE_SEPARATOR, Character.PARAGRAPH_SEPARATOR -> false;
                     case Character.FORMAT -> c == 0x200c || c == 0x200d;
                     default -> true;

@@ -7,11 +7,11 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.text.Texts;
 
 /**
- * One moment of an attempt.
+ * One entry of a timeline: the marks that are shown together for one point in time.
  *
- * @param number from 1, in the order of time
- * @param events what of the history it tells: one event, or the beginning and the end of an operation
- * @param broken the claims that the last check found broken here
+ * @param number counted from 1, in the order of time
+ * @param events the history's events that it shows: one event, or the start and the end of an operation
+ * @param broken the claims that failed at this moment, in the last run of the checks
  */
 public record Moment(int number, Instant at, List<Mark> marks, List<Event> events, List<String> broken) {
     public Moment {
@@ -33,12 +33,12 @@ public record Moment(int number, Instant at, List<Mark> marks, List<Event> event
         return marks.stream().filter(mark -> mark.lane().equals(lane)).findFirst();
     }
 
-    /** How many operations ended here; more than one only in a folded timeline. */
+    /** The number of operations that ended here. It exceeds one only after {@link Folding} has merged moments. */
     int operations() {
         return (int) events.stream().filter(Event.Ended.class::isInstance).count();
     }
 
-    /** Whether nothing happened but that an operation was acknowledged, as it should. */
+    /** Whether the moment has only acknowledged operations, and no check failed at it. */
     boolean isOrdinary() {
         return broken.isEmpty() && marks.stream().allMatch(mark -> mark.sign() == Sign.ACKNOWLEDGED);
     }

@@ -1,10 +1,10 @@
 package quorumbook.repl.page.timeline;
 
 /**
- * How the parts of one timeline are named on a page that may hold several.
+ * The HTML ids and the accessible name of one timeline, on a page that may have several.
  *
- * @param prefix what its ids begin with; empty if the page holds no other
- * @param what is shown, for whoever does not see it: {@code The attempt}
+ * @param prefix the prefix of its ids; empty if the page has no other timeline
+ * @param what the name of the timeline for screen readers, such as "The attempt"
  */
 public record Naming(String prefix, String what) {
     String id(String name) {

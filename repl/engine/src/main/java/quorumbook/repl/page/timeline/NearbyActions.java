@@ -5,13 +5,13 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Names the kills, stops and starts next to an excerpt of a timeline. They often explain what the excerpt shows. */
+/** Lists the kills, stops and starts before and after an excerpt of a timeline. They often explain what the excerpt shows. */
 final class NearbyActions {
     private static final int NAMED = 3;
 
     private NearbyActions() {}
 
-    /** For the excerpt from moment {@code first} to moment {@code last}; empty if it has all the actions. */
+    /** Lists the actions outside the moments {@code first} to {@code last}. The page is empty if there are none. */
     static Page outside(Timeline timeline, int first, int last) {
         List<SummaryRow> actions = Grouping.rows(timeline).stream()
                 .filter(row -> !Ranking.serverActions(row.first()).isEmpty())

@@ -58,7 +58,7 @@ public final class OutputText {
         return facts.map(fact -> Message.of("[{0}]", fact)).toList();
     }
 
-    /** That of all workers in the order of time, each line with its worker's name. */
+    /** The output of all workers in the order of time, each line with its worker's name. */
     public static List<String> of(History history) {
         return history.all(Event.Output.class).stream()
                 .flatMap(event ->
@@ -82,7 +82,7 @@ public final class OutputText {
         return headline(entry, Integer.MAX_VALUE);
     }
 
-    /** @param width the most columns of the program's own text */
+    /** @param width the maximum width of the program's own text, in columns */
     static String headline(OutputEntry entry, int width) {
         String text = cut(
                 entry.exception().isEmpty()
@@ -100,7 +100,7 @@ public final class OutputText {
         };
     }
 
-    /** As in a stack trace, followed by as much of the line's text as fits. */
+    /** Formats a frame as in a stack trace, followed by as much of the source line as fits. */
     static String frame(SourceLine frame, int width) {
         String method = ForeignText.blanked(frame.method());
         String place = frame.line() == 0

@@ -18,7 +18,7 @@ import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.ServerSight;
 import quorumbook.labs.text.Texts;
 
-/** Tells what is done to servers, what they say of themselves, and how they vote. */
+/** Converts the events of servers to timeline marks: actions on them, their observed roles, their votes and new leaders. */
 final class Servers {
     private static final Duration ONE_LOOK = Duration.ofMillis(500);
 
@@ -62,7 +62,7 @@ final class Servers {
         };
     }
 
-    /** What a verb does to a server. */
+    /** Updates the server's state after the action that this proof confirms. */
     void follow(Proof proof) {
         Lane lane = Lane.of(proof.node());
         proofs.put(proof.node(), proof);
@@ -113,7 +113,7 @@ final class Servers {
         return Mark.of(lane, Sign.LEADS, Texts.of(template, led.server(), led.epoch(), led.office()));
     }
 
-    /** Whoever was the controller is a plain one from now on, unless something worse is known of it. */
+    /** Demotes the previous active controller. Its lane keeps any state other than leading, such as down or paused. */
     private void succeed(NodeId next) {
         for (Map.Entry<NodeId, Role> known : roles.entrySet()) {
             Lane lane = Lane.of(known.getKey());
@@ -136,7 +136,7 @@ final class Servers {
         return marks;
     }
 
-    /** A look that was under way while something was done to the server may show it as it was before. */
+    /** Whether the observation is out of date. One that was in progress during an action on the server may show the earlier state. */
     private boolean isStale(ServerSight sight, Instant at) {
         Proof last = proofs.get(sight.node());
         if (last == null || Duration.between(last.at(), at).compareTo(ONE_LOOK) > 0) {
@@ -153,7 +153,7 @@ final class Servers {
         };
     }
 
-    /** What is new about a server since we last heard of it. */
+    /** A mark for the server's new state or role, or empty if neither has changed since its last event. */
     private Optional<Mark> change(ServerSight sight) {
         Lane lane = Lane.of(sight.node());
         State state = state(sight);

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.look.ForeignText;
 
-/** Shortens the ids in some texts, so that names which differ still differ, and sequence numbers stay. */
+/** Shortens the ids in a set of texts. Different names stay different, and sequence numbers are kept. */
 public final class ShortNames {
     private static final int MIN_KEPT = 2;
     private static final String SUFFIX = "-[0-9a-f]{4}-\\d{1,3}-\\d{1,4}\\b";
@@ -26,7 +26,7 @@ public final class ShortNames {
 
     private final Set<String> ids = new HashSet<>();
 
-    /** The znodes' names that keep their suffix, because another name differs in nothing else. */
+    /** The znode names that keep their suffix, because only the suffix distinguishes them from another name. */
     private final Set<String> keptWhole = new HashSet<>();
 
     public ShortNames(Stream<String> texts) {
@@ -50,11 +50,11 @@ public final class ShortNames {
     /** Also translates the text, and replaces its control characters. */
     public String apply(String text) {
         Matcher part = PART.matcher(Translator.current().value(text));
-        // A verdict may have shortened the name already.
+        // A verdict may have shortened the name already, which would give two ellipses in a row.
         return ForeignText.blanked(part.replaceAll(found -> shortened(part)).replace("……", "…"));
     }
 
-    /** UUIDs differ at their beginning, by which they also sort, and session ids at their end. */
+    /** Keeps the start of a UUID, where UUIDs differ and by which they sort, and the end of a session id, where session ids differ. */
     private String shortened(Matcher part) {
         if (part.group("uuid") != null) {
             return ids.size() < 2 ? "…" : unique(part.group(), (id, length) -> id.substring(0, length)) + "…";

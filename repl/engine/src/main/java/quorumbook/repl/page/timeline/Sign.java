@@ -2,7 +2,7 @@ package quorumbook.repl.page.timeline;
 
 import quorumbook.labs.text.Texts;
 
-/** What a mark says, whatever it looks like: as a character, and in words for a legend. */
+/** The kind of a {@link Mark}, with its symbol and its text for the legend. */
 public enum Sign {
     LEADS('★', Texts.of("leads")),
     SERVES('●', Texts.of("serves")),

@@ -2,12 +2,12 @@ package quorumbook.repl.page.timeline;
 
 import quorumbook.labs.text.Texts;
 
-/** What somebody is between two marks. */
+/** The state of a lane's participant between two marks. */
 public enum State {
     LEADS(Texts.of("leads")),
     SERVES(Texts.of("serves")),
     LOOKS("looks for a leader"),
-    /** Runs, and has not said yet as what. */
+    /** The server is running, and its role has not been observed yet. */
     RUNS(Texts.of("runs")),
     SILENT("does not answer"),
     PAUSED("is paused"),

@@ -105,7 +105,9 @@ final class StepColumns {
                         .toList();
     }
 
-    /** Without a known cause, the request at which the fault came is shown in its place. */
+    /**
+     * Marks the highlighted step as the cause. If no cause is known, the highlighted step is the request at which the fault was injected.
+     */
     private Role role(Step step) {
         return highlighted.equals(Optional.of(step)) ? Role.CAUSE : step.role();
     }
@@ -122,7 +124,7 @@ final class StepColumns {
         };
     }
 
-    /** A step is cut to one line, unless that hides how it differs from another. */
+    /** A step is truncated to one line, unless it would then look the same as a different step. */
     private List<String> body(Step step) {
         List<String> body = cutBody(step);
         boolean isAmbiguous = body.get(0).contains("…")
@@ -136,7 +138,7 @@ final class StepColumns {
         return body.get(0).split(" {2}", 2)[0];
     }
 
-    /** Breaks a line at the last separator that fits, whose space is dropped. */
+    /** Wraps the step at the last separator that fits, and drops the separator's space. */
     private List<String> wrapped(Step step, String separator) {
         List<String> lines = new ArrayList<>();
         String rest = (names.apply(step.label()) + "  " + names.apply(step.reply())).strip();
@@ -165,7 +167,8 @@ final class StepColumns {
         String reply = names.apply(step.reply());
         String separator = step.text().startsWith("multi ") ? ", " : " \"";
         if (Columns.of(text) > width && text.contains(separator)) {
-            // Without its middle, a multi would seem to check another version, and a write would lose its path.
+            // Wrap instead of cutting out the middle. Otherwise a multi would seem to check another version, and a
+            // write would lose its path.
             return wrapped(step, separator);
         }
         String request = fitted(text, reply);
@@ -177,7 +180,9 @@ final class StepColumns {
                 .orElse(List.of(request, cut(reply, WIDTH - NUMBER_WIDTH - workerWidth - 2)));
     }
 
-    /** A request that has to be cut anyway also makes room for a short reply. SQL first loses the spaces around its operators. */
+    /**
+     * A request that must be truncated anyway is shortened further to fit a short reply. The spaces around SQL operators are removed first.
+     */
     private String fitted(String request, String reply) {
         if (Columns.of(request) <= width) {
             return request;
@@ -186,7 +191,7 @@ final class StepColumns {
         return withoutItsMiddle(request.replaceAll(" ([<>=+]+) ", "$1"), width - forReply);
     }
 
-    /** The end of a request has the znode's name, its number and the watch. */
+    /** Shortens a request in the middle, because its end has the znode's name, its sequence number and the watch. */
     private static String withoutItsMiddle(String request, int width) {
         if (Columns.of(request) <= width) {
             return request;
@@ -203,12 +208,12 @@ final class StepColumns {
         return step.source().map(this::place).orElse("");
     }
 
-    /** A class may be one of several files, even if all of these steps come from it, so it is always named. */
+    /** A Java file is always named, because the program may have several files even if all of these steps come from one. */
     private String place(SourceLine line) {
         return hasSeveralFiles || line.file().endsWith(".java") ? sourceWithFile(line) : source(line);
     }
 
-    /** Typed code has no line numbers. The timeline has room for the line's text. */
+    /** The line number, or the method's name for typed code, which has no line numbers. The line's text is left to the timeline. */
     private static String source(SourceLine line) {
         if (line.line() > 0) {
             return Translator.current().value(Message.of("line {0}", line.line()));

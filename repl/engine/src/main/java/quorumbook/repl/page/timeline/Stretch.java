@@ -1,13 +1,13 @@
 package quorumbook.repl.page.timeline;
 
 /**
- * From one moment to another.
+ * The interval during which a lane is in one state.
  *
- * @param from the number of the moment with which it begins
- * @param to the number of the moment with which it ends; past the last one if it lasts
+ * @param from the number of the moment at which it begins
+ * @param to the number of the moment at which it ends; greater than the last moment's number if it never ends
  */
 public record Stretch(Lane lane, State state, int from, int to) {
-    /** Whether somebody is in that state after the moment of that number, and up to the next. */
+    /** Whether this interval includes the time between the moment with that number and the next moment. */
     boolean follows(int number) {
         return from <= number && number < to;
     }

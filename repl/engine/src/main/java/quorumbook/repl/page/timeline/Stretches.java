@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Which state each lane is in, while moments are told one after the other. */
+/** Tracks the state of each lane while a timeline is built, one moment after the other. */
 final class Stretches {
     private final Map<Lane, Stretch> open = new TreeMap<>();
     private final List<Stretch> closed = new ArrayList<>();
     private int now;
 
-    /** What follows belongs to the moment of that number. */
+    /** Sets the number of the current moment, to which the following calls refer. */
     void at(int number) {
         now = number;
     }
@@ -21,7 +21,7 @@ final class Stretches {
         return Optional.ofNullable(open.get(lane)).map(Stretch::state);
     }
 
-    /** From now on. */
+    /** Puts the lane into that state from the current moment on. */
     void begin(Lane lane, State state) {
         Stretch before = open.get(lane);
         if (before != null && before.state() == state) {
@@ -33,14 +33,14 @@ final class Stretches {
         open.put(lane, new Stretch(lane, state, now, now));
     }
 
-    /** Something happened there: who is not a server is there from now on. */
+    /** Notes an event in the lane. A participant that is not a server counts as present from its first event on. */
     void touch(Lane lane) {
         if (lane.kind() != Lane.Kind.SERVER && !open.containsKey(lane)) {
             begin(lane, State.IS_THERE);
         }
     }
 
-    /** All of them; what lasts does so past the last moment. */
+    /** All intervals. One that is still open ends after the last moment. */
     List<Stretch> all() {
         List<Stretch> all = new ArrayList<>(closed);
         open.values().forEach(each -> all.add(new Stretch(each.lane(), each.state(), each.from(), now + 1)));

@@ -10,7 +10,7 @@ import java.util.List;
 import quorumbook.labs.text.Texts;
 
 /**
- * The key moments of a timeline: its most important rows, and what was left out for them.
+ * The key moments of a timeline: its most important rows, and the rows that are left out.
  *
  * @param ranked all rows, most important first; among equals the later row comes first
  * @param size how many of them are shown
@@ -48,7 +48,7 @@ record Summary(List<SummaryRow> ranked, int size) {
         return ranked.subList(0, size).stream().sorted(BY_TIME).toList();
     }
 
-    /** Such as {@code 21 of 75 moments. Left out: 9 votes, 45 details.} It names the most important omissions. */
+    /** A sentence that names the most important omissions, such as {@code 21 of 75 moments. Left out: 9 votes, 45 details.} */
     String coverage() {
         List<SummaryRow> omitted = ranked.subList(size, ranked.size());
         int all = moments(ranked);
