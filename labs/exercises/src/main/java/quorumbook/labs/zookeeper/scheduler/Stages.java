@@ -10,7 +10,7 @@ import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Project;
 import quorumbook.labs.kit.Search;
 
-/** What the definitions of the four stages share. */
+/** The definitions that the four stages of the scheduler project share. */
 final class Stages {
     static final String ROOT = "jobs";
     static final String SIGNATURE = "runMaster(String root)";
@@ -57,10 +57,10 @@ final class Stages {
                     "A master deleted the active master's znode in election.")
             .copies((system, name) -> runMaster(system.given(ROOT))));
 
-    /** A killed or paused master must keep its session until the lab ends it, whichever timeout it asked for. */
+    /** A killed or paused master must keep its session until the trial expires it, whichever timeout the master requested. */
     private static final ServerSettings SETTINGS = ServerSettings.DEFAULT.with("minSessionTimeout", "10000");
 
-    /** For each stage, the scenarios that later stages repeat. The walks cover the others. */
+    /** For each stage, the scenarios that later stages repeat. The random walks cover the other scenarios. */
     private static final List<List<Search.Scenario>> REPEATED = List.of(
             List.of(run -> new AssignScenarios(run).tasksComeFirst()),
             List.of(
@@ -90,7 +90,7 @@ final class Stages {
                 .setUp(bench -> new Jobs(bench, bench.given().value(ROOT)).createLayout());
     }
 
-    /** It depends on the stage's new promise, so that the solution of the stage before earns no points. */
+    /** This claim depends on the claim that the stage adds, so that the solution of the previous stage earns no points. */
     static Claim earlierPromises(Claim added) {
         return Claim.of("earlier-promises-hold", "the promises of the earlier stages still hold")
                 .after(added);

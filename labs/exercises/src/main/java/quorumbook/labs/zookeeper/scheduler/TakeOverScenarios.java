@@ -7,7 +7,7 @@ import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 
-/** Several masters, which crash. The first one is active before the second starts. */
+/** The scenarios of the third stage, in which one of several masters crashes. The first master is active before the second starts. */
 final class TakeOverScenarios extends SchedulerScenario {
     private final Worker second;
 
@@ -31,7 +31,7 @@ final class TakeOverScenarios extends SchedulerScenario {
         expectWaiting(third);
     }
 
-    /** A killed master leaves all work to a standby that does not wait, which could otherwise lose every race for it. */
+    /** Kills the active master first. Otherwise a standby that wrongly works could lose every race for the work, and go unnoticed. */
     private void expectWaiting(Worker standby) throws Exception {
         masters.kill(first);
         submit();
@@ -61,13 +61,13 @@ final class TakeOverScenarios extends SchedulerScenario {
         Polling.expectNone(run, masters.start(second));
     }
 
-    /** A crash at a read leaves the same znodes as one after the write before it. */
+    /** Crashes only at writes, because a crash at a read leaves the same znodes as a crash after the preceding write. */
     private Disturbance crashAfterWrite() {
         return Disturbance.disconnection("{0} crashes, and its session ends", () -> masters.crash(first), first.name())
                 .on(RequestKind.WRITE);
     }
 
-    /** Without a change before the take-over, a successor could repeat the same create, and get away with NodeExists. */
+    /** Without a change before the take-over, a wrong successor could repeat the same create and get only a harmless NodeExists. */
     private Disturbance crashAfterCreate(Trial.Action meanwhile) {
         return Disturbance.disconnection(
                         "this reply to {0} never arrives",

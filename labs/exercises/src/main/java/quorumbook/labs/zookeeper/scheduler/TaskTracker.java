@@ -20,8 +20,8 @@ import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Worker;
 
 /**
- * Follows which worker runs which task, and keeps the first change that breaks a rule. A persistent watch reports all changes in the
- * server's order, so a wrong assignment is seen even if the master takes it back at once.
+ * Tracks which worker runs which task, and remembers the first change that breaks a rule. A persistent watch reports all changes in the
+ * server's order, so a wrong assignment is seen even if the master undoes it at once.
  */
 final class TaskTracker {
     private final Case run;
@@ -67,7 +67,7 @@ final class TaskTracker {
         }
     }
 
-    /** The tasks that no live worker runs; none while there is no worker that could. */
+    /** Returns the unfinished tasks that no live worker runs. Empty while no worker is alive. */
     synchronized List<String> waitingTasks() {
         return unfinished.stream()
                 .filter(task -> !liveWorkers.isEmpty() && workerOf(task).isEmpty())
@@ -85,7 +85,7 @@ final class TaskTracker {
         unnoticed.add(worker);
     }
 
-    /** The next change of the workers makes a master look again, and it must then find all folders that exist now. */
+    /** The next change of the workers makes a master read them again, and it must then find all folders that exist now. */
     synchronized void mastersAreIdle() {
         noticedAtNextChange.addAll(unnoticed);
     }
@@ -105,7 +105,8 @@ final class TaskTracker {
     void expectNoViolation() throws InterruptedException {
         catchUp();
         if (sawViolation()) {
-            // The example must have the request, whose reply may come after our event.
+            // The failure report must show the master's request, whose reply may arrive after the tracker's watch
+            // event.
             run.settle();
             violation.ifPresent(Runnable::run);
         }
@@ -169,7 +170,8 @@ final class TaskTracker {
     private void assigned(String task, String worker) {
         unnoticed.remove(worker);
         String earlier = lastWorkers.put(task, worker);
-        // The example of a failure keeps the requests whose path the message has.
+        // The message names the full path, because a failure report shows the requests whose path occurs in the
+        // message.
         String path = jobs.path(Jobs.ASSIGN, worker, task);
         if (earlier == null) {
             if (!unfinished.contains(task)) {
