@@ -27,7 +27,7 @@ import quorumbook.labs.kit.Prediction;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Trial;
 
-/** The predicted experiment: a client asks for too short a timeout, creates an ephemeral znode, and stops sending. */
+/** The experiment for the predictions: a client requests too short a timeout, creates an ephemeral znode, and stops sending. */
 final class KilledClient {
     static final Question<Long> GRANTED =
             new Question<>("timeout-granted", "Which session timeout does the client get, in ms?", AnswerType.millis());
@@ -55,7 +55,7 @@ final class KilledClient {
             return;
         }
         trial.phase("a client is killed");
-        // With so short a session, a client may lose it before it has created its znode.
+        // Retry, because with so short a timeout the client may lose its session before it has created its znode.
         Eventually.Sight<Boolean> sight = Eventually.look(TIMEOUT, () -> kill(trial), Boolean::booleanValue);
         if (!sight.satisfied()) {
             throw new ClusterException(Message.of(
@@ -69,7 +69,7 @@ final class KilledClient {
         try (ClientLinks links = ClientLinks.to(trial.cluster())) {
             ZooKeeper client =
                     new ZooKeeper(links.connectString(), trial.bench().given().number("asked"), event -> {});
-            // Closing a client that has no server takes seconds, so that is left to the end.
+            // Closing a client that cannot reach a server takes seconds, so it is closed at the end of the trial.
             trial.closeAtEnd(client);
             if (!Eventually.holds(TIMEOUT, () -> client.getState().isConnected())) {
                 return false;

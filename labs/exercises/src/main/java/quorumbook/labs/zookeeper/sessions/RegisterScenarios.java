@@ -13,7 +13,7 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
-/** Cuts, expiries and lost replies. Each also hits a renewed session, which a program may treat differently from its first. */
+/** Scenarios with cuts, expiries and lost replies. Each fault also hits a renewed session, which a program may treat differently. */
 final class RegisterScenarios {
     private RegisterScenarios() {}
 

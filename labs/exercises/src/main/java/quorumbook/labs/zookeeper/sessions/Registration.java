@@ -31,7 +31,7 @@ final class Registration {
     /** A cut is this much shorter than the session timeout, which also covers the idle time before it and the reconnect delay. */
     private static final Duration CUT_MARGIN = Duration.ofMillis(4500);
 
-    /** Time in which a program that reacts to an event registers a second time. */
+    /** The time that a wrong program gets to register a second time in reaction to an event. */
     private static final Duration REACTION = Duration.ofMillis(500);
 
     private final Case run;
@@ -89,7 +89,7 @@ final class Registration {
     }
 
     private Entry expectOneEntry() throws Exception {
-        // The next fault must not hit a request of the registration by chance.
+        // Wait until the program is idle, so that the next fault does not hit a request of the registration by chance.
         Idle.await(worker.link());
         List<Znode> znodes = run.inspect(folder).descendants();
         expectNoDuplicate();
@@ -187,7 +187,7 @@ final class Registration {
         return awaitNewEntry();
     }
 
-    /** The task allows a new znode beside that of the old session. */
+    /** Makes the client report Expired while its old znode still exists. The task allows a new znode beside that one. */
     void renewAfterGivingUp(Entry entry) throws Exception {
         present.remove(entry.znode().path());
         EarlyExpiry.inflict(run, worker, folder);
@@ -228,7 +228,7 @@ final class Registration {
     private void expectNoDuplicate() throws Exception {
         WatchQueue.drain(observer);
         if (!duplicates.isEmpty()) {
-            // The example should show the second create, whose reply may still be on its way.
+            // The failure report should show the second create, whose reply may still be in transit.
             run.settle();
             run.charge(
                     SessionsAndExpiry.NEVER_TWO,

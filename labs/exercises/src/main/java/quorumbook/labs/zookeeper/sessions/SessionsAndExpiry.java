@@ -7,8 +7,8 @@ import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
 /**
- * Disconnected is not expired. The learner predicts when a killed client's ephemeral znode goes, and writes
- * {@code keepRegistered(folder)}, which must wait out a lost connection and register again after a lost session.
+ * Teaches the difference between a lost connection and an expired session. The learner predicts when a killed client's ephemeral znode is
+ * deleted, and writes {@code keepRegistered(folder)}, which must wait for a reconnection and register again after an expiry.
  */
 public final class SessionsAndExpiry extends Exercise {
     private static final Claim TIMEOUT_PREDICTED = Claim.of(
