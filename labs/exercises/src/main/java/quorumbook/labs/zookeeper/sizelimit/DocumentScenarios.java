@@ -23,7 +23,7 @@ final class DocumentScenarios {
     private static final int SMALL = 20_000;
     private static final long MAX_STORED = 7_000_000;
 
-    /** Each attempt of a load takes two reads or more. */
+    /** How often the document is replaced during one load. Each attempt of a load takes two reads or more. */
     private static final int REPLACEMENTS = 22;
 
     /** Time for deletions that store has not waited for. */
@@ -39,7 +39,7 @@ final class DocumentScenarios {
         }
     }
 
-    /** A load changes nothing, so one case can have a load after every write. */
+    /** A load changes nothing, so a single case can run a load after every write of a store. */
     static void storePaused(Case run) throws Exception {
         Documents documents = new Documents(run);
         documents.store(LARGE);
@@ -56,7 +56,7 @@ final class DocumentScenarios {
         }
     }
 
-    /** Small chunks mean many writes of one kind, and a load after each would take too long. */
+    /** Selects only some writes: a program with small chunks sends many of one kind, and a load after each would take too long. */
     private static Predicate<ClientRequest> sampled() {
         Map<String, Integer> counts = new ConcurrentHashMap<>();
         return request -> {
@@ -65,14 +65,14 @@ final class DocumentScenarios {
         };
     }
 
-    /** The second store reuses the old names if two sets of names take turns, and deletes an old version that was kept. */
+    /** The second store exposes a program that alternates between two sets of chunk names, or that retains only one old version. */
     static void replacedTwice(Case run) throws Exception {
         Documents documents = new Documents(run);
         documents.store(LARGE);
         loadWith(run, documents, Disturbance.change("reader pauses here, and writer stores twice", () -> {
             long began = System.nanoTime();
             documents.storeDuringPause(SMALL);
-            // Each store may take the whole pause, and two slow ones would cost the reader its connection.
+            // Each store may take the whole pause, and after two slow ones the paused reader would lose its connection.
             if (System.nanoTime() - began < Documents.PAUSE.toNanos() / 2) {
                 documents.storeDuringPause(LARGE);
             }
@@ -103,7 +103,7 @@ final class DocumentScenarios {
         documents.loadAndStoreAtOnce(SMALL);
     }
 
-    /** After a store that threw, either document may be the current one. What it left must not get into the next. */
+    /** After a store that threw, either document may be the current one. Its leftover chunks must not get into the next document. */
     static void storeSurvives(Case run, ZooKeeperFaults faults) throws Exception {
         Documents documents = new Documents(run);
         documents.store(SMALL);
@@ -122,7 +122,7 @@ final class DocumentScenarios {
         Recovery.attempt(run, documents.reader(), documents::load);
     }
 
-    /** It measures the whole tree, so no other case may run beside it. */
+    /** This scenario measures the size of the whole tree, so no other case may run at the same time. */
     static void manyStores(Case run) throws Exception {
         Documents documents = new Documents(run);
         long before = treeSize(run);

@@ -13,7 +13,7 @@ import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.Znodes;
 
-/** The writer and the reader of one case. They make and hash the bytes themselves, so a history has only digests. */
+/** The writer and the reader of one case. They generate and hash the documents themselves, so a history holds only digests. */
 final class Documents {
     /** The time for a call during a pause. After 6.7 s, the paused client would give up its connection. */
     static final Duration PAUSE = Duration.ofSeconds(5);
@@ -23,7 +23,7 @@ final class Documents {
             while (end > 0 && loaded[end - 1] == 0) end--;
             if (loaded != null) loaded = java.util.Arrays.copyOf(loaded, end);""";
 
-    /** A last chunk that is padded with zeros loses only the first claim. */
+    /** Set once the first claim has failed, so that a program that pads its last chunk with zeros fails only that claim. */
     private final boolean ignoresPadding;
 
     private final Case run;
@@ -48,7 +48,7 @@ final class Documents {
                             .formatHex(java.security.MessageDigest.getInstance("SHA-256").digest(loaded), 0, 4);
                 }).call()""".formatted(ignoresPadding ? DROP_PADDING : ""));
 
-        // A case that fails keeps its znodes, and these are too large for that.
+        // The znodes of a failed case normally stay for inspection, but these are too large, so delete them.
         run.closeAtEnd(() -> Znodes.recreate(run.bench(), path, ""));
     }
 
@@ -74,7 +74,7 @@ final class Documents {
         forgetOlder();
     }
 
-    /** For a store whose outcome may be unknown. */
+    /** Loads after a store whose outcome may be unknown, so both the old and the new document stay allowed. */
     void loadOldOrNew() throws Exception {
         expectWhole(reader.call(load));
     }
@@ -115,7 +115,7 @@ final class Documents {
                 loaded);
     }
 
-    /** Stops waiting at a packet that is too long, since the program may repeat it for ever. */
+    /** Runs the call. Stops waiting as soon as a packet is too long, since the program may resend it forever. */
     private String call(Worker worker, Call call, Duration timeout) throws Exception {
         worker.start(call);
         run.await(
@@ -136,7 +136,7 @@ final class Documents {
         return worker.awaitReturn();
     }
 
-    /** Draws the next document, allows its digest, and returns the call that stores it. */
+    /** Generates the next random document, adds its digest to the allowed ones, and returns the call that stores it. */
     private Call nextStore(int length) throws NoSuchAlgorithmException {
         int seed = run.random().nextInt();
         byte[] document = new byte[length];
@@ -147,7 +147,8 @@ final class Documents {
         allowed.add(describe(
                 Integer.toString(length),
                 HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(document), 0, 4)));
-        // Calls that differ only in their strings are compiled once.
+        // The numbers are passed as strings, because calls that differ only in their string literals are compiled only
+        // once.
         return new Call("store", """
                 {
                     byte[] drawn = new byte[Integer.parseInt("%s")];

@@ -23,12 +23,12 @@ final class PacketLimit {
 
     static void measure(Trial trial, String path) throws Exception {
         Znodes.recreate(trial.bench(), path, "");
-        // Not the bench's client, because this one loses its connection.
+        // Use a separate client and not the bench's, because the client loses its connection in this experiment.
         ZooKeeper client = trial.closeAtEnd(new ZooKeeper(trial.cluster().connectString(), 10_000, event -> {}));
         int largest = BYTES - SET_DATA_OVERHEAD - path.length();
         client.setData(path, new byte[largest], -1);
         trial.note(LARGEST, (long) largest);
-        // A value of that size cannot be read, so it must not stay.
+        // A value of that size cannot be read, so overwrite it.
         client.setData(path, new byte[0], -1);
         try {
             client.setData(path, new byte[largest + 1], -1);

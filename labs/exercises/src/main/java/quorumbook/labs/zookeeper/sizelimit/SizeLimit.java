@@ -42,7 +42,8 @@ public final class SizeLimit extends Exercise {
     public SizeLimit() {
         super(withHeadlines(named("zookeeper/size-limit"))
                 .revision(2)
-                // A server keeps its last 500 writes in memory, which needs the larger heap.
+                // A server keeps its last 500 writes in memory, so it needs the larger heap that atFullSpeed() gives
+                // it.
                 .on(Ensemble.standalone().with(ServerSettings.DEFAULT.atFullSpeed()))
                 .given(draw -> draw.word("blob", "/blob-").word("doc", "/doc-"))
                 .asks(TOO_LARGE, LARGEST_VALUE)
@@ -97,7 +98,7 @@ public final class SizeLimit extends Exercise {
     }
 
     /**
-     * The trial uses about 800, or twice that if the program sends each chunk with both setData and create. The rest is for the
+     * The trial transfers about 800 MB, or twice that if the program sends each chunk with both setData and create. The rest is for the
      * learner's own experiments, which a submission repeats.
      */
     @Override
