@@ -103,7 +103,7 @@ final class GrowthChecks {
         for (Event.Done action : evidence.actions()
                 .where(done -> ServerLists.OLD.contains(Actions.node(done).toString()))
                 .all()) {
-            // An isolation outlasts a restart.
+            // An isolation is tracked separately, because it remains in effect after a restart.
             Set<NodeId> affected =
                     Set.of(Verb.ISOLATED, Verb.REJOINED).contains(Actions.verb(action)) ? isolated : halted;
             if (Actions.verb(action).takesDown()) {

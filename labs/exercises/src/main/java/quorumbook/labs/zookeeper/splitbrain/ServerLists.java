@@ -19,16 +19,16 @@ import quorumbook.labs.observe.Role;
  * needs a majority of its own list.
  */
 record ServerLists(Map<String, List<String>> byServer) {
-    /** Noted before each start. It takes effect only if the start does. */
+    /** The list in a server's file, recorded before each start. It applies only if that start succeeds. */
     static final Note<List<String>> IN_FILE = Note.words("server list of ", " ");
 
     static final List<String> OLD = List.of("zk1", "zk2", "zk3");
     static final List<String> ALL = List.of("zk1", "zk2", "zk3", "zk4", "zk5");
 
-    /** @param servers those that would work under one leader, including it */
+    /** A possible quorum: the servers that would work under one leader, including it, and the size of that leader's server list. */
     record Quorum(List<String> servers, String leader, int listed) {}
 
-    /** The lists after all actions in that evidence. A paused or isolated server still counts, because it can go on at any time. */
+    /** The lists after all actions in the evidence. A paused or isolated server still counts, because it can continue at any time. */
     static ServerLists after(Evidence evidence) {
         Map<String, List<String>> lists = new TreeMap<>();
         OLD.forEach(server -> lists.put(server, OLD));
