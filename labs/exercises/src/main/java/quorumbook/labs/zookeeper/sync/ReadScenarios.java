@@ -34,7 +34,7 @@ import quorumbook.labs.program.Reach;
 record ReadScenarios(NodeId follower, ZooKeeper writer, ZooKeeper witness) {
     private static final String MISSING = "null";
     private static final Duration INTERVAL = Duration.ofMillis(50);
-    /** A request that the follower answers by itself is not outstanding for so many intervals in a row. */
+    /** A request that is outstanding in this many polls in a row waits for the leader: the follower answers others sooner. */
     private static final int LOOKS = 4;
 
     static ReadScenarios in(Trial trial) throws Exception {
@@ -117,7 +117,8 @@ record ReadScenarios(NodeId follower, ZooKeeper writer, ZooKeeper witness) {
                 () -> run.step(
                         "another client sets the znode to 12", () -> writer.setData(path, "12".getBytes(UTF_8), -1)));
         if (run.hasFailed(Sync.WORKS)) {
-            // That mistake may be in the handling of a missing znode.
+            // The first claim may have failed on a missing znode, so skip the steps that would count that mistake
+            // again.
             expectNoWrite(run, reader);
             return;
         }
@@ -127,7 +128,7 @@ record ReadScenarios(NodeId follower, ZooKeeper writer, ZooKeeper witness) {
                 reader,
                 path,
                 () -> run.step("another client creates the znode with 15", () -> create(path, "15")));
-        // The new znode has the same version as the old one.
+        // The new znode has the same version as the old one, which exposes a program that relies on the version.
         readAfter(
                 run,
                 reader,
@@ -172,7 +173,7 @@ record ReadScenarios(NodeId follower, ZooKeeper writer, ZooKeeper witness) {
                 result);
     }
 
-    /** Also ends with the call. Asking the server covers every way to wait for the leader, such as opening a session. */
+    /** Also returns if the call ends. Polling the server detects every way to wait for the leader, such as opening a session. */
     private void awaitRequestToLeader(Case run, Worker reader) throws Exception {
         AtomicInteger inARow = new AtomicInteger();
         run.await(
@@ -204,7 +205,7 @@ record ReadScenarios(NodeId follower, ZooKeeper writer, ZooKeeper witness) {
                 : List.of("create", "delete", "setData", "setACL").contains(request.operation());
     }
 
-    /** Its session is opened after the writes so far, so the follower has applied them. */
+    /** The reader's session is opened after the writes so far, so the follower has applied them by then. */
     private Worker reader(Case run) {
         Worker worker = run.worker("reader");
         return worker.connectTo(new Reach(worker.link(follower).endpoint().toString(), ""));
