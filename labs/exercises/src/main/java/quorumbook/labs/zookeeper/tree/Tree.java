@@ -12,7 +12,9 @@ import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.TreeChecks;
 
-/** Paths, data and children. The root's czxid shows that the learner did not delete everything and build the goal anew. */
+/**
+ * Paths, data and children. The root's czxid proves that the learner did not delete everything and build the required tree from scratch.
+ */
 public final class Tree extends Exercise {
     private static final Note<Long> ROOT_CZXID = Note.number("root-czxid");
     private static final String OLD = "$root/$old";
@@ -54,7 +56,7 @@ public final class Tree extends Exercise {
                 .part("values-are-exact", TreeChecks.values(PEARS, "$pearcount")::passes));
     }
 
-    /** A missing leaf has already cost the check of the tree's shape. */
+    /** Skips the value of a missing leaf, because that mistake has already failed the check of the tree's shape. */
     private static Verdict valuesOfExistingZnodes(Evidence evidence) {
         Predicate<String> exists =
                 path -> evidence.tree().find(evidence.given().fill(path)).isPresent();
@@ -68,7 +70,7 @@ public final class Tree extends Exercise {
         return values.judge(evidence);
     }
 
-    /** Counts may be typed as plain numbers, which cannot be replaced by those of another draw. */
+    /** An answer fits only one set of given values: the counts may be typed as plain numbers, which cannot be substituted. */
     @Override
     public boolean isForOneDraw() {
         return true;
