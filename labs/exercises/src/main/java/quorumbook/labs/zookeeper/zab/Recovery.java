@@ -26,7 +26,7 @@ final class Recovery {
     static final Note<List<String>> ALIVE = Note.words("servers that are not down", " ");
     static final Note<List<String>> CHILDREN = Note.words("znodes on zk2 after the recovery", " ");
 
-    /** It has logged neither write, so what it serves has come from the new leader. */
+    /** This server has logged neither write, so the data that it serves has come from the new leader. */
     private static final NodeId BEHIND = NodeId.zk(2);
 
     private static final List<NodeId> SERVERS = List.of(NodeId.zk(1), BEHIND, LEADER);
@@ -79,7 +79,7 @@ final class Recovery {
         }
     }
 
-    /** Closing the result ends the server and puts its files back, for the next recovery and the next check. */
+    /** Closing the result kills the server and restores its files, for the next recovery and the next check. */
     private static AutoCloseable startTemporarily(Cluster cluster, NodeId server) {
         Kept files = cluster.keep(server);
         cluster.start(server);
