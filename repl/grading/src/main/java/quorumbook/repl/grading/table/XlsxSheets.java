@@ -24,7 +24,7 @@ final class XlsxSheets {
     private static final ReadingOptions WITH_FORMATS =
             new ReadingOptions(/* withCellFormat= */ true, /* cellInErrorIfParseError= */ false);
 
-    /** Excel's precision. Further digits are the noise of binary fractions. */
+    /** Excel's precision. Further digits are rounding errors of binary fractions. */
     private static final MathContext DIGITS = new MathContext(15);
 
     private XlsxSheets() {}
@@ -53,7 +53,7 @@ final class XlsxSheets {
         throw new IOException("it holds more than %d MiB. Save it as CSV".formatted(maxBytes >> 20));
     }
 
-    /** All have the same number of cells, as in a sheet that is saved as CSV. */
+    /** The non-empty rows, padded to the same number of cells, as in a sheet that is saved as CSV. */
     private static List<Row> rows(org.dhatim.fastexcel.reader.Sheet sheet) throws IOException {
         List<Row> rows;
         try (var stored = sheet.openStream()) {
@@ -96,7 +96,7 @@ final class XlsxSheets {
         return lacksResult ? "=" + cell.getFormula() : cell.getText();
     }
 
-    /** A long student id may be stored as 2.021001E6, the id 0031001 as 31001, and 85% as 0.85. */
+    /** Formats a number as Excel shows it. A long student id may be stored as 2.021001E6, the id 0031001 as 31001, and 85% as 0.85. */
     private static String shown(BigDecimal number, String format) {
         if (format.endsWith("%")) {
             return number.movePointRight(2).stripTrailingZeros().toPlainString() + "%";

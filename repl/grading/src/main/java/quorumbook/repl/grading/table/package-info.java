@@ -1,6 +1,6 @@
 /**
- * Reads the tables that teachers give, as CSV or xlsx. Every row with text is returned, named in a remark, or the reason for a refusal.
- * Knows nothing of students or points.
+ * Reads the CSV or xlsx tables that teachers provide. No row with text is dropped silently: it is returned, reported in a remark, or causes
+ * an error. This package does not depend on students or points.
  */
 @NullMarked
 package quorumbook.repl.grading.table;
