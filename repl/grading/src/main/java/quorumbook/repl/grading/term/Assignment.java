@@ -8,10 +8,14 @@ import quorumbook.repl.grading.rubric.Total;
 /** Exercises that are due together. */
 public record Assignment(
         String name, List<String> exercises, ZonedDateTime due, LateRule late, List<Extension> extensions) {
-    /** @param where the file and line that grants it */
+    /**
+     * A later due time for one student.
+     *
+     * @param where the file and line that grant it
+     */
     public record Extension(String student, ZonedDateTime due, String where) {}
 
-    /** The share of its points that late work loses, once or for each day that has begun. */
+    /** The percentage of its points that late work loses, either once or for each day that has begun. */
     public record LateRule(int percent, boolean perDay) {
         static final LateRule NONE = new LateRule(0, false);
 

@@ -9,13 +9,13 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.grading.rubric.Score;
 
 /**
- * What the teacher sees of a learner's work, and what a mark is therefore given for.
+ * The state of a learner's work that the teacher saw when giving a mark. It is used to detect later changes.
  *
  * @param submissions the SHA-256 of the latest text of each of the learner's sources
  * @param byGrader the grader's points after the late rule; empty while they are open
  */
 public record Basis(List<String> submissions, BigDecimal max, Optional<BigDecimal> byGrader) {
-    /** Each check's points are rounded, so the same work earns a slightly different share of another maximum. */
+    /** A tolerance: each check's points are rounded, so the same work earns a slightly different fraction of another maximum. */
     private static final BigDecimal ROUNDING = new BigDecimal("0.05");
 
     List<Sentence> changesTo(Basis now) {
@@ -49,7 +49,7 @@ public record Basis(List<String> submissions, BigDecimal max, Optional<BigDecima
         return difference.abs().compareTo(hasMaxOf(other) ? BigDecimal.ZERO : ROUNDING) <= 0;
     }
 
-    /** Accepts the new maximum, and no other change. */
+    /** Adopts the new maximum. Any other change is still reported by {@link #changesTo}. */
     Basis rescaledTo(Basis now) {
         return hasShareOf(now) ? new Basis(submissions, now.max, now.byGrader) : scaledTo(now.max);
     }

@@ -18,7 +18,7 @@ import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
 
-/** When each learner's work is due, with their extensions, and what lateness costs. A learner is named by any of their keys. */
+/** Each learner's due times, including extensions, and the penalty for late work. A learner is identified by any of their keys. */
 public final class Deadlines {
 
     private final Term term;
@@ -32,7 +32,7 @@ public final class Deadlines {
         this.term = term;
     }
 
-    /** @param problems gets a message for each extension that fits several people; it is left out */
+    /** @param problems receives a message for each extension that matches several people; such an extension is ignored */
     public static Deadlines of(Term term, People people, Consumer<String> problems) {
         Deadlines deadlines = new Deadlines(term);
         for (Assignment assignment : term.assignments()) {
@@ -60,13 +60,13 @@ public final class Deadlines {
         if (!due.isAfter(assignment.due())) {
             return;
         }
-        // A student without a submission has only the key of their row.
+        // A student without a submission has only the key of their roster row.
         Stream.concat(Stream.of(person.key()), person.keys().stream())
                 .forEach(key -> extensions.merge(
                         new Grant(key, assignment.name()), due, (one, other) -> one.isAfter(other) ? one : other));
     }
 
-    /** What the term's file calls this person in their extensions. */
+    /** The names under which the term file grants extensions to this person. */
     public List<String> namesOf(Person person) {
         return students.keySet().stream()
                 .filter(each -> person.equals(students.get(each)))
@@ -80,7 +80,7 @@ public final class Deadlines {
         return assignment.extensions().stream().anyMatch(each -> person.equals(students.get(each)));
     }
 
-    /** The extensions that name nobody in this class. The term's file may be that of a course with several sections. */
+    /** The extensions that match no student of this class. The term file may be shared by several sections of a course. */
     public List<Assignment.Extension> unused() {
         return List.copyOf(unused);
     }
@@ -93,7 +93,7 @@ public final class Deadlines {
         return extensions.getOrDefault(new Grant(learner, assignment.name()), assignment.due());
     }
 
-    /** The days that have begun since the due minute ended. A site's mark counts as one day, and an unknown time as none. */
+    /** The days that have begun since the due minute ended. A course site's late flag counts as one day, and an unknown time as none. */
     public long daysLate(String learner, String exercise, Arrival arrival) {
         if (arrival.kind() == Arrival.Kind.MARKED_LATE) {
             return 1;
@@ -113,7 +113,7 @@ public final class Deadlines {
         String learner = scored.result().learner();
         long days = daysLate(learner, scored.result().exercise(), arrival);
         Optional<Assignment> assignment = term.with(scored.result().exercise());
-        // Without a time, nobody can tell whether an extension was kept.
+        // Without an arrival time, it is unknown whether the work arrived within the extension.
         boolean mayBeWithinExtension = arrival.kind() == Arrival.Kind.MARKED_LATE
                 && assignment
                         .filter(each -> extensions.containsKey(new Grant(learner, each.name())))

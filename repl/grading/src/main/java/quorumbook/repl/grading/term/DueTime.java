@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import quorumbook.repl.grading.rubric.Place;
 
-/** Reads a time such as {@code 2027-03-08 23:59 Europe/Berlin}, and names the part that is wrong. */
+/** Parses a time such as {@code 2027-03-08 23:59 Europe/Berlin}. An error message names the part that is wrong. */
 record DueTime(Place place) {
     private static final Pattern PARTS = Pattern.compile(
             "(?<date>.*?)(?:(?:^|T|,? +)(?<time>\\d\\d?:[\\d:.]*(?: *[AaPp]\\.?[Mm]\\b\\.?)?) *(?<zone>.*))?",
@@ -22,7 +22,10 @@ record DueTime(Place place) {
     private static final DateTimeFormatter DATE = strict("uuuu-M-d");
     private static final DateTimeFormatter TIME = strict("H:mm[:ss]");
 
-    /** What people probably mean. These are only suggested: an abbreviation can mean several zones, and has no summer time. */
+    /**
+     * The zones that abbreviations probably mean. They are only suggested, because an abbreviation can be ambiguous and ignores summer
+     * time.
+     */
     private static final Map<String, String> SUGGESTIONS = Map.of(
             "e[sd]?t|eastern.*", "America/New_York",
             "c[sd]?t", "America/Chicago, or for China Asia/Shanghai",

@@ -5,11 +5,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 
-/** An exercise as a teacher names it in a file: {@code zookeeper/tree}, or {@code tree} if only one track has that. */
+/** Resolves the name of an exercise in a teacher's file: {@code zookeeper/tree}, or {@code tree} if only one track has that name. */
 final class ExerciseName {
     private ExerciseName() {}
 
-    /** @throws IllegalArgumentException that begins with {@code where} */
+    /** @throws IllegalArgumentException if the name does not match exactly one exercise; the message begins with {@code where} */
     static String resolve(String name, Collection<String> known, String where) {
         List<String> found = matches(name, known);
         if (found.size() != 1) {

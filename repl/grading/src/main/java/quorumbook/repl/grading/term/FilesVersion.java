@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
 
-/** Changes with the content of any of some files. A timestamp would miss two changes in quick succession. */
+/** The checksums of some files, to detect a change of their content. A timestamp would miss two changes in quick succession. */
 public record FilesVersion(Map<Path, Long> checksums) {
     public static FilesVersion of(List<Path> files) throws IOException {
         Map<Path, Long> checksums = new HashMap<>();

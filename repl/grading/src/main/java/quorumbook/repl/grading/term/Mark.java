@@ -5,12 +5,15 @@ import java.util.Optional;
 import quorumbook.repl.grading.rubric.Score;
 
 /**
- * What the teacher has said about one submission, and what they saw when they said it.
+ * The teacher's points and comment for one submission, with the state of the work that the teacher saw.
  *
- * @param points empty if they follow the grader
+ * @param points empty if the grader's points apply
  */
 public record Mark(Optional<BigDecimal> points, String comment, Basis basis) {
-    /** Such as {@code 7.5 “Close”}; empty for a mere confirmation. It is the same after a spreadsheet has saved the line. */
+    /**
+     * The mark as text, such as {@code 7.5 “Close”}; empty if it only confirms the points. Saving the line in a spreadsheet does not change
+     * it.
+     */
     public String quoted() {
         String words = comment.isEmpty() ? "" : " “" + comment.replaceAll("\\s+", " ") + "”";
         return (points.map(Score::plain).orElse("") + words).strip();

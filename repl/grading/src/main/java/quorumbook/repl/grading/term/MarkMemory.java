@@ -12,8 +12,8 @@ import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.OverridesFile.Line;
 
 /**
- * Stores the {@link Basis} of each line of the overrides, by the line's digest. It is a file of its own, because assistants' files are
- * never written. Entries outlive their lines, which return when a spreadsheet saves an older copy.
+ * Stores the {@link Basis} of each line of the overrides, by the line's digest. It uses a separate file, because Quorumbook never writes to
+ * assistants' files. An entry is retained when its line is deleted, because the line returns if a spreadsheet saves an older copy.
  */
 final class MarkMemory {
     private static final StateFile<Content> FILE = new StateFile<>(OverridesFolder.SEEN, Content.class);
@@ -52,7 +52,7 @@ final class MarkMemory {
                 .map(seen -> new Basis(submissions.getOrDefault(digest, List.of()), seen.max(), seen.byGrader()));
     }
 
-    /** The key that the line's student had. */
+    /** The key that the line's student had when the line was recorded. */
     Optional<String> learner(String digest) {
         return Optional.ofNullable(learners.get(digest));
     }
@@ -61,21 +61,21 @@ final class MarkMemory {
         return submissions.containsKey(line.digest());
     }
 
-    /** Keeps submissions that are already remembered. */
+    /** Records the submissions that the line refers to, unless they are recorded already. */
     void addSubmissions(Line line, Supplier<List<String>> seen) {
         submissions.computeIfAbsent(line.digest(), any -> seen.get());
         learners.put(line.digest(), line.person().key());
         isUnsaved = true;
     }
 
-    /** Keeps whatever is already remembered. */
+    /** Records the line's basis, unless it is recorded already. */
     void add(Line line, Basis basis) {
         if (points.putIfAbsent(line.digest(), new SeenPoints(basis.max(), basis.byGrader())) == null) {
             addSubmissions(line, basis::submissions);
         }
     }
 
-    /** A line that was written by hand is for the maximum in the last report, unless its points exceed that. */
+    /** Records a manually written line. Its points are taken to refer to the maximum in the last report, unless they exceed that. */
     void addHandwritten(Line line, Basis now) {
         BigDecimal shown = maxima.getOrDefault(line.exercise(), now.max());
         boolean fitsShown =

@@ -29,7 +29,7 @@ public record MarkedWork(Scored byGrader, List<AttemptResult> latest, Optional<M
                         : Optional.of(byGrader.points().earned()));
     }
 
-    /** A page sends this back to say what it has shown. */
+    /** A hash of the work and its mark. The marking page sends it back, to identify the state that it has shown. */
     public String version() {
         return Sha256.of(basis() + "\n" + mark);
     }
@@ -48,7 +48,8 @@ public record MarkedWork(Scored byGrader, List<AttemptResult> latest, Optional<M
     }
 
     /**
-     * The grader's own points are only confirmed. But a 0 for missing work is set, because a course site would get an empty cell.
+     * Creates a mark from the teacher's input. Points that equal the grader's are stored as a confirmation. But a 0 for missing work is
+     * stored as an override, because the export for a course site would otherwise have an empty cell.
      *
      * @throws IllegalArgumentException for invalid points or an invalid comment, with the learner's name
      */
@@ -62,7 +63,7 @@ public record MarkedWork(Scored byGrader, List<AttemptResult> latest, Optional<M
         return new Mark(set, OverridesFile.comment(comment.strip(), name), now);
     }
 
-    /** Present if the mark was given for another maximum. */
+    /** The mark converted to the current maximum; empty unless it was given for another maximum. */
     public Optional<Mark> rescaled() {
         return mark.filter(old -> !old.basis().hasMaxOf(basis()))
                 .map(old -> new Mark(

@@ -24,7 +24,7 @@ import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.OverridesFile.Line;
 
-/** The points and comments that the teacher has set. They come after the rubric and the late rule. */
+/** The points and comments that the teacher has set. They are applied after the rubric and the late rule. */
 public final class Overrides {
     public static final String FILE = "overrides.csv";
 
@@ -55,9 +55,9 @@ public final class Overrides {
     }
 
     /**
-     * Stores which submissions each new line is about. Also creates the teacher's file if it is missing.
+     * Stores which submissions each new line refers to. Also creates the teacher's file if it is missing.
      *
-     * @param seen gives the SHA-256 of the texts that the teacher has seen of a person and an exercise; asked only if a line is new
+     * @param seen gives the SHA-256 of the texts that the teacher has seen, for a person and an exercise; called only if a line is new
      */
     public void record(Supplier<BiFunction<Person, String, List<String>>> seen, Path out, Store store)
             throws IOException {
@@ -90,7 +90,7 @@ public final class Overrides {
         return lines.containsKey(List.of(person.key(), exercise));
     }
 
-    /** The keys of those whose marks differ between the two. */
+    /** The keys of the learners whose marks differ from those in {@code earlier}. */
     public Set<String> learnersChangedSince(Overrides earlier) {
         return Stream.concat(lines.values().stream(), earlier.lines.values().stream())
                 .filter(line -> !Objects.equals(lines.get(line.key()), earlier.lines.get(line.key()))
@@ -104,8 +104,8 @@ public final class Overrides {
     }
 
     /**
-     * A line that is new counts as written for this work. An empty line is a mark only if the page has saved it as a confirmation, because
-     * teachers also prepare empty lines to fill in.
+     * Combines a learner's work with its mark. A new line is assumed to refer to this work. An empty line is a mark only if the marking
+     * page has saved it as a confirmation, because teachers also prepare empty lines to fill in.
      */
     public MarkedWork work(Scored byGrader, List<AttemptResult> latest) {
         MarkedWork unmarked = new MarkedWork(byGrader, latest, Optional.empty());
@@ -121,7 +121,7 @@ public final class Overrides {
                 .orElse(work.byGrader());
     }
 
-    /** False for points in a file that is only read, and for those that the teacher may have rescaled by hand. */
+    /** False for points in an assistant's file, which is never written, and for points that the teacher may have rescaled manually. */
     public boolean mayRescale(MarkedWork work) {
         return line(work).filter(line -> line.points().isPresent()).stream()
                 .allMatch(line -> line.file().endsWith(FILE) && !memory.isMaximumAssumed(line));

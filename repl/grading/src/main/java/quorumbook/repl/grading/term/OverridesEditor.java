@@ -27,10 +27,10 @@ import quorumbook.repl.grading.term.OverridesFile.Line;
 public record OverridesEditor(Path out, Store store, People people, Collection<String> known) {
     private static final int MAX_BYTES = DecodedText.MAX_FILE_BYTES;
 
-    /** A mark was checked against its own maximum when it was typed or read. */
+    /** No maximum is checked here, because each mark was checked against its own maximum when it was typed or read. */
     private static final BigDecimal NO_MAXIMUM = BigDecimal.valueOf(Long.MAX_VALUE);
 
-    /** @param mark empty to remove it */
+    /** @param mark the new mark; empty to remove the mark */
     public record Change(Person person, String exercise, Optional<Mark> mark) {
         List<String> key() {
             return List.of(person.key(), exercise);
@@ -42,9 +42,9 @@ public record OverridesEditor(Path out, Store store, People people, Collection<S
     }
 
     /**
-     * Makes all changes or none. They are on the disk when it returns.
+     * Makes all changes or none, and syncs them to the disk.
      *
-     * @param version of the {@link Overrides#files} on which the changes are based
+     * @param version the version of the {@link Overrides#files} on which the changes are based
      * @throws IllegalArgumentException for a conflict or a mistake in a file
      */
     public void apply(List<Change> changes, FilesVersion version) throws IOException {
@@ -78,7 +78,7 @@ public record OverridesEditor(Path out, Store store, People people, Collection<S
             throw new IllegalArgumentException(
                     Message.of("Another program has just changed the overrides. Try again."));
         }
-        // In this order, a crash between the two leaves no line without its basis.
+        // Save the memory first, so that a crash between the two writes leaves no line without its basis.
         memory.save(store);
         if (!after.equals(before)) {
             store.keep(Overrides.FILE, editor.text());
@@ -112,8 +112,9 @@ public record OverridesEditor(Path out, Store store, People people, Collection<S
     }
 
     /**
-     * An email address stays unique when a namesake joins. A key also works without the roster, but that of a student without a submission
-     * lasts only for this run.
+     * A name that identifies only this person. An email address is preferred, because it stays unique when a student with the same name
+     * joins. A key is next, because it works without the roster. The key of a student without a submission is last: it is valid only in
+     * this run.
      */
     private String uniqueName(Person person) {
         List<String> names =

@@ -32,7 +32,7 @@ final class OverridesFile implements Layout<String> {
     private static final int LONGEST_COMMENT = 2_000;
     private static final Pattern DECIMALS = Pattern.compile("\\d\\d?(?!\\d)");
 
-    /** Where an apostrophe keeps a spreadsheet from taking a cell for a formula. */
+    /** Matches before text that a spreadsheet would treat as a formula. An apostrophe there prevents that. */
     private static final String BEFORE_FORMULA = "(?='*[=+\\-@\uff1d\uff0b\uff0d\uff20])";
 
     private final Path file;
@@ -43,8 +43,10 @@ final class OverridesFile implements Layout<String> {
     private final Consumer<String> remarks;
 
     /**
-     * @param digest the same after the rows were sorted, or a spreadsheet has reformatted the numbers
-     * @param points empty if they follow the grader
+     * One override.
+     *
+     * @param digest identifies the line, even after the rows were sorted or a spreadsheet has reformatted the numbers
+     * @param points empty if the grader's points apply
      */
     record Line(
             Person person,
@@ -123,12 +125,12 @@ final class OverridesFile implements Layout<String> {
         return new Row(row.line(), cells);
     }
 
-    /** The cells that are read back as this mark, also after a spreadsheet has saved them. */
+    /** The cells that are read back as this mark, even after a spreadsheet has saved them. */
     static Map<String, String> cells(Optional<Mark> mark, String separator) {
         String comment = mark.map(Mark::comment).orElse("");
         String points = mark.flatMap(Mark::points).map(Score::plain).orElse("");
         if (separator.equals(";")) {
-            // Such a spreadsheet takes 7.5 for a date.
+            // A spreadsheet that separates cells with semicolons would read 7.5 as a date.
             points = points.replace('.', ',');
         } else if (points.matches("\\d+") && DECIMALS.matcher(comment).lookingAt()) {
             points += ".0";
@@ -198,7 +200,7 @@ final class OverridesFile implements Layout<String> {
                 .map(person -> new Line(person, digest, exercise, points, comment, file, row.line()));
     }
 
-    /** A name that once fitted is no typo: its student has been renamed, or has left. */
+    /** Finds the student of a line whose name matched in an earlier run. That is not a typo: the student was renamed, or has left. */
     private Optional<Person> formerlyCalled(String student, String digest, String where) {
         String key =
                 memory.learner(digest).orElseThrow(() -> new IllegalArgumentException(People.unknown(student, where)));
@@ -212,7 +214,7 @@ final class OverridesFile implements Layout<String> {
         return person;
     }
 
-    /** "8,5 only the version" and "8,2 checks failed" look the same, so the line counts as it is written. */
+    /** Warns of a possible decimal comma. "8,5 only the version" and "8,2 checks failed" look alike, so the line is not corrected. */
     private void warnOfDecimalComma(Table<String> table, Row row) {
         int index = table.columns().getOrDefault("points", 0);
         Matcher decimals = DECIMALS.matcher(row.cell(index + 1));

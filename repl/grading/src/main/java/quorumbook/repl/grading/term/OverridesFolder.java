@@ -18,13 +18,13 @@ import quorumbook.repl.grading.term.OverridesFile.Line;
 record OverridesFolder(Path folder, Consumer<String> remarks) {
     static final String SEEN = "overrides-seen.json";
 
-    /** Hidden files and Excel's lock files are nobody's. */
+    /** Excludes hidden files and Excel's lock files. */
     private static final Pattern NAME = Pattern.compile("(?![.~]).*override.*");
 
-    /** Those that cannot be read are here too, so that they are refused. */
+    /** Includes formats that cannot be read, so that such a file causes an error instead of being ignored. */
     private static final Pattern TABLE = Pattern.compile(".*\\.(csv|tsv|txt|xlsx|xlsm|xls|ods|numbers)");
 
-    /** By the person's key and the exercise. */
+    /** The lines of all files, by the person's key and the exercise. */
     Map<List<String>, Line> read(Function<Path, OverridesFile> reader) {
         Map<List<String>, Line> lines = new LinkedHashMap<>();
         for (Path file : files()) {

@@ -32,7 +32,7 @@ public record Term(List<Assignment> assignments, Optional<Path> rubric, List<Str
         return new TermFile(known).read(file);
     }
 
-    /** Its remarks, and one on these extensions, which name nobody. */
+    /** The term's remarks, and one more about these extensions, which match no student. */
     public List<String> remarksWith(List<Assignment.Extension> unused) {
         String names = unused.stream()
                 .map(each -> "'%s' (%s)".formatted(each.student(), each.where()))
@@ -51,19 +51,19 @@ public record Term(List<Assignment> assignments, Optional<Path> rubric, List<Str
                 .findFirst();
     }
 
-    /** Those that have any of these exercises. */
+    /** The assignments that contain any of these exercises. */
     public List<Assignment> with(Collection<String> exercises) {
         return assignments.stream()
                 .filter(each -> !Collections.disjoint(each.exercises(), exercises))
                 .toList();
     }
 
-    /** The next one that is due, or else the last. */
+    /** The next assignment that is due, or the last one if all are past. */
     public Optional<Assignment> current(Instant now) {
         return begun(now).stream().reduce((earlier, later) -> later);
     }
 
-    /** Those that were due, and the next one. */
+    /** The assignments whose due time has passed, and the next one. */
     public List<Assignment> begun(Instant now) {
         long past = assignments.stream()
                 .filter(each -> each.due().toInstant().isBefore(now))
