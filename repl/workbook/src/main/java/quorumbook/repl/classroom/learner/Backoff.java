@@ -2,7 +2,7 @@ package quorumbook.repl.classroom.learner;
 
 import java.util.concurrent.ThreadLocalRandom;
 
-/** The pauses between attempts to connect. They are random, so that a class does not return to a restarted teacher at once. */
+/** The delays between attempts to connect. They are random, so that the learners do not all reconnect at once after a server restart. */
 final class Backoff {
     private static final long FIRST_MILLIS = 500;
     private static final long USUAL_MILLIS = 5_000;

@@ -29,8 +29,8 @@ import quorumbook.repl.classroom.protocol.Welcome;
 import quorumbook.repl.net.tls.PinnedTrust;
 
 /**
- * One learner's requests to the teacher's process. A method that returns normally was acknowledged. It throws
- * {@link RefusedException} for a refusal, and {@link IOException} if nobody knows whether the request arrived.
+ * Sends one learner's requests to the teacher's server. If a method returns normally, the request was acknowledged. It throws
+ * {@link RefusedException} for a refusal, and {@link IOException} if it is unknown whether the request arrived.
  */
 public final class ClassroomClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
@@ -88,7 +88,7 @@ public final class ClassroomClient {
 
     private void put(String path, String submission) throws IOException, InterruptedException {
         byte[] body = submission.getBytes(UTF_8);
-        // On a slow network, sending it would time out before the refusal, each time that it is tried.
+        // Check the size here. On a slow network, every upload would time out before the server could refuse it.
         if (body.length > Limits.SUBMISSION_BYTES) {
             throw RefusedException.tooLarge(Limits.SUBMISSION_BYTES);
         }
@@ -147,7 +147,7 @@ public final class ClassroomClient {
                 .method(method, HttpRequest.BodyPublishers.ofByteArray(body))
                 .timeout(timeout)
                 .build();
-        // The request's own timeout ends with the headers, and the body may stall as well.
+        // The request's own timeout covers only the headers, but the body may stall as well.
         return http.sendAsync(request, ClassroomClient::boundedBody)
                 .orTimeout(timeout.plus(TIMEOUT).toSeconds(), TimeUnit.SECONDS);
     }
@@ -177,7 +177,7 @@ public final class ClassroomClient {
         }
     }
 
-    /** An earlier release answers with plain text. */
+    /** The reason for a refusal. Servers of earlier releases send it as plain text. */
     private static String reason(HttpResponse<byte[]> refusal) throws IOException {
         return refusal.headers().firstValue("Content-Type").orElse("").startsWith(Refusal.MEDIA_TYPE)
                 ? Json.decode(refusal.body(), Refusal.class).reason()

@@ -26,8 +26,8 @@ import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 
 /**
- * A workbook's part in a class, as the prompt's commands use it. A command waits briefly for its outcome; a later one is shown
- * above the prompt. Until the learner joins a class, this opens no connection and loads no HTTP or JSON library.
+ * Connects a workbook to a class, for the prompt's commands. A command waits briefly for its outcome. If the outcome arrives later, it is
+ * shown above the prompt. Until the learner joins a class, this opens no connection and loads no HTTP or JSON library.
  */
 public final class ClassroomLink implements AutoCloseable {
     private static final Duration WAIT_AT_PROMPT = Duration.ofSeconds(2);
@@ -43,8 +43,8 @@ public final class ClassroomLink implements AutoCloseable {
     private boolean resumed;
 
     /**
-     * @param file where memberships are kept, if they are
-     * @param hasExercise whether this workbook's course has the exercise with an id
+     * @param file where memberships are stored; empty if they are not stored
+     * @param hasExercise whether this workbook's course has the exercise with a given id
      */
     public ClassroomLink(Optional<Path> file, Screen screen, Predicate<String> hasExercise) {
         this.file = new MembershipFile(file, screen);
@@ -56,7 +56,7 @@ public final class ClassroomLink implements AutoCloseable {
         return progress;
     }
 
-    /** Reconnects to the class that the learner was in when the workbook last ended. Only the first call does anything. */
+    /** Reconnects to the class that the learner was in when the workbook last exited. Only the first call does anything. */
     public synchronized void resume() {
         if (!resumed) {
             resumed = true;
@@ -75,7 +75,7 @@ public final class ClassroomLink implements AutoCloseable {
         return active().filter(Connection::isConnected).isPresent();
     }
 
-    /** A sentence on the class that the learner is in. */
+    /** Describes the learner's class and the state of the connection. */
     public String status() {
         return active().map(connection -> Texts.of(
                         "You are in the class at {0} as {1}. {2}",
@@ -87,7 +87,7 @@ public final class ClassroomLink implements AutoCloseable {
                 .orElse("You are not in a class.");
     }
 
-    /** Leaves any other class first. Joining the same class with the same name leads to the same place. */
+    /** Joins a class, after leaving any other. Joining the same class again with the same name resumes the earlier membership. */
     public Outcome join(Invitation invitation, String name) throws InterruptedException {
         CompletableFuture<Outcome> joined;
         Connection connection;
@@ -139,7 +139,7 @@ public final class ClassroomLink implements AutoCloseable {
         boolean wasConnected = connection.get().isConnected();
         CompletableFuture<Outcome> told = connection.get().leave();
         if (wasConnected) {
-            // So that the teacher is told even if /exit follows.
+            // Wait, so that the teacher's server is notified even if /exit follows.
             Eventually.holds(patience(), told::isDone);
         }
         return left(connection.get());
@@ -177,8 +177,8 @@ public final class ClassroomLink implements AutoCloseable {
     }
 
     /**
-     * From the class if it answers in time, and otherwise as it last gave them. Empty outside a class. The answer also renews
-     * {@link #hasStored}.
+     * The current due dates if the server responds in time, and otherwise the last known ones. Empty outside a class. The response also
+     * updates {@link #hasStored}.
      */
     public List<DueDate> dueDates() throws InterruptedException {
         Optional<Connection> connection = active();
@@ -188,12 +188,12 @@ public final class ClassroomLink implements AutoCloseable {
         return lastDueDates();
     }
 
-    /** As the class last gave them. It never waits. */
+    /** The due dates that the server sent last. Never blocks. */
     public List<DueDate> lastDueDates() {
         return active().flatMap(each -> each.membership().dueDates()).orElse(List.of());
     }
 
-    /** Whether this is the work that the class had when it last answered. Empty if no text of that exercise is on record. */
+    /** Whether this text is the one that the server had stored at its last response. Empty if no text of that exercise is known. */
     public Optional<Boolean> hasStored(String exercise, String text) {
         String unchecked = PromptVerdict.removedFrom(text);
         // Up to 1.9.0, the digest included the notes.
@@ -214,7 +214,7 @@ public final class ClassroomLink implements AutoCloseable {
         return required().membership().outbox().containsKey(exercise);
     }
 
-    /** The exercises for which the class has some work. Empty outside a class. */
+    /** The exercises for which the server has stored a hand-in. Empty outside a class. */
     public Set<String> storedExercises() {
         return storedDigests().keySet();
     }
@@ -233,15 +233,15 @@ public final class ClassroomLink implements AutoCloseable {
         if (storedExercises().contains(exercise) || isQueued(exercise)) {
             return true;
         }
-        // With a class of an earlier release, or without a connection, only this workbook's own record is left.
+        // If the server is of an earlier release or is not connected, only this workbook's own record is available.
         String token = connection.membership().token();
         return !connection.listsHandIns()
                 && file.all().stream().anyMatch(each -> each.token().equals(token) && each.mayHaveHandedIn(exercise));
     }
 
     /**
-     * @param submissions the text of each, by the id of its exercise
-     * @param onlyIfNew those that the class is to refuse if it has other work
+     * @param submissions the text of each submission, by the id of its exercise
+     * @param onlyIfNew the exercises that the server must refuse if it already has different work for them
      */
     public Outcome handIn(Map<String, String> submissions, Set<String> onlyIfNew) throws InterruptedException {
         Connection connection = required();
@@ -280,7 +280,7 @@ public final class ClassroomLink implements AutoCloseable {
         if (!screen.isAttended()) {
             return Outcome.refused(Texts.of("{0} The request is not confirmed.", problem));
         }
-        // Shown from here, so that it cannot appear below the outcome that it announces.
+        // Show the notice here instead of returning it, so that it cannot appear below the outcome that it announces.
         screen.show(Page.of(Span.warning(problem), Span.plain(Texts.of(" {0}", meanwhile))));
         showWhenDone(outcome);
         return new Outcome(true, Page.empty());

@@ -28,8 +28,8 @@ import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 
 /**
- * The thread that talks to one class, and repeats each request until it is acknowledged or refused. The methods that the prompt
- * calls only queue work, and no lock is held during a request.
+ * Communicates with one class's server on its own thread, and retries each request until it is acknowledged or refused. The methods that
+ * the prompt calls only queue work, and no lock is held during a request.
  */
 final class Connection {
     private static final long SECONDS_BETWEEN_LOOKS = 3;
@@ -64,7 +64,10 @@ final class Connection {
         Outcome send(ClassroomClient client) throws IOException, InterruptedException;
     }
 
-    /** @param previous is waited for if it had the same place, so that its request to leave cannot undo this one's joining */
+    /**
+     * @param previous the previous connection. If it had the same membership, this one waits for it to end, so that its request to leave
+     *     cannot undo the new join.
+     */
     Connection(
             Membership membership,
             MembershipFile file,
@@ -110,12 +113,12 @@ final class Connection {
         return connected;
     }
 
-    /** Whether the class has said which work it has. */
+    /** Whether the server has reported which hand-ins it has stored. */
     boolean listsHandIns() {
         return listsHandIns;
     }
 
-    /** Why the last attempt failed; empty while it works, or before the first failure. */
+    /** Why the last attempt to connect or send failed; empty while the connection works, or before the first failure. */
     Optional<String> problem() {
         return problem;
     }
@@ -151,7 +154,7 @@ final class Connection {
         if (!welcome.dueDates().equals(membership.dueDates())) {
             update(current -> current.withDueDates(welcome.dueDates()));
         }
-        // Another computer with a copy of the data folder, or the teacher, may have changed what the class has.
+        // Another computer with a copy of the data folder, or the teacher, may have changed the hand-ins on the server.
         welcome.handIns().ifPresent(digests -> update(current -> current.withStored(digests)));
         listsHandIns = welcome.handIns().isPresent();
     }
@@ -159,7 +162,7 @@ final class Connection {
     /** Stores the submissions first, so that a later start sends them if this one cannot. */
     CompletableFuture<Outcome> handIn(Map<String, String> submissions, Set<String> onlyIfNew) {
         update(current -> current.withQueued(submissions, onlyIfNew));
-        // These outlive an attempt that is interrupted halfway.
+        // Declared outside the request, so that they accumulate if the request fails halfway and is retried.
         List<String> stored = new ArrayList<>();
         List<Outcome> refusals = new ArrayList<>();
         return queue(client -> {
@@ -177,7 +180,8 @@ final class Connection {
 
     private void sendOutbox(ClassroomClient client, List<String> stored, List<Outcome> refusals)
             throws IOException, InterruptedException {
-        // Another workbook may have sent or replaced a submission. An older one must not follow it.
+        // Reload the outbox. Another workbook may have sent or replaced a submission, and an older version must not
+        // overwrite that.
         update(UnaryOperator.identity());
         Membership queued = membership;
         for (Map.Entry<String, String> each : new TreeMap<>(queued.outbox()).entrySet()) {
@@ -203,7 +207,7 @@ final class Connection {
         return job.outcome();
     }
 
-    /** Stops sharing at once. Completes when the teacher's process has been told, or could not be. */
+    /** Stops sharing at once. The future completes when the server has been notified, or could not be reached. */
     synchronized CompletableFuture<Outcome> leave() {
         update(current -> current.withState(State.LEFT));
         stop();
@@ -300,7 +304,7 @@ final class Connection {
         return welcome;
     }
 
-    /** Ends only with an exception. */
+    /** Sends updates and receives messages until an exception is thrown. */
     private void exchange(ClassroomClient client, Welcome welcome) throws IOException, InterruptedException {
         ClassroomClient.Poll poll = poll(client);
         try {
@@ -345,7 +349,7 @@ final class Connection {
         job.outcome().complete(outcome);
     }
 
-    /** Throws the refusal on, unless it concerns this one request and is final. */
+    /** Returns the reason if the refusal is final and concerns only this request. Rethrows any other refusal. */
     private static String reasonIfFinal(RefusedException refusal) {
         if (refusal.isTemporary() || refusal.endsMembership()) {
             throw refusal;
@@ -360,7 +364,7 @@ final class Connection {
         }
     }
 
-    /** Tells of an outage once. A learner who is joining hears of it from the command. */
+    /** Reports an outage once. While the learner is still joining, the command reports it instead. */
     private void disconnected(String reason) {
         connected = false;
         if (problem.isEmpty() && !stopped && membership.state() == State.JOINED) {
@@ -371,7 +375,7 @@ final class Connection {
         problem = Optional.of(reason);
     }
 
-    /** Only once everything is sent: a teacher's process with a full disk accepts connections and refuses updates. */
+    /** Called only when everything is sent, because a server with a full disk accepts connections but refuses updates. */
     private void recovered() {
         if (problem.isPresent()) {
             screen.happened(Page.of(Span.faint("Connected to your class again.")));
