@@ -35,7 +35,6 @@ public final class Eventually {
      * 1 ms to 20 ms. A call that throws gives no value, and its exception is stored in the result. The last call starts after the timeout,
      * so a server that could not answer during a stall of the machine is queried once more.
      *
-     * @param deadline the timeout, counted from now
      * @throws InterruptedException if the waiting thread is interrupted
      */
     public static <T> Sight<T> look(Duration deadline, Callable<T> look, Predicate<? super T> satisfies)
@@ -86,7 +85,7 @@ public final class Eventually {
         }
     }
 
-    /** Polls until {@code condition} holds, and returns false if the timeout {@code deadline} passed first. */
+    /** Polls until {@code condition} holds, and returns false if the timeout passed first. */
     public static boolean holds(Duration deadline, Callable<Boolean> condition) throws InterruptedException {
         return look(deadline, condition, Boolean::booleanValue).satisfied();
     }
