@@ -10,12 +10,12 @@ import java.util.function.Consumer;
 import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.text.Texts;
 
-/** One way to run servers. Found by {@code ServiceLoader}. */
+/** Starts clusters in one runtime, as containers or as processes. Implementations are found by {@code ServiceLoader}. */
 public interface Backend {
-    /** {@code "processes"} or {@code "containers"}: what {@code --runtime} takes. */
+    /** The value of {@code --runtime} that selects this backend: {@code "processes"} or {@code "containers"}. */
     String name();
 
-    /** Whether it can run clusters here and now, and why (not). It may wait 15 s for an engine that is waking up. */
+    /** Whether this backend can run clusters on this machine now, and why. It may wait 15 s for a container engine that is starting. */
     Availability availability();
 
     /** As {@link #availability}, but unavailable if an image would have to be pulled first. */
@@ -24,20 +24,20 @@ public interface Backend {
     }
 
     /**
-     * Pulls the missing images of these servers now. A launch does it too, but its caller may have a time limit.
+     * Pulls the missing images of these servers now. {@link #launch} pulls them too, but its caller may have a time limit.
      *
      * @throws ClusterException if a pull fails
      */
     default void pull(Set<Software> software, Progress progress) {}
 
-    /** As {@link #pull}, unless a lab with these demands can start without its images. */
+    /** Like {@link #pull}, but does nothing if an exercise that needs these capabilities can start without the images. */
     default void pullRequired(ClusterSpec spec, Set<Capability> demands, Progress progress) {
         if (!(spec instanceof HandInstalled)) {
             pull(spec.software(), progress);
         }
     }
 
-    /** Starts no more downloads for later labs. A command that runs one lab would cancel them when it exits. */
+    /** Starts no more downloads for later exercises. A command that runs only one exercise would cancel them when it exits. */
     default void disableBackgroundPulls() {}
 
     /** Whether it can start such servers on this system now, without a download. */
@@ -50,29 +50,31 @@ public interface Backend {
         pull(EnumSet.allOf(Software.class), progress);
     }
 
-    /** Why {@code --runtime auto} passes it over although it is available. A learner can still ask for it by name. */
+    /** Why {@code --runtime auto} skips this backend although it is available. A learner can still select it by name. */
     default Optional<String> reasonToAvoid() {
         return Optional.empty();
     }
 
-    /** What it can do to the nodes of such a cluster. */
+    /** The actions that this backend supports on the nodes of such a cluster. */
     Set<Capability> capabilities(ClusterSpec spec);
 
     /**
-     * Starts a cluster and returns when its processes run (unless the shape is stopped at first); ready is what {@link
-     * Cluster#awaitReady} waits for. On failure nothing is left behind.
+     * Starts a cluster and returns when its processes are running, unless the spec says that they are stopped at first. Use
+     * {@link Cluster#awaitReady} to wait until they serve. If the start fails, everything that was created is removed.
      */
     Cluster launch(ClusterSpec spec, Run run, Progress progress);
 
-    /** A backend like this one whose clusters get {@link ClientPorts#STANDARD}; this one if it cannot choose ports. */
+    /** Returns a variant of this backend whose clusters get {@link ClientPorts#STANDARD}, or this backend if it cannot choose ports. */
     default Backend onStandardPorts() {
         return this;
     }
 
     /**
-     * A ready cluster, on other ports if somebody else was quicker on the first ones. On failure nothing is left behind.
+     * Starts a cluster and waits until it is ready. If another program takes one of its ports first, it tries other ports, up to three
+     * attempts in all. If the start fails, everything that was created is removed.
      *
-     * @param launched is told of each cluster as soon as its processes run, so that its start can be watched
+     * @param deadline the timeout of {@link Cluster#awaitReady}
+     * @param launched receives each cluster as soon as its processes are running, so that the caller can watch it start
      */
     default Cluster bringUp(
             ClusterSpec spec, Run run, Duration deadline, Progress progress, Consumer<Cluster> launched) {
@@ -100,39 +102,39 @@ public interface Backend {
     }
 
     /**
-     * Starts a Kafka node that belongs to no lab, and returns when its process runs.
+     * Starts a Kafka node that belongs to no exercise, and returns when its process is running.
      *
-     * @param settings added to the defaults of a one-node cluster; they name at least the listeners and the voter, node 1
-     * @throws ClusterException if this runtime cannot do that
+     * @param settings added to the defaults of a one-node cluster; they must name at least the listeners and the voter, node 1
+     * @throws ClusterException if this runtime does not support such a node
      */
     default StandaloneBroker launchBroker(Run run, Map<String, String> settings) {
         throw new ClusterException(Texts.of("The runtime {0} starts only the clusters of labs.", name()));
     }
 
     /**
-     * Removes what runs that died have left in this runtime, and touches nothing of a living one. Where the runtime is
-     * missing it costs nothing and says nothing.
+     * Removes the leftovers of killed runs from this runtime, and touches nothing that belongs to a live run. If the runtime is not
+     * installed, it returns at once and reports nothing.
      *
-     * @return what was removed, a sentence each; empty if there was nothing
+     * @return one sentence for each thing that was removed; empty if there was nothing
      */
     List<String> sweep(Run run);
 
-    /** Prepares in the background what makes later starts faster (class-data archives). Never needed, never fails a start. */
+    /** Creates CDS archives in the background, which make later starts faster. They are optional, so a failure never prevents a start. */
     default void warmUp(Run run) {
         if (!"off".equals(System.getenv("QUORUMBOOK_TRAINING"))) {
             DaemonThreads.start("quorumbook-warm-up", () -> warm(run)).setPriority(Thread.MIN_PRIORITY);
         }
     }
 
-    /** As {@link #warmUp}, here and now; returns when it is done, or when another workbook is doing it. */
+    /** Like {@link #warmUp}, but on the calling thread. Returns when the work is done, or if another Quorumbook process is doing it. */
     default void warm(Run run) {
         warm(run, EnumSet.allOf(Software.class));
     }
 
-    /** As {@link #warm(Run)}, for servers of these line-ups alone. */
+    /** Like {@link #warm(Run)}, but only for these kinds of server. */
     default void warm(Run run, Set<Software> software) {}
 
-    /** How the same servers are started without us, where there is something to compare with. */
+    /** The benchmark baseline that starts the same servers without Quorumbook. Empty if this runtime has none. */
     default Optional<Rival> rival() {
         return Optional.empty();
     }

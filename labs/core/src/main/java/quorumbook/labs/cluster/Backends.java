@@ -8,11 +8,11 @@ import java.util.ServiceLoader;
 import java.util.function.Consumer;
 import quorumbook.labs.text.Texts;
 
-/** The backends that are on the class path, and the choice among them. */
+/** Finds the backends on the class path, and chooses one of them. */
 public final class Backends {
     private Backends() {}
 
-    /** The backend that was chosen, and the sentence that the first screen shows. */
+    /** The chosen backend, and the explanation that is shown to the user at startup. */
     public record Chosen(Backend backend, String why) {}
 
     /** Every backend, containers first. */
@@ -29,9 +29,9 @@ public final class Backends {
     }
 
     /**
-     * Chooses. A backend asked for by name is the only one tried.
+     * Chooses among {@link #all} backends. If the choice names a backend, no other is tried.
      *
-     * @throws ClusterException if none can run here; the message says what was tried, why not, and the remedies
+     * @throws ClusterException if none can run here; the message says what was tried, why it cannot run, and what the user can do
      */
     public static Chosen choose(RuntimeChoice choice) {
         return choose(choice, all());

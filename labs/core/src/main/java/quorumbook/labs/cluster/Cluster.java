@@ -11,9 +11,12 @@ import java.util.stream.Collectors;
 import quorumbook.labs.text.Texts;
 
 /**
- * A running cluster of real servers. Verbs return once their effect is proved and throw {@link ClusterException}, with a
- * sentence for the learner, when it cannot be (unknown node, wrong condition, not capable, no effect in time). Verbs on
- * one cluster are serialised; looking is safe from any thread at any time. Ports and data survive stop, kill and start.
+ * A running cluster of real servers. Ports and data survive a stop, a kill and a start.
+ *
+ * <p>An action such as {@link #kill} returns a {@link Proof} once its effect has been verified. Otherwise it throws
+ * {@link ClusterException} with a sentence for the learner: the node is unknown or in the wrong condition, the runtime lacks the
+ * capability, or the effect did not appear in time. Actions on one cluster run one at a time. Any thread may read the cluster's state at
+ * any time.
  */
 public interface Cluster extends Rival.Running {
     ClusterSpec spec();
@@ -26,23 +29,23 @@ public interface Cluster extends Rival.Running {
     Condition condition(NodeId node);
 
     /**
-     * Of every node, for whoever asks often. What a verb has done shows at once; what happened unasked may show up to 0.2 s later
-     * than in {@link #condition}.
+     * The condition of every node, for callers that poll. The effect of an action shows at once. Any other change, such as a crash, may
+     * show up to 0.2 s later than in {@link #condition}.
      */
     default Map<NodeId, Condition> conditions() {
         return spec().nodes().stream().map(NodeSpec::id).collect(Collectors.toMap(id -> id, this::condition));
     }
 
-    /** Where a client on this machine reaches the node, the same for the life of the cluster. */
+    /** The address at which a client on this machine reaches the node. It stays the same for the life of the cluster. */
     Endpoint client(NodeId node);
 
-    /** Every voter and observer, as a ZooKeeper connect string; empty text if the shape has no ZooKeeper. */
+    /** Every voter and observer, as a ZooKeeper connect string. Empty if the cluster has no ZooKeeper. */
     @Override
     default String connectString() {
         return addresses(NodeId.Kind.ZK);
     }
 
-    /** Every broker, as Kafka's {@code bootstrap.servers}; empty text if the shape has no Kafka. */
+    /** Every broker, as Kafka's {@code bootstrap.servers}. Empty if the cluster has no Kafka. */
     @Override
     default String bootstrapServers() {
         return addresses(NodeId.Kind.KAFKA);
@@ -58,71 +61,71 @@ public interface Cluster extends Rival.Running {
                         .toList());
     }
 
-    /** Starts a stopped, killed or dead node; returns when its process runs, not yet when it serves. */
+    /** Starts a stopped, killed or crashed node. Returns when its process is running, which is before it serves clients. */
     Proof start(NodeId node);
 
-    /** Asks the server to end (TERM) and sees it gone. */
+    /** Sends SIGTERM to the server, and waits until it has exited. */
     default Proof stop(NodeId node) {
         return stop(List.of(node)).get(0);
     }
 
-    /** Asks these servers to end, all at the same time, and sees each gone; the proofs are in the order of the nodes. */
+    /** Sends SIGTERM to all these servers at once, and waits until each has exited. The proofs are in the order of the nodes. */
     List<Proof> stop(List<NodeId> nodes);
 
-    /** Ends the server without asking (KILL) and sees it gone. */
+    /** Sends SIGKILL to the server, and waits until it has exited. */
     Proof kill(NodeId node);
 
-    /** Freezes the server (STOP): its sockets stay open and nothing answers. */
+    /** Freezes the server, as SIGSTOP does. Its sockets stay open, but it does not answer. */
     Proof pause(NodeId node);
 
     Proof resume(NodeId node);
 
-    /** Stops and starts. */
+    /** Stops the server and starts it again. */
     Proof restart(NodeId node);
 
     /** Empties the data folder of a node that is not running; its configuration and {@code myid} stay. */
     Proof wipe(NodeId node);
 
-    /** Copies the data folder of a node that is not running, as it lies there. */
+    /** Takes a backup of the data folder of a node that is not running. {@link #setBack} restores it. */
     Kept keep(NodeId node);
 
     /**
-     * Puts back the data folder that was kept of a node, which is not running now: the node forgets what it has written since.
+     * Restores a node's data folder from a backup, so that the node loses what it has written since. The node must not be running.
      *
-     * @throws ClusterException also if it has written nothing since
+     * @throws ClusterException also if the node has written nothing since the backup
      */
     Proof setBack(Kept kept);
 
-    /** Cuts a file in the data folder of a node that is not running to that many bytes. */
+    /** Truncates a file in the data folder of a node that is not running to {@code length} bytes. */
     default Proof truncate(NodeId node, String path, int length) {
         throw new ClusterException(Texts.of("The runtime {0} cannot truncate files.", runtime()));
     }
 
-    /** Cuts every link of the node to its peers; clients of ours can still ask it what it believes. */
+    /** Cuts every link between the node and its peers. Quorumbook's clients can still query the node for its own view of the cluster. */
     Proof isolate(NodeId node);
 
     /** Heals what {@link #isolate}, {@link #cut} or {@link #delay} did to the node. */
     Proof rejoin(NodeId node);
 
-    /** Cuts the one link between two nodes, in both directions; {@link #rejoin} of either heals it. The first must run. */
+    /** Cuts the link between two nodes, in both directions. The first node must be running. {@link #rejoin} of either node heals it. */
     Proof cut(NodeId one, NodeId other);
 
-    /** Lets all that two nodes tell each other arrive that much later; {@link #rejoin} of either heals it. */
+    /** Delays all traffic between two nodes by the given time. {@link #rejoin} of either node heals it. */
     Proof delay(NodeId one, NodeId other, Duration by);
 
     /**
-     * Waits until the cluster serves as its shape promises: a quorum formed, every running ZooKeeper server serving, and a
-     * client's sync served by one of them; all running brokers registered and a partition writable for Kafka. Returns at
-     * once when nothing runs in a shape that is stopped at first.
+     * Waits until the cluster serves clients. For ZooKeeper, a quorum has formed, every running server is serving, and one of them has
+     * answered a client's sync. For Kafka, all running brokers are registered, and a partition is writable. Returns at once if the spec
+     * says that the servers are stopped at first and none is running.
      *
-     * @throws ClusterException naming the node, what was awaited, and the last lines of its server log
+     * @throws ClusterException after the timeout; the message has the node, what was awaited, and the last lines of its server log
      */
     void awaitReady(Duration deadline, Progress progress);
 
     /** The last lines of the node's server log, oldest first; empty before its first start. */
     List<String> serverLog(NodeId node, int lines);
 
-    /** As much of the node's server log as anybody needs who looks for what happened since its first start. */
+    /** The last 20,000 lines of the node's server log, which is enough to search for what has happened since its first start. */
     default List<String> serverLog(NodeId node) {
         return serverLog(node, 20_000);
     }
@@ -166,7 +169,7 @@ public interface Cluster extends Rival.Running {
         throw new ClusterException(Texts.of("The runtime {0} cannot change configuration files.", runtime()));
     }
 
-    /** Ends every server and removes every trace. Never throws for a server that is gone already. */
+    /** Shuts down every server and removes everything that the cluster has created. Never throws for a server that has already exited. */
     @Override
     void close();
 }

@@ -1,6 +1,6 @@
 package quorumbook.labs.cluster;
 
-/** Something on our side of the cluster went wrong; the message is a sentence for the learner with what to do next. */
+/** An operation on a cluster has failed or was refused. The message is a sentence for the learner that says what to do next. */
 public class ClusterException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

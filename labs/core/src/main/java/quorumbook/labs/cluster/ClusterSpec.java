@@ -6,30 +6,30 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import quorumbook.labs.text.Texts;
 
-/** The shape of a cluster: which servers, in which duty, running or stopped at first. Equal shapes can share a cluster. */
+/** Describes a cluster: its servers, their roles, and whether they run at first. Exercises with equal specs can share a cluster. */
 public sealed interface ClusterSpec permits Ensemble, HandInstalled, KRaft, KafkaOnZooKeeper, SideBySide {
     /** Every node, in the order in which it is shown. */
     List<NodeSpec> nodes();
 
-    /** The kinds of server that it has. */
+    /** The kinds of server in the cluster. */
     default Set<Software> software() {
         return nodes().stream().map(NodeSpec::software).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Whether the servers run when the lab begins. */
+    /** Whether the servers are running when the exercise begins. */
     Initially initially();
 
-    /** Whether that node runs when the lab begins. */
+    /** Whether this node is running when the exercise begins. */
     default boolean runsAtFirst(NodeId node) {
         return initially() == Initially.RUNNING && !isSpare(node);
     }
 
-    /** Whether the node is configured but left for the learner to start, as a machine that is added later. */
+    /** Whether the node is configured but left for the learner to start, like a machine that is added to the cluster later. */
     default boolean isSpare(NodeId node) {
         return false;
     }
 
-    /** Whether {@code zk reconfig} can change its members, so that {@link NodeSpec#duty} holds only at first. */
+    /** Whether {@code zk reconfig} can change the members. If so, {@link NodeSpec#duty} gives only a node's initial role. */
     default boolean isReconfigurable() {
         return false;
     }
@@ -43,10 +43,14 @@ public sealed interface ClusterSpec permits Ensemble, HandInstalled, KRaft, Kafk
         return settings();
     }
 
-    /** The shape in words, for the first screen and for messages: {@code "3 ZooKeeper servers"}. */
+    /** A short description for the startup screen and for messages, such as {@code "3 ZooKeeper servers"}. */
     String describe();
 
-    /** The node of that id, or an error that lists those there are. */
+    /**
+     * Returns the node with this id.
+     *
+     * @throws ClusterException if there is none; the message lists the cluster's nodes
+     */
     default NodeSpec node(NodeId id) {
         return nodes().stream()
                 .filter(node -> node.id().equals(id))
@@ -61,7 +65,7 @@ public sealed interface ClusterSpec permits Ensemble, HandInstalled, KRaft, Kafk
                                         .toList()))));
     }
 
-    /** Whether the servers run when the lab begins, or wait for the learner to start them. */
+    /** Whether the servers are running when the exercise begins, or wait for the learner to start them. */
     enum Initially {
         RUNNING,
         STOPPED

@@ -1,13 +1,13 @@
 package quorumbook.labs.cluster;
 
-/** What we did to a node, or found it to be, seen from outside; what it does inside is for the observation to say. */
+/** The state of a node's process and network, seen from outside. Its internal state, such as its role, is in an {@code Observation}. */
 public enum Condition {
     RUNNING,
     PAUSED,
     /** Running, cut off from its peers. */
     ISOLATED,
-    /** Stopped or killed by a verb, or never started. */
+    /** Stopped or killed by an action, or never started. */
     STOPPED,
-    /** Ended although nobody asked it to. */
+    /** Exited by itself, without a stop or a kill. */
     DIED
 }

@@ -17,9 +17,10 @@ import java.util.stream.Stream;
 import quorumbook.labs.text.Texts;
 
 /**
- * What a data folder holds, as two of them are compared: equal if the same files have the same bytes.
+ * The checksums of a data folder, for comparing two folders. Two sums are equal if the same files have the same bytes.
  *
- * @param digests of each file's bytes, by its path in the folder
+ * @param digests the SHA-256 of each file, by its path in the folder
+ * @param bytes the total size of the files
  */
 public record DataSum(SortedMap<String, String> digests, long bytes) {
     private static final int SHOWN = 8;
@@ -32,7 +33,7 @@ public record DataSum(SortedMap<String, String> digests, long bytes) {
         return new DataSum(new TreeMap<>(), 0);
     }
 
-    /** Of all files in a folder and below; of nothing if there is no such folder. */
+    /** The sum of all files in a folder and its subfolders. It is empty if the folder does not exist. */
     public static DataSum of(Path folder) throws IOException {
         DataSum sum = ofNothing();
         if (Files.isDirectory(folder)) {
@@ -48,7 +49,7 @@ public record DataSum(SortedMap<String, String> digests, long bytes) {
         return sum;
     }
 
-    /** With one more file, whose bytes are read to their end. */
+    /** Returns this sum with one more file. The stream is read to its end. */
     public DataSum plus(String path, InputStream content) throws IOException {
         MessageDigest digest = sha256();
         long length = new DigestInputStream(content, digest).transferTo(OutputStream.nullOutputStream());
@@ -57,7 +58,7 @@ public record DataSum(SortedMap<String, String> digests, long bytes) {
         return new DataSum(more, bytes + length);
     }
 
-    /** With all that another folder holds, which lies in this one under that name. */
+    /** Returns this sum with all files of the subfolder {@code name}, whose own sum is {@code folder}. */
     public DataSum and(String name, DataSum folder) {
         SortedMap<String, String> more = new TreeMap<>(digests);
         folder.digests.forEach((path, digest) -> more.put(name + "/" + path, digest));
@@ -65,11 +66,12 @@ public record DataSum(SortedMap<String, String> digests, long bytes) {
     }
 
     /**
-     * That a data folder was set back, as sentences.
+     * Verifies that a data folder was restored from a backup, and returns the evidence as sentences.
      *
-     * @param kept what was to be there again
-     * @param now what is there
-     * @throws ClusterException if it was not, or if there was nothing to set back: that would be a fault that never bit
+     * @param before the folder before it was restored
+     * @param kept the backup
+     * @param now the folder after it was restored
+     * @throws ClusterException if the folder differs from the backup, or if it already equalled the backup, so that the fault had no effect
      */
     public static List<String> setBack(NodeId node, DataSum before, DataSum kept, DataSum now) {
         if (!now.equals(kept)) {
@@ -84,7 +86,7 @@ public record DataSum(SortedMap<String, String> digests, long bytes) {
         return List.of(Texts.of("the data folder held {0}", before), Texts.of("it holds {0} again", now));
     }
 
-    /** As it is shown: {@code 5 files of 1290 bytes (sha-256 0d3fa1c2…)}. */
+    /** For example, {@code 5 files of 1290 bytes (sha-256 0d3fa1c2…)}. */
     @Override
     public String toString() {
         MessageDigest all = sha256();

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The allow list of {@code /config}. Servers run outside the sandbox, so a submission must not make one load a class, use an
- * address that is not the lab's, or touch a file outside its data folder.
+ * The allow list of {@code /config}. Servers run outside the sandbox, so a submission must not make a server load a class, use an address
+ * outside the exercise's cluster, or touch a file outside its data folder.
  *
  * @param patterns a regular expression for each key's value, in which addresses and folders are placeholders
  */
@@ -16,7 +16,7 @@ public record EditableSettings(Map<String, String> patterns) {
     private static final String NUMBER = "\\d{1,9}";
     private static final String LIMIT = "-1|\\d{1,15}";
 
-    /** Their defaults use all network interfaces, or the machine's host name. */
+    /** These keys must not be removed, because their defaults use all network interfaces or the machine's host name. */
     private static final Set<String> REQUIRED = Set.of("listeners", "advertised.listeners");
 
     /** Allows no change. */

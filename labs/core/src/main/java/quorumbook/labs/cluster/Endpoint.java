@@ -1,6 +1,6 @@
 package quorumbook.labs.cluster;
 
-/** Where a node answers. */
+/** The host and port at which a node accepts connections. */
 public record Endpoint(String host, int port) {
     @Override
     public String toString() {

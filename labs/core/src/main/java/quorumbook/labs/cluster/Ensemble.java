@@ -28,7 +28,7 @@ public record Ensemble(int voters, int observers, Initially initially, ServerSet
         this(voters, observers, initially, ServerSettings.DEFAULT);
     }
 
-    /** The same servers with these settings. */
+    /** Returns a copy with these settings in place of the current ones. */
     public Ensemble with(ServerSettings changed) {
         return new Ensemble(voters, observers, initially, changed, spares);
     }
@@ -37,7 +37,7 @@ public record Ensemble(int voters, int observers, Initially initially, ServerSet
         return of(1);
     }
 
-    /** An ensemble of so many voters. */
+    /** An ensemble of this many voters, all running at first. */
     public static Ensemble of(int voters) {
         return new Ensemble(voters, 0, Initially.RUNNING);
     }
@@ -46,7 +46,7 @@ public record Ensemble(int voters, int observers, Initially initially, ServerSet
         return new Ensemble(voters, count, initially, settings, spares);
     }
 
-    /** The same servers, none of them running at first. */
+    /** Returns a copy in which no server is running at first. */
     public Ensemble stopped() {
         return new Ensemble(voters, observers, Initially.STOPPED, settings, spares);
     }
@@ -54,8 +54,8 @@ public record Ensemble(int voters, int observers, Initially initially, ServerSet
     /**
      * Enables dynamic reconfiguration. Call it after {@link #with}, which replaces all settings.
      *
-     * <p>The learner can then use {@code zk reconfig}. Such a cluster is never reused, and as processes its servers cannot be
-     * isolated.
+     * <p>The learner can then use {@code zk reconfig}. Such a cluster is never reused, and its servers cannot be isolated if they run as
+     * processes.
      *
      * @param spareServers how many more servers are installed, but are stopped and not members
      */

@@ -13,8 +13,8 @@ import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.text.Texts;
 
 /**
- * Chooses the runtime for each kind of server. The fallback serves while the image is pulled in the background, and for good once the
- * preferred runtime has failed to pull it or to start a cluster.
+ * A backend that chooses between a preferred and a fallback runtime for each kind of server. It uses the fallback while the image is pulled
+ * in the background, and permanently once the preferred runtime has failed to pull the image or to start a cluster.
  */
 final class FallbackBackend implements Backend {
     private final Backend preferred;
@@ -83,7 +83,7 @@ final class FallbackBackend implements Backend {
 
     private Cluster start(ClusterSpec spec, Function<Backend, Cluster> start) {
         if (spec instanceof HandInstalled) {
-            // Such servers are processes in either runtime.
+            // Servers that the learner installs run as processes in either runtime.
             return start.apply(current());
         }
         Set<Software> software = spec.software();
@@ -142,7 +142,7 @@ final class FallbackBackend implements Backend {
         }
     }
 
-    /** Switches only if that helps. */
+    /** Retries the work on the fallback, and switches to the fallback permanently only if the work succeeds there. */
     private <T> T fallBack(Set<Software> software, Function<Backend, T> work, RuntimeException failure) {
         T result;
         try {
@@ -182,7 +182,7 @@ final class FallbackBackend implements Backend {
                 || JvmShutdown.hasBegun();
     }
 
-    /** For questions that name no kind of server. */
+    /** The backend for calls that do not name a kind of server. */
     private Backend current() {
         return state.usedFallback ? fallback : preferred;
     }

@@ -1,14 +1,16 @@
 package quorumbook.labs.cluster;
 
 /**
- * One line of {@code doctor}.
+ * One line in the output of the {@code doctor} command.
  *
- * @param subject what was looked at: {@code "Docker engine"}
- * @param found what was found
- * @param remedy what to do about it; empty text when there is nothing to do
+ * @param subject what was examined, such as {@code "Docker engine"}
+ * @param found the result of the examination
+ * @param remedy what the user can do about it; empty if there is nothing to do
  */
 public record Finding(Level level, String subject, String found, String remedy) {
-    /** Fine; works, but worth knowing; labs cannot run this way. */
+    /**
+     * {@code GOOD} needs no attention, {@code NOTE} works but is worth knowing, and {@code BAD} means that exercises cannot run this way.
+     */
     public enum Level {
         GOOD,
         NOTE,

@@ -13,11 +13,11 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Taking folders away, also while a dying server or another sweeper takes files out of them. */
+/** Creates, copies and deletes folders. Deleting works even while an exiting server or another clean-up removes files from them. */
 public final class Folders {
     private static final int ATTEMPTS = 5;
 
-    /** Keeps a cluster that ends from removing the parent folder in which the next cluster is about to create its own. */
+    /** This lock prevents a closing cluster from deleting the parent folder in which the next cluster is about to create its own folder. */
     private static final Object SHARED_PARENTS = new Object();
 
     private Folders() {}
@@ -29,7 +29,7 @@ public final class Folders {
         }
     }
 
-    /** Deletes the folder and all that is in it; whether it was there does not matter. Links are not followed. */
+    /** Deletes the folder and its contents. A missing folder is not an error. Symbolic links are not followed. */
     public static void delete(Path folder) throws IOException {
         for (int attempt = 1; ; attempt++) {
             try {
@@ -46,7 +46,7 @@ public final class Folders {
         }
     }
 
-    /** Copies all that is in a folder into another, which is made if need be; links are copied as links. */
+    /** Copies the contents of a folder into another one, which is created if necessary. Symbolic links are copied as links. */
     public static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> all = Files.walk(from)) {
             for (Path source : (Iterable<Path>) all::iterator) {
@@ -60,7 +60,7 @@ public final class Folders {
         }
     }
 
-    /** Deletes the folder if nothing is in it; tells whether it is gone. */
+    /** Deletes the folder if it is empty, and returns whether it no longer exists. */
     public static boolean deleteIfEmpty(Path folder) throws IOException {
         try {
             Files.deleteIfExists(folder);
@@ -70,7 +70,7 @@ public final class Folders {
         }
     }
 
-    /** As {@link #delete}, and the folder that it lies in if nothing else is there. */
+    /** Like {@link #delete}, and also deletes the parent folder if that is empty afterwards. */
     public static void deleteWithEmptyParent(Path folder) throws IOException {
         delete(folder);
         Path parent = folder.toAbsolutePath().getParent();
@@ -96,8 +96,8 @@ public final class Folders {
 
         @Override
         public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
-            // Somebody else has taken it away; if it was renamed, the folder above is not empty, and all is tried
-            // again.
+            // The file was removed concurrently. If it was only renamed, its parent is not empty, and the whole
+            // deletion is retried.
             if (e instanceof NoSuchFileException) {
                 return FileVisitResult.CONTINUE;
             }

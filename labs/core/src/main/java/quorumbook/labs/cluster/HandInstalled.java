@@ -7,20 +7,20 @@ import quorumbook.labs.cluster.NodeSpec.Duty;
 import quorumbook.labs.text.Texts;
 
 /**
- * ZooKeeper servers that somebody else installs: server {@code zkN} is started from {@code zkN/zoo.cfg} below the folder, as
- * it stands there at that moment. Nothing is written for them, and what they make of it is theirs.
+ * ZooKeeper servers that the learner installs by hand. Server {@code zkN} is started from {@code zkN/zoo.cfg} below the folder, as that
+ * file is at the moment of the start. Quorumbook writes no files for these servers, and is not responsible for how they behave.
  *
- * @param folder absolute; whoever installs the servers makes it, and it outlives the cluster
- * @param doors where each server is to be found, {@code zk1} first: kept free for it, and asked there
+ * @param folder an absolute path; it is created as part of the installation, and outlives the cluster
+ * @param doors the ports of each server, {@code zk1} first; Quorumbook reserves them for the server, and queries the server there
  */
 public record HandInstalled(Path folder, List<Doors> doors) implements ClusterSpec {
     private static final String CONFIGURATION = "zoo.cfg";
-    /** Where a server keeps its data, below its own folder. */
+    /** The name of a server's data folder, inside its {@link #home}. */
     public static final String DATA = "data";
-    /** Where it keeps its transaction log. */
+    /** The name of the folder for its transaction log. */
     public static final String LOG = "log";
 
-    /** The three ports of a server on loopback: for clients, for its followers, for votes. */
+    /** The three loopback ports of a server: for clients, for its followers, and for leader election. */
     public record Doors(int client, int quorum, int election) {}
 
     public HandInstalled {

@@ -13,7 +13,7 @@ public record Installation(Path home) {
     /** The system property in which the launcher passes the folder. */
     public static final String HOME = "quorumbook.home";
 
-    /** The one that this program was started from; the working folder if it was started without the launcher. */
+    /** The installation that this program was started from, or the working directory if it was started without the launcher. */
     public static Installation current() {
         return new Installation(
                 Path.of(System.getProperty(HOME, "")).toAbsolutePath().normalize());

@@ -6,9 +6,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.cluster.NodeSpec.Duty;
 import quorumbook.labs.text.Texts;
 
-/**
- * A Kafka cluster with its metadata quorum (KIP-500). With {@code controllers == 0} every broker is a controller too.
- */
+/** A Kafka cluster with its own metadata quorum (KIP-500). With {@code controllers == 0}, every broker is also a controller. */
 public record KRaft(int brokers, int controllers, Initially initially, int spareBrokers, ServerSettings settings)
         implements ClusterSpec {
     static final int CONTROLLER_IDS_FROM = 100;
@@ -24,7 +22,7 @@ public record KRaft(int brokers, int controllers, Initially initially, int spare
         this(brokers, controllers, initially, 0, ServerSettings.DEFAULT);
     }
 
-    /** The same servers with these settings. */
+    /** Returns a copy with these settings in place of the current ones. */
     public KRaft with(ServerSettings changed) {
         return new KRaft(brokers, controllers, initially, spareBrokers, changed);
     }
@@ -39,12 +37,12 @@ public record KRaft(int brokers, int controllers, Initially initially, int spare
         return node.kind() == NodeId.Kind.KAFKA && node.number() > brokers;
     }
 
-    /** Nodes that are brokers and controllers at once. */
+    /** A cluster in which each node is both a broker and a controller. */
     public static KRaft combined(int nodes) {
         return new KRaft(nodes, 0, Initially.RUNNING);
     }
 
-    /** Brokers on one side, controllers on the other: the brokers can die without the metadata quorum. */
+    /** A cluster with dedicated controllers, so that brokers can fail without affecting the metadata quorum. */
     public static KRaft separate(int brokers, int controllers) {
         return new KRaft(brokers, controllers, Initially.RUNNING);
     }

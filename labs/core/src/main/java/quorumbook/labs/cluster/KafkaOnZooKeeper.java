@@ -7,7 +7,7 @@ import quorumbook.labs.cluster.NodeSpec.Duty;
 import quorumbook.labs.text.Texts;
 
 /**
- * Kafka 3.9 on a ZooKeeper ensemble: the controller is whoever creates {@code /controller} first.
+ * Kafka 3.9 on a ZooKeeper ensemble. The broker that first creates the znode {@code /controller} is the controller.
  *
  * @param hasKRaftController see {@link #withKRaftController}
  */
@@ -27,7 +27,7 @@ public record KafkaOnZooKeeper(int brokers, Ensemble ensemble, boolean hasKRaftC
         return new KafkaOnZooKeeper(brokers, ensemble, true);
     }
 
-    /** Whether the shape comes from {@link #withKRaftController}. */
+    /** Whether the spec was created by {@link #withKRaftController}. */
     public static boolean canMigrate(ClusterSpec spec) {
         return spec instanceof KafkaOnZooKeeper kafka && kafka.hasKRaftController();
     }

@@ -3,7 +3,7 @@ package quorumbook.labs.cluster;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** What was done to a server's connections, as {@link Verb} is for its process. Histories store {@link #id()}. */
+/** An action on a server's connections, as {@link Verb} is an action on its process. Histories store {@link #id()}. */
 public enum LinkVerb {
     CUT_FROM_CLIENTS("cut off from its clients"),
     CUT_FROM_SESSION("cut off from a session"),
@@ -12,7 +12,7 @@ public enum LinkVerb {
     INTERCEPTED("listened to"),
     RESTORED("reachable as before"),
     SESSION_EXPIRED("made to forget a session"),
-    /** The other server's name follows the id. */
+    /** In a proof, the name of the other server is appended to this id. */
     CUT_FROM_PEER("cut off from ");
 
     private final String id;
@@ -33,7 +33,7 @@ public enum LinkVerb {
                         .findFirst());
     }
 
-    /** The other end of the link between two servers that the proof has cut, if it has cut one. */
+    /** If the proof is of a cut between two servers, returns the server at the other end of the link. */
     public static Optional<NodeId> peer(Proof proof) {
         return proof.verb().startsWith(CUT_FROM_PEER.id)
                 ? NodeId.parse(proof.verb().substring(CUT_FROM_PEER.id.length()))

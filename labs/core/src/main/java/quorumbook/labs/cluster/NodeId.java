@@ -7,15 +7,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Which server: its kind and its number, written {@code zk1}, {@code kafka2} or {@code controller1}. The number is the
- * server's {@code myid}, or the broker's place from 1 (see {@link NodeSpec} for Kafka's {@code node.id}).
+ * Identifies a node by its kind and number, written {@code zk1}, {@code kafka2} or {@code controller1}. The number is a ZooKeeper server's
+ * {@code myid}, or a Kafka node's position counted from 1. See {@link NodeSpec} for Kafka's {@code node.id}.
  */
 public record NodeId(Kind kind, int number) implements Comparable<NodeId> {
     private static final Pattern WRITTEN = Pattern.compile("(zk|kafka|controller)([1-9][0-9]?)");
     private static final Comparator<NodeId> ORDER =
             Comparator.comparing(NodeId::kind).thenComparingInt(NodeId::number);
 
-    /** A ZooKeeper server; a Kafka broker (which may be a controller too); a Kafka controller and nothing else. */
+    /** A ZooKeeper server, a Kafka broker (which may also be a controller), or a dedicated Kafka controller. */
     public enum Kind {
         ZK,
         KAFKA,
@@ -40,7 +40,7 @@ public record NodeId(Kind kind, int number) implements Comparable<NodeId> {
         return new NodeId(Kind.CONTROLLER, number);
     }
 
-    /** Reads {@code zk1}, {@code kafka2}, {@code controller1}; empty for anything else. */
+    /** Parses a name such as {@code zk1}, {@code kafka2} or {@code controller1}. Empty for any other text. */
     public static Optional<NodeId> parse(String written) {
         Matcher matcher = WRITTEN.matcher(written);
         return matcher.matches()

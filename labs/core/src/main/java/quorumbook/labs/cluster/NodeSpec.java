@@ -1,13 +1,13 @@
 package quorumbook.labs.cluster;
 
 /**
- * One node of a shape.
+ * One node of a {@link ClusterSpec}.
  *
- * @param serverId what the server calls itself: {@code myid} for ZooKeeper, {@code node.id} for Kafka (a broker's number, a
- *     separate controller's number plus 100), {@code broker.id} in ZooKeeper mode
+ * @param serverId the id in the server's own configuration: {@code myid} for ZooKeeper, {@code node.id} for Kafka (a broker's number, or a
+ *     dedicated controller's number plus 100), or {@code broker.id} for Kafka on ZooKeeper
  */
 public record NodeSpec(NodeId id, Software software, Duty duty, int serverId) {
-    /** What the node is there for by configuration; who leads is for the servers to decide. */
+    /** The node's configured role. Which node is the leader is decided by the servers at run time. */
     public enum Duty {
         VOTER,
         OBSERVER,

@@ -12,13 +12,13 @@ import java.util.function.IntPredicate;
 import quorumbook.labs.text.Texts;
 
 /**
- * Keeps other clusters on this machine from a TCP port of 127.0.0.1, also while its server is down. The claim is a UDP socket with
- * the same number: it is in no server's way, clients are refused as usual, and the kernel frees it however the workbook ends.
- * Binding the TCP port itself would not do, because macOS lets a connection to a bound port time out.
+ * Reserves a TCP port of 127.0.0.1 against other clusters on this machine, even while its server is down. The claim is a UDP socket with
+ * the same number. It does not block the server, clients of a stopped server are refused as usual, and the kernel frees it however this
+ * process exits. Binding the TCP port itself would not work, because macOS lets a connection to a bound port time out.
  */
 public final class PortClaim implements AutoCloseable {
     private static final String HOST = "127.0.0.1";
-    /** Where earlier releases put their claims, which may be running beside this one. macOS has no such address. */
+    /** Earlier releases bind their claims to this address, and one of them may be running at the same time. macOS has no such address. */
     private static final String SECOND_LOOPBACK = "127.0.0.2";
 
     private static final int ATTEMPTS = 2_000;
@@ -50,10 +50,11 @@ public final class PortClaim implements AutoCloseable {
         return onFreePort(random, PortClaim::canListen);
     }
 
-    /** The same, with another test of whether a TCP port is free. */
+    /** Like {@link #onFreePort(Random)}, with a custom test of whether a TCP port is free. */
     public static PortClaim onFreePort(Random random, IntPredicate isFree) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            // Claimed first: the test below must not occupy a port on which another cluster's server is starting.
+            // Claim the port before testing it, because the test must not occupy a port on which another cluster's
+            // server is starting.
             Optional<PortClaim> claim = on(PortRange.ANY.draw(random));
             if (claim.isPresent() && isFree.test(claim.get().port)) {
                 return claim.get();

@@ -4,14 +4,16 @@ import java.util.random.RandomGenerator;
 import quorumbook.labs.text.Texts;
 
 /**
- * Where the ports of servers lie. Both ranges are below those from which systems take the ports of outgoing connections (Linux
- * from 32768, others from 49152, RFC 6335), so that nobody gets a server's port by chance while it is down. They are apart, since
- * a lesson cannot do with another port if the cluster beside it has taken its own.
+ * The ranges from which the ports of servers are taken. Both are below the ephemeral ports that systems use for outgoing connections (from
+ * 32768 on Linux, from 49152 elsewhere, RFC 6335), so no connection takes a server's port by chance while the server is down. The ranges do
+ * not overlap, because a lesson that names a port cannot use another one if a second cluster has taken it.
  */
 public enum PortRange {
-    /** For a server to which any free port will do. */
+    /** For a server that can use any free port. */
     ANY(10_000, 11_000),
-    /** Named in a lesson, by its seed. They stand in answers that learners have saved, so this range must not move. */
+    /**
+     * For ports that are drawn from the seed and named in a lesson. Learners' saved answers contain them, so this range must not change.
+     */
     GIVEN(21_000, 9_000);
 
     private final int first;
@@ -26,23 +28,23 @@ public enum PortRange {
         return first;
     }
 
-    /** How many ports it has. */
+    /** The number of ports in the range. */
     public int size() {
         return size;
     }
 
-    /** One of its ports, free or not. */
+    /** Returns a random port of the range, which may be in use. */
     public int draw(RandomGenerator random) {
         int port = first + random.nextInt(size);
         return this == ANY && isUsedByTutorials(port) ? draw(random) : port;
     }
 
-    /** Ports such as 12181 and 19092, which the learner's clients refuse unless the lab has given them. */
+    /** Ports such as 12181 and 19092. The learner's clients refuse to connect to them unless the exercise has given them. */
     private static boolean isUsedByTutorials(int port) {
         return port / 10 == 1218 || port / 10 == 1909;
     }
 
-    /** For a sentence: "between 10000 and 20999". */
+    /** The range as part of a sentence, such as "between 10000 and 20999". */
     public String describe() {
         return Texts.of("between {0} and {1}", first, first + size - 1);
     }

@@ -1,6 +1,6 @@
 package quorumbook.labs.cluster;
 
-/** Another program took a port between our finding it free and our server's binding it: on other ports all may be well. */
+/** Another program took a port after it was found free and before the server could bind it. A retry on other ports may succeed. */
 public final class PortTaken extends Trouble {
     private static final long serialVersionUID = 1L;
 

@@ -1,9 +1,11 @@
 package quorumbook.labs.cluster;
 
-/** Hears how long work goes on. Called from any thread; must be quick. */
+/** Receives progress reports from long-running work. It may be called from any thread, and must return quickly. */
 @FunctionalInterface
 public interface Progress {
-    /** The phase in words for the learner: {@code "starting 2/3"}, {@code "electing"}, {@code "pulling zookeeper:3.9.5"}. */
+    /**
+     * Reports the current phase in words for the learner: {@code "starting 2/3"}, {@code "electing"}, {@code "pulling zookeeper:3.9.5"}.
+     */
     void phase(String words);
 
     /** A phase that the user may end early, such as a download. {@code skip} makes the work fail. */

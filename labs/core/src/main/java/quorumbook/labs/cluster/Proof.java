@@ -4,11 +4,11 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * That a verb took effect on a node, and how we know.
+ * The evidence that an action took effect on a node.
  *
- * @param verb past tense, as shown: {@code "killed"}
+ * @param verb the action in the past tense, as it is shown: {@code "killed"}
  * @param at when the action began, so that everything it caused is later
- * @param evidence what was seen, one sentence each: {@code "process 4711 is gone"}, {@code "127.0.0.1:21001 refuses"}
+ * @param evidence what was observed, one sentence each: {@code "process 4711 is gone"}, {@code "127.0.0.1:21001 refuses"}
  */
 public record Proof(NodeId node, String verb, Instant at, List<String> evidence) {
     /** The template of the evidence that an address accepts no connections. */

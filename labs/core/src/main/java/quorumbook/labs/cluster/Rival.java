@@ -1,19 +1,19 @@
 package quorumbook.labs.cluster;
 
-/** Starts the same servers without Quorumbook, as a baseline for benchmarks. Only {@code bench} uses it. */
+/** A benchmark baseline, which starts the same servers without Quorumbook. Only the {@code bench} command uses it. */
 public interface Rival {
-    /** What it is, for a table: {@code "flags of the official start scripts"}. */
+    /** The baseline's label in a table, such as {@code "flags of the official start scripts"}. */
     String words();
 
     /** Starts servers, and returns when they are ready. */
     Running launch(ClusterSpec spec, Run run) throws Exception;
 
-    /** Servers that serve, and how to end them. */
+    /** Servers that are running. Closing this object shuts them down. */
     interface Running extends AutoCloseable {
-        /** Empty text if there is no ZooKeeper. */
+        /** The ZooKeeper connect string, or an empty string if there is no ZooKeeper. */
         String connectString();
 
-        /** Empty text if there is no Kafka. */
+        /** Kafka's {@code bootstrap.servers}, or an empty string if there is no Kafka. */
         String bootstrapServers();
     }
 }

@@ -20,17 +20,17 @@ import quorumbook.labs.machine.MachineId;
 import quorumbook.labs.text.Texts;
 
 /**
- * One living workbook on this machine: an id, a folder of its own, and a lock that the kernel drops when the process
- * ends, however it ends. Everything started carries the id, so that a later run can tell what a dead one has left.
- * The id ends in that of the machine, because the locks of a shared home folder may not reach other machines.
+ * One running Quorumbook process on this machine. It has an id, a folder of its own, and a file lock that the kernel releases however the
+ * process exits. Everything that it starts carries the id, so that a later run can identify the leftovers of a dead one. The id ends with
+ * the machine's id, because locks in a shared home folder may not be visible on other machines.
  */
 public final class Run implements AutoCloseable {
-    /** The runs of this JVM: opening and closing the lock file of one of them would give its lock away (POSIX). */
+    /** The ids of this JVM's runs. Their lock files must not be opened again, because closing such a file releases its lock (POSIX). */
     private static final Set<String> OURS = ConcurrentHashMap.newKeySet();
 
     private static final int RANDOM_LENGTH = 13;
 
-    /** A machine that was renamed, or a container that was removed, never returns for its runs. */
+    /** Another machine's run is given up after this time, because a renamed machine or a removed container never cleans up its runs. */
     private static final Duration ABANDONED_AFTER = Duration.ofDays(7);
 
     private final Path state;
@@ -44,9 +44,9 @@ public final class Run implements AutoCloseable {
     }
 
     /**
-     * Begins a run under the state folder, which is created if need be.
+     * Begins a run in the state folder, which is created if necessary.
      *
-     * @throws ClusterException if the folder cannot be written, or has no file locks
+     * @throws ClusterException if the folder cannot be written, or does not support file locks
      */
     public static Run begin(Path state) {
         try {
@@ -63,7 +63,8 @@ public final class Run implements AutoCloseable {
                         "Files cannot be locked in {0}, and the servers need that. Set QUORUMBOOK_STATE to a folder on a local disk, such as /var/tmp/quorumbook-$USER.",
                         state));
             }
-            // The folder comes after the lock: whoever sees a folder without a held lock sees a dead run, always.
+            // Create the folder after taking the lock, so that a folder without a held lock always belongs to a dead
+            // run.
             Files.createDirectories(state.resolve("runs").resolve(id));
             return new Run(state, id, channel);
         } catch (IOException e) {
@@ -80,7 +81,7 @@ public final class Run implements AutoCloseable {
         return id;
     }
 
-    /** Where all runs of this user keep what is not worth keeping: run folders, class-data archives. */
+    /** The folder in which all runs of this user store disposable files, such as run folders and CDS archives. */
     public Path state() {
         return state;
     }
@@ -95,7 +96,7 @@ public final class Run implements AutoCloseable {
         return state.resolve("runs").resolve(run);
     }
 
-    /** The ids of runs whose process is gone. A run that another process holds is not among them, nor is this one. */
+    /** The ids of the runs whose process has exited. This run and the runs of other live processes are not among them. */
     public List<String> dead() {
         try (Stream<Path> runs = Files.list(state.resolve("runs"))) {
             return runs.map(run -> run.getFileName().toString())
@@ -106,7 +107,7 @@ public final class Run implements AutoCloseable {
         }
     }
 
-    /** Whether the run of that id (of this state folder) still has its process. */
+    /** Whether the process of the run with this id, in the same state folder, is still alive. */
     public boolean isAlive(String run) {
         Path file = locks(state).resolve(run);
         if (OURS.contains(run)) {
@@ -115,7 +116,8 @@ public final class Run implements AutoCloseable {
         if (!Files.exists(file)) {
             return false;
         }
-        // One at a time in this JVM, and shared with others: else two who ask at once take each other for the run.
+        // Test one lock at a time in this JVM, and use a shared lock. Otherwise two callers could mistake each other's
+        // lock for the run's.
         synchronized (OURS) {
             try (FileChannel other = FileChannel.open(file, StandardOpenOption.READ);
                     FileLock free = other.tryLock(0, Long.MAX_VALUE, true)) {
@@ -128,7 +130,7 @@ public final class Run implements AutoCloseable {
         }
     }
 
-    /** The ids of earlier releases name no machine. */
+    /** An id from an earlier release has another length and contains no machine id, so it counts as this machine's. */
     private boolean isOfAnotherMachine(String run) {
         return run.length() == id.length() && !run.endsWith(id.substring(RANDOM_LENGTH));
     }
@@ -140,7 +142,7 @@ public final class Run implements AutoCloseable {
         }
     }
 
-    /** Removes the folder of a dead run with all that is in it, and forgets the run. */
+    /** Deletes the folder and the lock file of a dead run. */
     public void forget(String run) {
         if (isAlive(run)) {
             throw new IllegalArgumentException(Texts.of("run {0} is alive", run));
@@ -153,7 +155,7 @@ public final class Run implements AutoCloseable {
         }
     }
 
-    /** Gives the lock back, and takes the folder away unless a backend has left something there for the next sweep. */
+    /** Releases the lock and deletes the run's folder, unless a backend has left files there for a later run to remove. */
     @Override
     public void close() {
         try {

@@ -5,21 +5,21 @@ import java.util.Locale;
 import java.util.Optional;
 import quorumbook.labs.text.Texts;
 
-/** What {@code --runtime} or {@code QUORUMBOOK_RUNTIME} asks for. */
+/** The value of {@code --runtime} or {@code QUORUMBOOK_RUNTIME}. */
 public enum RuntimeChoice {
-    /** Containers when an engine answers; processes if none does, while an image is missing, or once a pull or a start has failed. */
+    /** Containers if an engine answers. Processes if none does, while an image is missing, or once a pull or a start has failed. */
     AUTO,
     CONTAINERS,
     PROCESSES;
 
-    /** The one called {@code auto}, {@code containers} or {@code processes}, if it is one of them. */
+    /** Parses {@code auto}, {@code containers} or {@code processes}. Empty for any other word. */
     public static Optional<RuntimeChoice> named(String word) {
         return Arrays.stream(values())
                 .filter(choice -> choice.word().equals(word.trim().toLowerCase(Locale.ROOT)))
                 .findFirst();
     }
 
-    /** As {@link #named}, or a sentence that says which there are. */
+    /** Like {@link #named}, but throws a {@link ClusterException} that lists the valid words. */
     public static RuntimeChoice of(String word) {
         return named(word)
                 .orElseThrow(() -> new ClusterException(

@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What differs on a lab's servers from our defaults. It is part of the shape, so labs with different settings never share a
- * cluster. Each set of settings therefore costs a cluster start.
+ * The settings in which an exercise's servers differ from Quorumbook's defaults. They are part of the {@link ClusterSpec}, so exercises
+ * with different settings never share a cluster. Each set of settings therefore costs a cluster start.
  *
- * @param properties lines of {@code zoo.cfg} or {@code server.properties}, which replace ours
+ * @param properties lines of {@code zoo.cfg} or {@code server.properties}, which override the defaults
  * @param fullSpeed whether the JVMs get the optimizing compiler and more heap, instead of a quick start
  * @param metrics JMX name patterns of the MBeans that each server publishes for {@code MetricsProbe}
- * @param nodeProperties lines for single servers, which replace those for all
+ * @param nodeProperties lines for single servers, which override {@code properties}
  */
 public record ServerSettings(
         Map<String, String> properties,

@@ -1,10 +1,10 @@
 package quorumbook.labs.cluster;
 
-/** A server line-up: the jars of one product in one version, which share a class path with nothing else. */
+/** A server product in one version. Its jars have a class path of their own. */
 public enum Software {
     ZOOKEEPER("zookeeper"),
     KAFKA("kafka-4"),
-    /** Kafka 3.9, the last line that can run on ZooKeeper. */
+    /** Kafka 3.9, the last version that can run on ZooKeeper. */
     KAFKA_ON_ZOOKEEPER("kafka-3");
 
     private final String lineup;

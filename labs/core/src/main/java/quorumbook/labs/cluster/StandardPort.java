@@ -21,14 +21,14 @@ public record StandardPort(NodeId node, int number) {
 
     private static final String HOST = "127.0.0.1";
 
-    /** A process that is being forked briefly keeps the sockets of the cluster that was closed a moment ago. */
+    /** A claim is retried this long, because a process that is being forked briefly holds the sockets of a cluster that was just closed. */
     private static final Duration RELEASE = Duration.ofSeconds(1);
 
     public static Optional<StandardPort> of(NodeId node) {
         return ALL.stream().filter(port -> port.node.equals(node)).findFirst();
     }
 
-    /** Claims the port for a new cluster; empty if another program or another workbook has it. */
+    /** Claims the port for a new cluster. Empty if another program or another Quorumbook process has it. */
     public Optional<PortClaim> claim() {
         try {
             return Eventually.look(RELEASE, this::tryClaim, Optional::isPresent)
@@ -60,10 +60,10 @@ public record StandardPort(NodeId node, int number) {
     }
 
     /**
-     * Occupies the port while its node is down. Clients keep reconnecting to it, and must not reach a server that the user
-     * starts meanwhile.
+     * Occupies the port while its node is down. Clients keep reconnecting to it, and must not reach a server that the user starts
+     * meanwhile.
      *
-     * @return what frees the port again; empty if it is in use
+     * @return an action that frees the port again; empty if the port is in use
      */
     public Optional<Runnable> occupy() {
         try {

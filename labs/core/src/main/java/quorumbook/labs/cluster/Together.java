@@ -10,14 +10,14 @@ import java.util.function.Function;
 import quorumbook.labs.await.Cause;
 import quorumbook.labs.io.DaemonThreads;
 
-/** Does the same to several things at once and returns when all are done, whatever becomes of each. */
+/** Applies a function to several items in parallel, and waits until all calls have finished, even if some of them fail. */
 public final class Together {
     private Together() {}
 
     /**
-     * The results in the order of the things.
+     * Returns the results in the order of the items.
      *
-     * @throws RuntimeException the first failure, after all have ended
+     * @throws RuntimeException the first failure, after all calls have finished
      */
     public static <T, R> List<R> map(List<T> things, Function<T, R> work) {
         if (things.size() <= 1) {

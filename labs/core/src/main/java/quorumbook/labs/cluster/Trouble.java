@@ -15,7 +15,10 @@ public class Trouble extends ClusterException {
         super(message, cause);
     }
 
-    /** Whether it is one if that cluster does not answer; whoever has stopped a node or configured it answers for that. */
+    /**
+     * Whether it is an infrastructure failure if this cluster does not answer. It is not if the servers were installed by hand, or if a
+     * node other than a stopped spare is not running normally, because the learner or the exercise may then be the cause.
+     */
     public static boolean isSilenceOf(Cluster cluster) {
         return !(cluster.spec() instanceof HandInstalled)
                 && cluster.spec().nodes().stream().allMatch(node -> isAsAtFirst(cluster, node.id()));

@@ -15,7 +15,7 @@ public final class Truncation {
         void with(byte[] content) throws IOException;
     }
 
-    /** Cuts the file, reads it again, and returns the evidence. */
+    /** Truncates the file, reads it again to verify that, and returns the evidence. */
     public static List<String> of(Cluster cluster, NodeId node, String path, int length, Overwrite overwrite) {
         byte[] before = cluster.dataFile(node, path)
                 .filter(content -> content.length > length)

@@ -3,7 +3,7 @@ package quorumbook.labs.cluster;
 import java.util.Arrays;
 import java.util.Locale;
 
-/** What was done to a server. Histories store {@link #id()}, so an id never changes. */
+/** An action on a server. Histories store {@link #id()}, so an id never changes. */
 public enum Verb {
     STARTED,
     STOPPED,
@@ -14,7 +14,7 @@ public enum Verb {
     ISOLATED,
     REJOINED,
     WIPED,
-    /** A fault on a link or a disk, or a verb of a later release. */
+    /** A fault on a link or a disk, or an action that a later release has added. */
     OTHER;
 
     public String id() {

@@ -2,9 +2,9 @@ package quorumbook.labs.cluster;
 
 import quorumbook.labs.text.Texts;
 
-/** In which condition a verb makes sense, and what is said when it does not: the same words for every backend. */
+/** Checks that a node's condition allows an action, and throws {@link ClusterException} if not. All backends share these messages. */
 public record VerbRules(Cluster cluster) {
-    /** For start and whatever touches a data folder. */
+    /** For a start, and for any action that touches the data folder. */
     public void mustNotRun(NodeId node) {
         switch (cluster.condition(node)) {
             case STOPPED, DIED -> {}
@@ -22,7 +22,7 @@ public record VerbRules(Cluster cluster) {
         }
     }
 
-    /** For what a frozen server would not hear: stop, pause, restart. */
+    /** For actions that need a running server that is not paused: stop, pause and restart. */
     public void mustListen(NodeId node) {
         mustRun(node);
         if (cluster.condition(node) == Condition.PAUSED) {
