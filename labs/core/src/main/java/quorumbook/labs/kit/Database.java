@@ -16,14 +16,14 @@ import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.program.Report;
 
 /**
- * An H2 database for the workers of one case; create it before them. SQL can run Java and read files, so the database is in their
- * {@link CommonJvm}, and never in ours. Killing a worker rolls its open transactions back.
+ * An H2 database for the workers of one case; create it before the workers. SQL can run Java and read files, so the database runs in the
+ * workers' {@link CommonJvm}, never in Quorumbook's JVM. Killing a worker rolls back its open transactions.
  */
 public final class Database {
     private static final String AGENT = "quorumbook.agent.GivenDatabase.";
     private static final Pattern STEP = Pattern.compile("sql (begins|returns|throws) (\\d+)");
 
-    /** A statement that waits for no lock takes a few milliseconds. */
+    /** A statement that runs this long counts as blocked. One that waits for no lock takes a few milliseconds. */
     private static final Duration BLOCKED = Duration.ofMillis(400);
 
     private final Case run;
@@ -62,7 +62,7 @@ public final class Database {
         return jvm.evaluate(Call.of(AGENT + "query", name, sql));
     }
 
-    /** Holds the worker before its next statement, which may be the one that is being disturbed. It keeps its locks. */
+    /** Pauses the worker before its next statement, which may be the one that is being disturbed. The worker keeps its locks. */
     public void pause(Worker worker) {
         paused.put(worker, new Halt());
     }
@@ -72,7 +72,7 @@ public final class Database {
         Optional.ofNullable(paused.remove(worker)).ifPresent(Halt::goOn);
     }
 
-    /** Whether one of its statements has been running for 400 ms, so that it is probably waiting for a lock. */
+    /** Whether one of the worker's statements has been running for 400 ms, so that it is probably waiting for a lock. */
     public boolean isBlocked(Worker worker) {
         return running.values().stream()
                 .anyMatch(each -> each.worker.equals(worker) && System.nanoTime() - each.since > BLOCKED.toNanos());

@@ -16,9 +16,8 @@ public record Deadline(String description, Predicate<Event.Predicted> inTime) {
     static final String IN_TIME = "an answer to {0}, locked in before {1}";
 
     /**
-     * Answers count while the history does not go beyond {@code earlier}. Pass the deadline to {@link Question#answer(Evidence,
-     * Deadline)}, and add a check with {@link #metBy}. Override {@link Exercise#isInTime} with the same deadline, so that the
-     * prompt warns the learner.
+     * A deadline that accepts only the answers that are part of {@code earlier}. Pass it to {@link Question#answer(Evidence, Deadline)},
+     * and add a check with {@link #metBy}. Override {@link Exercise#isInTime} with the same deadline, so that the prompt warns the learner.
      *
      * <pre>{@code
      * Deadline.within(evidence.before(kill), "the server is killed")

@@ -10,18 +10,17 @@ import quorumbook.labs.search.inject.DisturbanceRule.Effect;
 import quorumbook.labs.search.inject.DisturbanceRule.Timing;
 
 /**
- * Something that may happen at a request or a report of the program. A {@link Search} tries it wherever it applies.
+ * A fault or a concurrent change that may happen at a request or a report of the program. A {@link Search} tries it wherever it applies.
  *
- * <p>For ZooKeeper, the requests are all those about znodes. A protected {@code create} of Curator is lost only once in a case,
- * because Curator 5.9 returns {@code null} after a second loss.
+ * <p>For ZooKeeper, it applies to all requests about znodes. A protected {@code create} of Curator is lost only once in a case, because
+ * Curator 5.9 returns {@code null} after a second loss.
  *
- * <p>For Kafka, they are writes, commits of new offsets, offsets sent to a transaction, ends of transactions, deletions of
- * records, and a share consumer's acknowledgements. A write with {@code acks=0} has no reply, so only disturbances before the
- * request apply to it. Joining a group is not among them. To delay that reply until an action ends, call
+ * <p>For Kafka, it applies to writes, commits of new offsets, offsets sent to a transaction, ends of transactions, deletions of records,
+ * and a share consumer's acknowledgements. A write with {@code acks=0} has no reply, so only disturbances before the request apply to it.
+ * Disturbances do not apply to joining a group. To delay that reply until an action ends, call
  * {@link quorumbook.labs.fault.ClientLink#meanwhile} with {@link RequestKind#JOIN_GROUP} or {@link RequestKind#SYNC_GROUP}.
  *
- * <p>Actions run on the proxy's threads, so the state that they share with the scenario must be thread-safe, as a {@link Model}
- * is.
+ * <p>Actions run on the proxy's threads, so the state that they share with the scenario must be thread-safe, as a {@link Model} is.
  */
 public final class Disturbance {
     /** An action that depends on the request at which it happens. */
@@ -47,7 +46,7 @@ public final class Disturbance {
                 .repeated(1);
     }
 
-    /** The server handles the request, and the connection is lost instead of the reply. */
+    /** The server handles the request, but the connection is lost before the reply arrives. */
     public static Disturbance lostReply() {
         return disconnection("the connection is lost, and this reply never arrives", () -> {})
                 .repeated(1);
@@ -93,12 +92,15 @@ public final class Disturbance {
                 arguments);
     }
 
-    /** Happens while the request is on its way to the server. */
+    /** The same disturbance, but it happens while the request is on its way to the server. */
     public Disturbance beforeRequest() {
         return new Disturbance(rule.at(Timing.BEFORE_REQUEST));
     }
 
-    /** Happens inside a call of {@code report(what, …)}. As a request, a report has {@code what} as its path and its value as details. */
+    /**
+     * The same disturbance, but it happens inside a call of {@code report(what, …)}. A report is passed to conditions and actions as a
+     * request whose path is {@code what} and whose details are the reported value.
+     */
     public Disturbance duringReport(String what) {
         if (rule.effect().disconnects()) {
             throw new IllegalArgumentException("A report has no connection to lose. Use change(…) with Worker.cutOff.");
@@ -107,25 +109,26 @@ public final class Disturbance {
                 .where(report -> report.path().equals(what));
     }
 
-    /** Only at requests of these kinds. */
+    /** Restricts the disturbance to requests of these kinds. */
     public Disturbance on(RequestKind... kinds) {
         return where(request -> Stream.of(kinds).anyMatch(request::is));
     }
 
-    /** Only where the condition holds. It must not block. */
+    /** Restricts the disturbance to requests that satisfy the condition. The condition must not block. */
     public Disturbance where(Predicate<ClientRequest> condition) {
         return new Disturbance(rule.where(condition));
     }
 
     /**
-     * It can happen again in the recovery from itself, and some cases have so many disturbances in a row. Without this, a loss
-     * happens at most twice in a case, and a change once. Repeating ends when the program pauses for 1.5 s, or after 8 s.
+     * Lets the disturbance happen again while the program recovers from it, so that some cases have {@code times} disturbances in a row. By
+     * default, a loss happens at most twice in a case, and a change once. The repetition ends when the program pauses for 1.5 s, or after 8
+     * s.
      */
     public Disturbance repeated(int times) {
         return new Disturbance(rule.repeated(times));
     }
 
-    /** Never as the first disturbance of a case, for example because an earlier search has tried that. */
+    /** Prevents this from being the first disturbance of a case, for example because an earlier search has tried that. */
     public Disturbance onlyInRecovery() {
         return new Disturbance(rule.onlyInRecovery());
     }

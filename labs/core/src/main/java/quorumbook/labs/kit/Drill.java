@@ -17,13 +17,13 @@ public abstract class Drill extends Exercise {
     /** A few sentences of Markdown on what happened and how to prevent it. The learner sees them after passing. */
     public abstract String debrief(String cause);
 
-    /** A repair fits only the cause that its author met. */
+    /** Always true, because a repair fits only the cause that the learner's attempt had. */
     @Override
     public final boolean isForOneDraw() {
         return true;
     }
 
-    /** The name of a cause's own answer: {@code stem} for the first cause, and {@code stem-CAUSE} for the others. */
+    /** The name of the answer for one cause: {@code stem} for the first cause, and {@code stem-CAUSE} for the others. */
     public final String answerName(String stem, String cause) {
         return causes.ids().indexOf(cause) == 0 ? stem : stem + "-" + cause;
     }

@@ -11,14 +11,14 @@ import quorumbook.labs.history.Znode;
 import quorumbook.labs.workload.TreeWalk;
 
 /**
- * A client gets {@code Expired} while the server still has its session and its ephemeral znodes. A real client gives up like this after
- * 4/3 of its session timeout without a server. Here it gets that answer when it reconnects, so a server is there for its recovery.
- * In {@link ZooKeeperFaults}, the server stays away.
+ * A fault in which a client receives {@code Expired} while the server still has its session and its ephemeral znodes. A real client gives
+ * up like this after 4/3 of its session timeout without a server. Here the client is told so when it reconnects, so a server is available
+ * for its recovery. In {@link ZooKeeperFaults}, the server stays unreachable.
  */
 public final class EarlyExpiry {
     private static final String END = "the server ends the old session, and deletes its znode";
 
-    /** A program need not open a new session, or may do that only after a pause. */
+    /** How long to wait for a new request. A program need not open a new session, or may do that only after a pause. */
     private static final Duration RECOVERY_TIME = Duration.ofSeconds(3);
 
     private final Case run;
@@ -35,8 +35,8 @@ public final class EarlyExpiry {
     }
 
     /**
-     * Does this to the worker's sessions that own a znode below the folder, and returns when the server has ended them too. That
-     * happens once the program is idle, and the search also tries it at each request of the recovery. It ends all other disturbances.
+     * Injects this fault into the worker's sessions that own a znode below the folder, and returns when the server has ended them too. The
+     * server ends them once the program is idle, and the search also tries it at each request of the recovery. All other disturbances end.
      */
     public static void inflict(Case run, Worker worker, String folder) throws Exception {
         new EarlyExpiry(run, worker, owners(run, worker, folder)).play();

@@ -13,15 +13,15 @@ import quorumbook.labs.history.Note;
 import quorumbook.labs.observe.ElectionLog;
 
 /**
- * Tells whether a server had become a leader or a follower before an action of the learner's. The time in its log cannot tell that,
- * because a server may have another clock. So the history lists, before each action, the lines that were in the logs by then.
+ * Determines whether a server had become a leader or a follower before one of the learner's actions. The timestamps in its log cannot show
+ * that, because the server's clock may differ. So before each action, the history records which log lines exist.
  */
 public final class ElectionOrder {
     private static final Note<List<String>> LOGGED = Note.words("elections completed so far", " ");
 
     private ElectionOrder() {}
 
-    /** Call it in {@link quorumbook.labs.Lab#beforeAction}. */
+    /** Records the elections that are in the servers' logs so far. Call it in {@link quorumbook.labs.Lab#beforeAction}. */
     public static void record(Bench bench) {
         List<String> ids = new ArrayList<>();
         for (NodeSpec server : bench.cluster().spec().nodes()) {
@@ -37,11 +37,12 @@ public final class ElectionOrder {
                 .before(action)
                 .find(LOGGED)
                 .map(ids -> ids.contains(lineId(server, logged.at())))
-                // Histories up to 1.10.0 have only the times, and keep their verdicts.
+                // Histories written up to version 1.10.0 lack this note. Comparing times keeps their verdicts
+                // unchanged.
                 .orElseGet(() -> logged.at().isBefore(action.at()));
     }
 
-    /** Without the day, which a log line does not have. */
+    /** Identifies a log line by its server and time of day, because a log line has no date. */
     private static String lineId(NodeId server, Instant logged) {
         return server + "@" + LocalTime.ofInstant(logged, ZoneOffset.UTC);
     }

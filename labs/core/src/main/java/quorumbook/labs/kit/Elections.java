@@ -18,24 +18,24 @@ import quorumbook.labs.text.Texts;
 
 /** The votes and leaders that {@link EnsembleProbe} recorded. */
 public record Elections(Evidence evidence) {
-    /** What to do when an election cannot be judged. */
+    /** The advice for the learner when an election cannot be judged. */
     public static final String RESET = "/reset starts again with empty servers";
 
-    /** The server's first vote since it was started. It is for itself, with what it had on its disk. */
+    /** The server's first vote since it was started. In it, the server proposes itself, with the epoch and zxid from its disk. */
     public Optional<Event.Voted> firstVote(NodeId server) {
         return evidence.all(Event.Voted.class).stream()
                 .filter(vote -> vote.server().equals(server))
                 .findFirst();
     }
 
-    /** In the order of their epochs. */
+    /** The leaders, in the order of their epochs. */
     public List<Event.Led> leaders() {
         return evidence.all(Event.Led.class).stream()
                 .sorted(Comparator.comparing(Event.Led::epoch))
                 .toList();
     }
 
-    /** {@code zk4 (1, 0x100000007, 4)}: epoch, zxid, server id. */
+    /** Formats a vote as epoch, zxid and server id, such as {@code zk4 (1, 0x100000007, 4)}. */
     public static String describe(Event.Voted vote) {
         return Message.of("{0} ({1}, {2}, {3})", vote.server(), vote.epoch(), vote.zxid(), vote.leader());
     }
@@ -48,7 +48,7 @@ public record Elections(Evidence evidence) {
                         .collect(Texts.joining(", then "));
     }
 
-    /** The servers at the check; empty if they had not settled. */
+    /** The state of the servers at the time of the check, or empty if they had not settled. */
     public Optional<Observation> settled() {
         return evidence.history()
                 .last(Event.Observed.class)

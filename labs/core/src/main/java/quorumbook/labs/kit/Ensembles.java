@@ -53,7 +53,7 @@ public final class Ensembles {
                         new ClusterException("The servers have not elected a leader. /cluster shows their roles."));
     }
 
-    /** Whether the server has taken a request from a client, and has not answered it yet. */
+    /** Whether the server has received a client's request and has not answered it yet. */
     public static boolean hasOutstandingRequest(Cluster cluster, NodeId server) {
         return OUTSTANDING
                 .matcher(FourLetterWords.ask("srvr", server, cluster.client(server), TIMEOUT))
@@ -61,7 +61,7 @@ public final class Ensembles {
     }
 
     /**
-     * Starts these servers, and waits until all that run have settled under that leader.
+     * Starts these servers, and waits until all running servers have settled with that leader.
      *
      * @throws Trouble if they do not
      */
@@ -74,11 +74,11 @@ public final class Ensembles {
         }
     }
 
-    /** @param closeAtEnd is given what closes the client, even if it does not connect */
+    /** @param closeAtEnd receives the action that closes the client, even if the client does not connect */
     static ZooKeeper connect(String connectString, Consumer<AutoCloseable> closeAtEnd)
             throws IOException, InterruptedException {
         ZooKeeper client = new ZooKeeper(connectString, (int) CLIENT_TIMEOUT.toMillis(), event -> {});
-        // A client waits 100 ms in close(), and much longer if it is not connected.
+        // Close on another thread, because close() takes 100 ms, and much longer if the client is not connected.
         closeAtEnd.accept(() -> {
             Thread closing = new Thread(new FutureTask<>(() -> client.close(0)), "close-lab-client");
             closing.setDaemon(true);

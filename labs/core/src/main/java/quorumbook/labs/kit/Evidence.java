@@ -51,7 +51,7 @@ public final class Evidence {
         return whole.given().value(name);
     }
 
-    /** The events from index {@code begin} to before index {@code end} of this part. */
+    /** The events of this part from index {@code begin}, inclusive, to {@code end}, exclusive. */
     public Evidence part(int begin, int end) {
         return new Evidence(whole, from + begin, from + end);
     }
@@ -61,12 +61,12 @@ public final class Evidence {
         return since(TrialNotes.NUMBER);
     }
 
-    /** From the last event of that note on; everything if there is none. */
+    /** The events from the last occurrence of the note on, or all events if it does not occur. */
     public Evidence since(Note<?> note) {
         return part(part.lastNoted(note.name()).orElse(0), part.events().size());
     }
 
-    /** Up to the last event of that note; everything if there is none. */
+    /** The events before the last occurrence of the note, or all events if it does not occur. */
     public Evidence before(Note<?> note) {
         return part(0, part.lastNoted(note.name()).orElse(part.events().size()));
     }
@@ -75,7 +75,7 @@ public final class Evidence {
         return part(0, indexOf(event));
     }
 
-    /** From that event on. */
+    /** The events from that event on, including it. */
     public Evidence since(Event event) {
         return part(indexOf(event), part.events().size());
     }
@@ -84,7 +84,7 @@ public final class Evidence {
         return indexOf(event) >= 0;
     }
 
-    /** By identity, since the same thing can happen twice within one tick of the clock. */
+    /** Compares by identity, because two equal events can happen within one tick of the clock. */
     @SuppressWarnings("ReferenceEquality")
     private int indexOf(Event event) {
         return IntStream.range(0, part.events().size())
@@ -94,8 +94,8 @@ public final class Evidence {
     }
 
     /**
-     * That phase of the last trial. Ends the check as failed if a call or a wait failed in the phase, as skipped if the trial
-     * ended before it, and as unknown if a fault in it left no proof. Call it before you read the phase's snapshots.
+     * The events of that phase of the last trial. Ends the check as failed if a call or a wait failed in the phase, as skipped if the trial
+     * ended before the phase, and as unknown if a fault in it has no proof. Call it before you read the phase's observations.
      */
     public Evidence phase(String name) {
         return Phases.completed(lastTrial(), name);
@@ -138,13 +138,13 @@ public final class Evidence {
         return all(Event.Inflicted.class).stream().anyMatch(fault -> kind.matches(fault.fault()));
     }
 
-    /** The last snapshot of a subtree. */
+    /** The last observation of a subtree. */
     public Subtree tree() {
         return new Subtree(
                 require(part.last(Event.TreeSeen.class), "the lab has not inspected the tree that this check reads"));
     }
 
-    /** What the learner did to servers. */
+    /** The learner's actions on servers. */
     public Actions actions() {
         return new Actions(all(Event.Done.class));
     }
@@ -156,14 +156,14 @@ public final class Evidence {
                 .toList();
     }
 
-    /** The calls of that method of the learner's, in the order in which they ended. */
+    /** The calls of the learner's method with that name, in the order in which they ended. */
     public List<Event.Called> calls(String method) {
         return all(Event.Called.class).stream()
                 .filter(call -> call.method().equals(method))
                 .toList();
     }
 
-    /** The values that those calls returned. */
+    /** The results of the calls of that method that returned normally. */
     public List<String> results(String method) {
         return calls(method).stream()
                 .filter(call -> call.end() == Event.CallEnd.RETURNED)
@@ -181,7 +181,7 @@ public final class Evidence {
         return Verdict.of(invariant.judge(part).after(from), "/timeline", "/check again");
     }
 
-    /** A pass, unless a fault in this part left no proof. */
+    /** A pass, unless a fault in this part has no proof. */
     public Verdict passIfProved(String evidence, Object... arguments) {
         return satisfies(history -> new Judgement.Holds(Message.of(evidence, arguments)));
     }

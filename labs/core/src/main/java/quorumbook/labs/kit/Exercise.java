@@ -24,14 +24,14 @@ import quorumbook.labs.workload.TreeWalk;
 /**
  * The base class of an exercise, which has one of three forms.
  *
- * <p>A <b>state</b> reads what the learner has left: {@link Builder#inspect inspect}. An <b>experiment</b> acts on the cluster by
- * a script: {@link Builder#experiment experiment}. A <b>program</b> calls the learner's methods:
- * {@link Builder#program(int, Claim...) program}.
+ * <p>A <b>state</b> exercise reads the state in which the learner has left the cluster: {@link Builder#inspect inspect}. An
+ * <b>experiment</b> acts on the cluster by a script: {@link Builder#experiment experiment}. A <b>program</b> exercise calls the learner's
+ * methods: {@link Builder#program(int, Claim...) program}.
  *
- * <p>A program lists {@link Claim}s. The other two override {@link #checks()}. docs/authoring/kit.md has examples.
+ * <p>A program exercise lists {@link Claim}s. The other two forms override {@link #checks()}. docs/authoring/kit.md has examples.
  *
- * <p>An exercise is a public class with a public constructor without parameters, which passes a {@link Builder builder} from
- * {@link #named} to {@code super}. {@link Lab} has further methods that it may override.
+ * <p>An exercise is a public class with a public constructor without parameters, which passes a {@link Builder builder} from {@link #named}
+ * to {@code super}. {@link Lab} has further methods that it may override.
  */
 public abstract class Exercise implements Lab {
     private final Builder definition;
@@ -82,14 +82,14 @@ public abstract class Exercise implements Lab {
         return new Builder(LabId.of(id));
     }
 
-    /** A check that fails on the untouched lab and earns points. */
+    /** Creates a check that earns points. It must fail before the learner has done anything. */
     protected static Check check(String id, String claim, Judge judge) {
         return Check.check(id, claim, TrialChecks.judge(id, judge));
     }
 
     /**
-     * A check that holds on the untouched lab, earns nothing, and caps the exercise's points if it fails. With
-     * {@link PartialCredit#harmless(int, String)}, it has shares instead, and costs only those.
+     * Creates a safety check, which passes before the learner has done anything. It earns no points, and caps the exercise's points if it
+     * fails. With {@link PartialCredit#harmless(int, String)}, it has shares of the points instead, and a failure costs only those.
      */
     protected static Check safety(String id, String claim, Judge judge) {
         return Check.safety(id, claim, TrialChecks.judge(id, judge));
@@ -119,13 +119,13 @@ public abstract class Exercise implements Lab {
         return Revisions.checksFor(history, checks(), earlierJudges());
     }
 
-    /** Something that the lab does. */
+    /** A step that the exercise performs on a {@link Bench}, a {@link Trial} or a similar object. */
     @FunctionalInterface
     public interface Step<T> {
         void run(T on) throws Exception;
     }
 
-    /** Reads the state that the learner has left. */
+    /** Reads the state in which the learner has left the cluster. */
     @FunctionalInterface
     public interface Inspection {
         List<? extends Event> inspect(Bench bench) throws Exception;
@@ -136,7 +136,7 @@ public abstract class Exercise implements Lab {
         History run(Lab lab, Bench bench) throws Exception;
     }
 
-    /** The default is one ZooKeeper server, without given values or questions. */
+    /** Defines an exercise. The default is one ZooKeeper server, without given values or questions. */
     public static final class Builder {
         private final LabId id;
         private final Questions questions = new Questions();
@@ -154,9 +154,9 @@ public abstract class Exercise implements Lab {
         }
 
         /**
-         * Names the servers, such as {@code Ensemble.of(3)}, {@code Ensemble.of(5).stopped()} or {@code KRaft.combined(3)}.
+         * Sets the cluster, such as {@code Ensemble.of(3)}, {@code Ensemble.of(5).stopped()} or {@code KRaft.combined(3)}.
          *
-         * @param needed what the exercise does to servers; it does not begin where that is impossible
+         * @param needed the actions on servers that the exercise needs; it does not start on a runtime that lacks one of them
          */
         public Builder on(ClusterSpec shape, Capability... needed) {
             cluster = shape;
@@ -203,12 +203,12 @@ public abstract class Exercise implements Lab {
             return znode(path, data, Znodes.CZXID.of(path));
         }
 
-        /** The same, and records the znode's czxid with that note. */
+        /** Like {@link #znode(String, String)}, and records the znode's czxid with that note. */
         public Builder znode(String path, String data, Note<Long> czxid) {
             return setUp(bench -> Znodes.setUp(bench, path, data, czxid));
         }
 
-        /** A state: {@code /check} reads the cluster and changes nothing. The next check does not see these events. */
+        /** Makes this a state exercise: {@code /check} reads the cluster and changes nothing. The next check does not see these events. */
         public Builder inspect(Inspection inspection) {
             procedure = (lab, bench) -> bench.historyWith(inspection.inspect(bench));
             return this;
@@ -226,7 +226,7 @@ public abstract class Exercise implements Lab {
                     List.of(TreeWalk.see(bench.zooKeeper(), bench.given().fill(root), bench.clock())));
         }
 
-        /** An experiment: {@code /check} acts on the cluster by a script, once the preconditions are met in their order. */
+        /** Makes this an experiment: {@code /check} tests the preconditions in order, and runs the steps if all are met. */
         public Builder experiment(Step<Trial> steps, Precondition... preconditions) {
             return trial(0, trial -> {
                 for (Precondition precondition : preconditions) {
@@ -237,13 +237,14 @@ public abstract class Exercise implements Lab {
         }
 
         /**
-         * A program: {@code /check} calls the learner's methods, in a {@link #script}, in {@link #searches}, or in both.
+         * Makes this a program exercise: {@code /check} calls the learner's methods, in a {@link #script}, in {@link #searches}, or in
+         * both.
          *
-         * <p>The exercise is refused when it is loaded if a claim has neither a search nor a judge, or if a search names a
-         * claim that is not listed.
+         * <p>The exercise is rejected when it is loaded if a claim has neither a search nor a judge, or if a search names a claim that is
+         * not listed.
          *
-         * @param jvms the most workers at one time; their JVMs are started ahead
-         * @param all in the order in which the learner sees them
+         * @param jvms the maximum number of workers at one time; their JVMs are started in advance
+         * @param all the claims, in the order in which the learner sees them
          */
         public Builder program(int jvms, Claim... all) {
             program.claims = List.of(all);
@@ -251,17 +252,18 @@ public abstract class Exercise implements Lab {
         }
 
         /**
-         * The sentence that the learner reads when a program does not meet this expectation, whichever claim then fails.
+         * Sets the sentence that the learner reads when a program does not meet this expectation, whichever claim then fails.
          *
-         * @param expectation the template of what was expected, with its placeholders, or the subject of a wait. The template of what
-         *     was found, or of the note on the cause, is more exact and comes first. The headline may use the same placeholders.
+         * @param expectation the template of the expected state, with its placeholders, or the subject of a wait. It may also be the
+         *     template of the actual state or of the note on the cause; those are more specific and take precedence.
+         * @param headline may use the same placeholders
          */
         public Builder onFailure(String expectation, String headline) {
             program.headlines.put(expectation, headline);
             return this;
         }
 
-        /** What a program's trial does once, before its searches: an experiment to predict, a measurement, or a fault on the servers. */
+        /** Sets the steps that run once, before the searches: an experiment to predict, a measurement, or a fault on the servers. */
         public Builder script(Step<Trial> steps) {
             if (program.claims.isEmpty()) {
                 throw new IllegalStateException(
@@ -371,7 +373,7 @@ public abstract class Exercise implements Lab {
         return definition.questions.type(question).map(type -> given.fill(type.example()));
     }
 
-    /** The value that the question's type reads from an answer; empty if the answer is not readable. */
+    /** The value that the question's type parses from an answer, or empty if the answer is not valid. */
     public final Optional<Object> parseAnswer(Given given, String question, String answer) {
         return definition.questions.type(question).flatMap(type -> type.parse(given, answer));
     }

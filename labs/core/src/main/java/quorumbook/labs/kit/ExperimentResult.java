@@ -5,11 +5,11 @@ import java.util.stream.Stream;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.text.Texts;
 
-/** What happened in the experiment for a question that was answered correctly. It is part of the evidence of the check's pass. */
+/** The result of the experiment behind a question that was answered correctly. It is stored in the evidence text of the passed check. */
 public record ExperimentResult(String question, String text) {
     private static final String TEMPLATE = "your answer to {0} is right: {1}";
 
-    /** Empty for any other verdict than such a pass. */
+    /** Extracts the results from a passing verdict. Returns an empty list if the verdict has none. */
     public static List<ExperimentResult> in(Verdict verdict) {
         return verdict instanceof Verdict.Pass pass ? in(pass.evidence()).toList() : List.of();
     }
@@ -26,7 +26,7 @@ public record ExperimentResult(String question, String text) {
         return Verdicts.pass(TEMPLATE, question, text);
     }
 
-    /** The later verdict, which keeps the results of the earlier one if both pass. */
+    /** Returns the later verdict. If both pass and the earlier has experiment results, its evidence is included. */
     static Verdict carriedOver(Verdict earlier, Verdict later) {
         return earlier instanceof Verdict.Pass first
                         && later instanceof Verdict.Pass second

@@ -39,13 +39,13 @@ public final class Failure {
         return this;
     }
 
-    /** The last event of that note, if there is one. */
+    /** Like {@link #at(Event...)}, with the last event of that note, if there is one. */
     public Failure at(Note<?> note) {
         evidence.events(note).stream().reduce((earlier, later) -> later).ifPresent(events::add);
         return this;
     }
 
-    /** The last event of that type, if there is one. */
+    /** Like {@link #at(Event...)}, with the last event of that type, if there is one. */
     public Failure at(Class<? extends Event> type) {
         evidence.history().last(type).ifPresent(events::add);
         return this;
@@ -62,7 +62,7 @@ public final class Failure {
         return needsResetIf(true);
     }
 
-    /** The same as {@link #needsReset()}, for a mistake that can be undone until some step of the task. */
+    /** Like {@link #needsReset()} if {@code isTooLate} is true. Use it for a mistake that can be undone until some step of the task. */
     public Failure needsResetIf(boolean isTooLate) {
         needsReset = isTooLate;
         return this;
@@ -76,7 +76,7 @@ public final class Failure {
                         .isPresent();
     }
 
-    /** Says what was found, and returns the verdict. */
+    /** Sets the actual state that was found, and returns the verdict. */
     public Verdict actual(String template, Object... arguments) {
         String found = Message.of(template, arguments);
         String actual = callEnd.map(end -> Message.of("{0} (the call ended: {1})", found, end))

@@ -44,7 +44,7 @@ public record Headline(String text, boolean showsExpected) {
     private static final Pattern EXCEPTION = Pattern.compile("\\w+(Exception|Error)\\b");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\d}");
 
-    /** For the expectations of the kit's own helpers, which can fail in any check that uses them. */
+    /** The headlines for the expectations of the kit's own helpers, which can fail in any check that uses them. */
     private static final Map<String, String> SHARED = Map.ofEntries(
             Map.entry(Checks.CALLABLE, "The check could not call your code."),
             Map.entry(CaseContext.CALL_WORKS, "Your code threw an exception."),
@@ -83,12 +83,15 @@ public record Headline(String text, boolean showsExpected) {
                 .orElseGet(() -> neutral(judged.check().claim()));
     }
 
-    /** For a failure about which nothing more is known. */
+    /** The fallback headline, which only says that the check failed. */
     public static Headline neutral(String claim) {
         return new Headline(Message.of("The check \"{0}\" failed.", Message.of(claim)), true);
     }
 
-    /** The extended check reuses scenarios, and the claim that one of them charges has the more exact sentence. */
+    /**
+     * The check to which a failure of the extended check was charged. The extended check reuses scenarios, and the claim that a scenario
+     * charges has the more specific headline.
+     */
     private static Optional<Check> chargedByExtended(Report report, Report.Judged judged) {
         return report.extended()
                 .filter(judged::equals)
@@ -164,7 +167,7 @@ public record Headline(String text, boolean showsExpected) {
         return keys;
     }
 
-    /** A template that is only a placeholder stands for that argument. */
+    /** If the text's template is only a placeholder, or only adds the advice to reset, returns the source of its argument. */
     private static Texts.Source unwrapped(String text) {
         Texts.Source source = sourceOf(text);
         if (source.template().equals(Failure.WITH_RESET)) {

@@ -23,7 +23,7 @@ public final class Idle {
 
     private Idle() {}
 
-    /** Returns when no request came for a moment, or after a few moments if requests keep coming. */
+    /** Returns when no request has arrived for one {@link #MOMENT}, or after five such periods if requests keep arriving. */
     public static void await(ClientLink link) throws InterruptedException {
         boolean active = true;
         for (int moment = 0; moment < MAX_MOMENTS && active; moment++) {
@@ -32,7 +32,10 @@ public final class Idle {
         }
     }
 
-    /** Only a submission is waited for: at the prompt, the learner sees that callbacks still run and checks again. */
+    /**
+     * Repeats an inspection that does not pass while the tree is still changing. This waits only for a submission: at the prompt, the
+     * learner sees that callbacks are still running and checks again.
+     */
     static History inspect(Bench bench, Lab lab, Callable<History> look) throws Exception {
         History seen = look.call();
         boolean changing = RunnerContext.of(bench).hasLateWork();

@@ -9,7 +9,7 @@ public interface Judge {
     /** Judges the evidence, and never reads the cluster. Call it to use one judge inside another. */
     Verdict judge(Evidence evidence);
 
-    /** Judges, and returns also a verdict that a helper method ended the check with. */
+    /** Like {@link #judge}, but also returns the verdict if a helper method, such as {@link Verdicts#require}, ends the check early. */
     default Verdict verdict(Evidence evidence) {
         try {
             return judge(evidence);

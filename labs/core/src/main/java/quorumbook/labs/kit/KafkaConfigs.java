@@ -8,7 +8,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 import quorumbook.labs.Bench;
 
-/** Changes the dynamic settings of topics, brokers and groups as the lab. */
+/** Changes the dynamic configuration of topics, brokers and groups with the exercise's admin client. */
 public final class KafkaConfigs {
     private KafkaConfigs() {}
 

@@ -15,9 +15,9 @@ import quorumbook.labs.search.Commit;
 import quorumbook.labs.search.inject.Injector;
 
 /**
- * The extended check's searches for a consumer on one broker. After the fault, the member must go on or throw. If it throws, it stays
- * alive with whatever it has left open, and a replacement must be able to finish the work. If it goes on, it meets an exception
- * or an eviction once more.
+ * The extended check's searches for a consumer on one broker. After the fault, the member must continue or throw. If it throws, its worker
+ * stays alive with whatever it has left open, and a replacement must be able to finish the work. If it continues, it gets a second
+ * exception or eviction.
  *
  * <p>Give the topic several partitions, unless the task promises one. The service is asked to append records up to five times.
  */
@@ -45,7 +45,9 @@ public final class KafkaFaults {
         /** Writes a few records to each partition. */
         void append() throws Exception;
 
-        /** Waits until the records so far have taken effect, and states the exercise's invariants. It returns once {@code excused} holds. */
+        /**
+         * Waits until the records so far have taken effect, and checks the exercise's invariants. Returns early if {@code excused} is true.
+         */
         void awaitDone(BooleanSupplier excused) throws Exception;
 
         /** Waits until a successor has done the work, while the evicted member is still cut off. */
@@ -58,7 +60,7 @@ public final class KafkaFaults {
             return fault.duringReport(WorkerGroup.PROCESSED);
         }
 
-        /** States what must hold once an evicted member is back, beside the one that took over. */
+        /** Checks what must hold once an evicted member has reconnected, while the member that took over still runs. */
         default void expectOfBoth(Worker evicted, Worker other) throws Exception {}
     }
 
@@ -73,7 +75,7 @@ public final class KafkaFaults {
     private final WorkerGroup group;
     private final Worker first;
 
-    /** False for a consumer that uses {@code assign}. */
+    /** Whether the consumer was a group member when it was evicted. False for a consumer that uses {@code assign}. */
     private volatile boolean wasMember;
 
     private volatile boolean wasEvictedAtACommit;
@@ -92,22 +94,25 @@ public final class KafkaFaults {
     }
 
     /**
-     * A call of {@code report} throws {@code RuntimeException}, or an SQL statement throws {@code SQLException}: once, or up to
-     * so many times if the program tries it again.
+     * A call of {@code report} throws {@code RuntimeException}, or an SQL statement throws {@code SQLException}. This happens once, or up
+     * to {@code times} times if the program retries.
      */
     public static Search processingThrows(int times, Scenario... scenarios) {
         return search("processing throws an exception", 4, faults -> faults.failProcessing(times), scenarios);
     }
 
     /**
-     * The coordinator removes the member in the middle of a batch, or before a commit arrives. Nobody else takes its
-     * partitions. That record or commit then takes 3.5 s.
+     * The coordinator removes the member in the middle of a batch, or before a commit arrives. No other member takes its partitions. That
+     * record or commit then takes 3.5 s.
      */
     public static Search eviction(Scenario... scenarios) {
         return search("a member is evicted", 3, KafkaFaults::evictAlone, scenarios);
     }
 
-    /** The same, but another member does the work while the evicted one is cut off, and is killed when that one is back. */
+    /**
+     * Like {@link #eviction}, but a second member does the work while the evicted member is cut off. The second member is killed when the
+     * evicted member has reconnected.
+     */
     public static Search takeOver(Scenario... scenarios) {
         return search("another member takes over from an evicted one", 3, KafkaFaults::evictAndTakeOver, scenarios);
     }
@@ -134,7 +139,7 @@ public final class KafkaFaults {
                         .where(step -> failed.get() == null || step.equals(failed.get()))
                         .repeated(times));
         if (runUntilTheFault()) {
-            // Later records make a program that has skipped the failed one commit past it.
+            // If the program has skipped the failed record, the later records make it commit past that record.
             expectRecovery(() -> {});
             String operation = Objects.requireNonNull(failed.get()).operation();
             repeatAfterRecovery(
@@ -184,11 +189,12 @@ public final class KafkaFaults {
         try {
             link.pass();
         } catch (ClusterException nothingWasHeld) {
-            // The link is open again. A consumer that sleeps between polls need not have sent anything.
+            // The link is open again anyway. No traffic was delayed, which is normal if the consumer sleeps between
+            // polls.
         }
     }
 
-    /** Returns the eviction without a place. */
+    /** Lets one eviction happen during processing or at a commit. Returns the disturbance without those restrictions, for reuse. */
     private Disturbance evictAnywhere(String description, Trial.Action action) {
         Disturbance eviction = Disturbance.changeAt(
                 description,
@@ -207,7 +213,7 @@ public final class KafkaFaults {
         return fault.beforeRequest().on(RequestKind.OFFSET_COMMIT);
     }
 
-    /** A member that has gone on meets the fault again, in its next records. */
+    /** If the member has continued after the fault, injects the fault again while it processes its next records. */
     private void repeatAfterRecovery(Disturbance fault, Trial.Action beforeMoreRecords) throws Exception {
         if (hasThrown) {
             return;

@@ -5,10 +5,10 @@ import quorumbook.labs.Bench;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.ready.Readiness;
 
-/** A step that ends a task and is easy to forget. See {@link PartialCredit#lastStep}. */
+/** A final step of a task that learners easily forget, such as restarting a server. See {@link PartialCredit#lastStep}. */
 @FunctionalInterface
 public interface LastStep {
-    /** Returns false if there was nothing to do. */
+    /** Performs the step for the learner. Returns false if there was nothing to do. */
     boolean take(Bench bench) throws Exception;
 
     /** Starts, resumes and reconnects the servers that are out of service. The trial must wait for them. */
@@ -18,7 +18,10 @@ public interface LastStep {
         return someAreDown;
     }
 
-    /** The same for Kafka, and waits until the brokers answer. A node that has exited by itself would only exit again. */
+    /**
+     * Like {@link #startServers}, for Kafka, and waits until the brokers answer. Does nothing if a node has exited by itself, because it
+     * would only exit again.
+     */
     static boolean startBrokers(Bench bench) {
         if (bench.cluster().conditions().containsValue(Condition.DIED) || !startServers(bench)) {
             return false;

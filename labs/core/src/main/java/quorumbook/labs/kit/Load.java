@@ -14,8 +14,8 @@ import quorumbook.labs.history.Note;
 import quorumbook.labs.workload.Background;
 
 /**
- * A client of the lab that writes ten times a second while the learner works. It keeps only totals, so an attempt may stay open for
- * hours. Start it in {@code setUp}; it ends with the attempt.
+ * A background client that writes ten times a second while the learner works. It stores only totals, so an attempt may stay open for hours.
+ * Start it in {@code setUp}; it ends with the attempt.
  */
 public final class Load implements AutoCloseable {
     /** How many writes were acknowledged. */
@@ -34,7 +34,7 @@ public final class Load implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Background background;
 
-    /** One write. */
+    /** Performs one write. */
     @FunctionalInterface
     public interface Write {
         /**
@@ -60,7 +60,7 @@ public final class Load implements AutoCloseable {
         bench.runInBackground(new Load(client, write));
     }
 
-    /** The load that {@link #start} began in this attempt. */
+    /** The load that {@link #start} started in this attempt. */
     public static Load of(Bench bench) {
         return bench.background(Load.class);
     }
@@ -74,7 +74,7 @@ public final class Load implements AutoCloseable {
         } catch (InterruptedException e) {
             throw e;
         } catch (Exception e) {
-            // The learner may be restarting servers. The gap shows it.
+            // The learner may be restarting servers. The failure shows up as a longer gap between acknowledgements.
             return;
         }
         long now = System.nanoTime();
@@ -110,7 +110,7 @@ public final class Load implements AutoCloseable {
     @Override
     public void close() throws Exception {
         closed.countDown();
-        // First the client, because that ends a write that is waiting for an answer.
+        // Close the client first, because that ends a write that is waiting for a reply.
         try (background) {
             client.close();
         }

@@ -30,7 +30,7 @@ public record Measurement(long perSecond, long p50Micros, long p99Micros) {
                 percentile(sorted, 99));
     }
 
-    /** By nearest rank. */
+    /** The nearest-rank percentile, converted from nanoseconds to microseconds. */
     private static long percentile(List<Long> sorted, int percent) {
         return sorted.isEmpty() ? 0 : sorted.get((int) Math.ceil(sorted.size() * percent / 100.0) - 1) / 1_000;
     }
@@ -47,12 +47,12 @@ public record Measurement(long perSecond, long p50Micros, long p99Micros) {
                 run -> run.perSecond + " " + run.p50Micros + " " + run.p99Micros);
     }
 
-    /** {@code 1.5}, for 1,500 microseconds. */
+    /** Formats microseconds as milliseconds: 1,500 becomes {@code 1.5}. */
     public static String millis(long micros) {
         return String.format(Locale.ROOT, "%.1f", micros / 1e3);
     }
 
-    /** {@code 12,000}. */
+    /** Formats a number with thousands separators, such as {@code 12,000}. */
     public static String grouped(long number) {
         return String.format(Locale.ROOT, "%,d", number);
     }
@@ -73,7 +73,7 @@ public record Measurement(long perSecond, long p50Micros, long p99Micros) {
         return lines;
     }
 
-    /** The label stays a text of its own, so that it can be translated and padded again. */
+    /** The label remains a separate template argument, so that it can be translated and padded again. */
     private static String row(String label, String figures) {
         String padding = " ".repeat(Math.max(0, LABEL - label.length()));
         return Texts.join("", List.of(Texts.of("{0}{1}", label, padding), figures));

@@ -14,7 +14,7 @@ public final class Message {
         return Texts.of(template, arguments);
     }
 
-    /** A zxid or a session id, as ZooKeeper's tools print it. */
+    /** Formats a zxid or a session id in hexadecimal, as ZooKeeper's tools print it. */
     public static String hex(long number) {
         return "0x" + Long.toHexString(number);
     }

@@ -11,8 +11,8 @@ import org.apache.zookeeper.Transaction;
 import org.apache.zookeeper.ZooDefs;
 
 /**
- * Changes a subtree as the lab, and remembers what it holds. A program that copies the subtree is compared with that. It is
- * thread-safe, so a disturbance may use it.
+ * Changes a subtree with the exercise's client, and remembers the contents. A program that copies the subtree can be compared with those
+ * contents. Thread-safe, so a disturbance may use it.
  */
 public final class Model {
     private static final List<String> WALK_VALUES = List.of("x", "y", "z");
@@ -49,7 +49,7 @@ public final class Model {
         }
     }
 
-    /** Gives each znode in turn a number that none has had, so that a stale value always shows. */
+    /** Sets each of these znodes to a number that has not been used before, so that a stale value is always detected. */
     public synchronized void putAll(String... names) throws KeeperException, InterruptedException {
         for (String name : names) {
             put(name, Integer.toString(++lastValue));
@@ -83,7 +83,7 @@ public final class Model {
                 .commit();
     }
 
-    /** Lets the walk create, set and delete these znodes. It uses three values, so that earlier states come back. */
+    /** Lets the walk create, set and delete these znodes. It uses only three values, so that earlier states recur. */
     public void declareChanges(Walk walk, String... names) {
         for (String name : names) {
             String parent = name.substring(0, Math.max(0, name.lastIndexOf('/')));
