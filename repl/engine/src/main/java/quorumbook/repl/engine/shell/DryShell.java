@@ -23,7 +23,7 @@ import quorumbook.repl.input.ShellLines;
 
 /** A shell that compiles inputs as the prompt does, and runs none of them. Not thread-safe. */
 final class DryShell implements AutoCloseable {
-    /** JShell keeps even dropped snippets, so a shell that has seen this many is replaced. */
+    /** JShell retains even dropped snippets, so a shell with more snippets than this is replaced with a new one. */
     private static final int MAX_SNIPPETS = 1500;
 
     private final Supplier<LocalShell> opening;
@@ -37,8 +37,10 @@ final class DryShell implements AutoCloseable {
     private record Step(Checkpoint before, String input, List<Result.Rejected> rejections) {}
 
     /**
-     * @param input its index among the loaded ones
-     * @param problem with its position in that input
+     * A compile error in one of the loaded inputs.
+     *
+     * @param input the index of that input
+     * @param problem the error, with its position in that input
      */
     record InputError(int input, CompileProblem problem) {}
 
@@ -70,7 +72,7 @@ final class DryShell implements AutoCloseable {
         return new InputReader(java -> shell.completeness(java) == Completeness.INCOMPLETE);
     }
 
-    /** Afterwards the shell has this program, whose helpers and Java are these inputs, and nothing else. */
+    /** Makes the shell hold this program and nothing else. The inputs are the program's helpers and its Java. */
     void load(ProgramDraft draft, List<String> inputs) {
         declare(draft, inputs);
         List<Step> imports = List.copyOf(steps.subList(0, preliminarySteps));
@@ -83,7 +85,7 @@ final class DryShell implements AutoCloseable {
         }
     }
 
-    /** Compiles only the program's class, which tells its trial lines and its set-up. Each other input would be a run of javac. */
+    /** Compiles only the program's class, which is enough to find its trial lines and set-up. Each other input would cost a javac run. */
     void declare(ProgramDraft draft, List<String> inputs) {
         if (!program.equals(Optional.of(draft))) {
             // An import makes JShell compile all predefined snippets again, so those that have not changed are kept.
@@ -101,13 +103,13 @@ final class DryShell implements AutoCloseable {
         return shell.learnerCode().program().javac(shell.partsOf(draft)).classBody();
     }
 
-    /** Adds a step without an input, so that the next load takes back what declaring a program has done. */
+    /** Adds a step without an input, so that the next load undoes the declaration of the program. */
     private void beginProgram() {
         steps.add(new Step(Checkpoint.of(shell.learnerCode()), "", List.of()));
         preliminarySteps = steps.size();
     }
 
-    /** Afterwards the shell has the imports among these inputs, and nothing else. */
+    /** Makes the shell hold the imports among these inputs, and nothing else. */
     void loadImports(List<String> inputs) {
         load(inputs.stream()
                 .filter(each -> each.startsWith("import ")
@@ -116,7 +118,7 @@ final class DryShell implements AutoCloseable {
                 .toList());
     }
 
-    /** Afterwards the shell has these inputs and no others. Those before the first changed one are not compiled again. */
+    /** Makes the shell hold these inputs and no others. The inputs before the first changed one are not compiled again. */
     void load(List<String> inputs) {
         program = Optional.empty();
         preliminarySteps = 0;
@@ -182,7 +184,7 @@ final class DryShell implements AutoCloseable {
         }
     }
 
-    /** The errors of the loaded inputs, including the names that they use and nothing declares. */
+    /** The errors of the loaded inputs, including the names that they use but that are not declared. */
     List<InputError> errors() {
         List<InputError> errors = new ArrayList<>();
         for (int index = preliminarySteps; index < steps.size(); index++) {
@@ -217,7 +219,7 @@ final class DryShell implements AutoCloseable {
                 .toList();
     }
 
-    /** A declaration that has waited is rejected at a later step than its own. */
+    /** Finds each error's input. It may be from an earlier step, because a waiting declaration is rejected only when it is retried. */
     private List<InputError> locate(Result.Rejected rejected, int step) {
         // JShell adds a missing semicolon.
         String snippet = LearnerCode.written(rejected.source()).replaceFirst(";\\z", "");

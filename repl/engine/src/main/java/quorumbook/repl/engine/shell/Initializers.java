@@ -21,9 +21,9 @@ import quorumbook.repl.input.Dependencies;
 import quorumbook.repl.input.JavaWords;
 
 /**
- * Keeps the invocations that initialized the learner's variables, so that each worker can create its own {@code
- * Random}, lock or number. An initializer that acts on the cluster is repeated only if the task's methods need its variable.
- * This is for code that runs as snippets; a program's class initializes its own fields.
+ * Saves the invocations that initialized the learner's variables, so that each worker can create its own {@code Random}, lock or number. An
+ * initializer that acts on the cluster is repeated only if the task's methods need its variable. This is for code that runs as snippets; a
+ * program's class initializes its own fields.
  */
 final class Initializers {
     private static final Pattern USES_A_CLIENT = Pattern.compile("\\b(zk|admin|producer|consumer|report)\\s*[.(]");
@@ -39,14 +39,14 @@ final class Initializers {
         }
     }
 
-    /** Forgets the set-up of the program's earlier version. */
+    /** Registers the set-up statements of a new version of the program, and forgets those of the earlier version. */
     void expectSetUp(List<String> statements) {
         kept.removeIf(Kept::isSetUp);
         expectedSetUp.clear();
         expectedSetUp.addAll(statements);
     }
 
-    /** Keeps an evaluation's invocations for its variables and its set-up. Both are in the same order. */
+    /** Saves the invocations of an evaluation's variables and set-up statements. The two lists must be in the same order. */
     void keep(List<SnippetEvent> events, List<byte[]> invoked) {
         List<SnippetEvent> own =
                 events.stream().filter(each -> each.causeSnippet() == null).toList();
@@ -65,7 +65,7 @@ final class Initializers {
         }
     }
 
-    /** The names of those declarations that may act on the cluster: they name a client, or another one that may. */
+    /** The names of the declarations that may act on the cluster, because they mention a client, directly or through other declarations. */
     static Set<String> namesThatUseAClient(List<Definition> declared) {
         List<Definition> direct =
                 declared.stream().filter(each -> hasEffects(each.source())).toList();
@@ -87,9 +87,10 @@ final class Initializers {
     }
 
     /**
-     * The commands that initialize the selected variables again, with the set-up between them.
+     * The commands that initialize the selected variables again, with the set-up statements between them.
      *
-     * @param recompile compiles a statement; JShell leaves a callback bound to the versions of the methods that it first saw
+     * @param recompile compiles a callback's assignment again, because JShell binds a callback to the first versions of the methods it
+     *     calls
      */
     List<byte[]> of(Predicate<VarSnippet> selected, Function<String, Optional<CapturedCommands>> recompile) {
         return kept.stream()
@@ -102,7 +103,7 @@ final class Initializers {
                 .toList();
     }
 
-    /** Whether the value comes neither from the cluster nor from one of these methods, which may act on it. */
+    /** Whether the initializer uses neither a client nor one of these methods, which may act on the cluster. */
     static boolean isHarmless(String declaration, Collection<String> methods) {
         String source = new JavaWords(CallbackVariable.of(declaration)
                         .map(CallbackVariable::eagerCode)

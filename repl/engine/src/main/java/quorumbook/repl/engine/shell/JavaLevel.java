@@ -23,16 +23,18 @@ public final class JavaLevel {
     private JavaLevel() {}
 
     /**
-     * @param line its number in the submission, from 1
+     * A line that the given release of Java cannot compile.
+     *
+     * @param line its number in the submission, counted from 1
      * @param needs the first release that compiles it
      * @param reason the compiler's error
      */
     public record Refusal(int line, String text, int needs, String reason) {}
 
     /**
-     * One for each such line, in their order.
+     * Returns a refusal for each line that needs a newer release than {@code level}, in line order.
      *
-     * @param cluster decides which imports and predefined names there are
+     * @param cluster determines the imports and the predefined names
      */
     public static List<Refusal> refusals(String submission, int level, List<Path> libraries, Connections cluster) {
         if (!Language.hasJava(submission)) {
@@ -45,7 +47,8 @@ public final class JavaLevel {
             ProgramText program = ProgramText.of(submission, shell.reader());
             shell.load(new ProgramDraft("", submission, List.of(), cluster), program.sources());
             List<Refusal> found = new ArrayList<>();
-            // This JDK cannot compile what is newer than itself, so those lines are recognized by their errors.
+            // This JDK cannot compile features that are newer than itself, so such lines are recognized by their error
+            // messages.
             for (CompileProblem error : firstOfEachLine(program, shell.errors()).values()) {
                 NewerJava.versionNeeded(error.message(), error.lineText())
                         .filter(needs -> needs > level)
@@ -59,7 +62,7 @@ public final class JavaLevel {
             return found;
 
         } catch (RuntimeException | AssertionError | InternalError | StackOverflowError e) {
-            // The verdict does not depend on this explanation.
+            // The result only explains a verdict and never changes it, so it may be left out.
             Unexpected.log("The compiler failed while it looked for newer Java.", e);
             return List.of();
         }

@@ -23,11 +23,11 @@ import quorumbook.repl.engine.source.SourceClasses;
 import quorumbook.repl.input.JavaWords;
 import quorumbook.repl.input.ParsedInput;
 
-/** The learner's snippets, source files and members of programs that still hold, as they were written. */
+/** The learner's snippets, source files and program members that are still in effect, as the learner wrote them. */
 record LearnerCode(
         JShell shell, WaitingDeclarations waiting, SourceClasses sources, ShellProgram program, DeclarationLog log) {
 
-    /** With those that wait. */
+    /** The learner's active snippets, and the {@link WaitingDeclarations}. */
     Stream<Snippet> snippets() {
         return Stream.concat(active(), waiting.snippets());
     }
@@ -51,7 +51,7 @@ record LearnerCode(
         return program.members().inputs();
     }
 
-    /** What the compiler says of each declaration that still lacks something. */
+    /** The compiler's errors for each declaration that still uses something undeclared. */
     List<Result.Rejected> unresolved() {
         List<Snippet> lacking = snippets()
                 .filter(each -> shell.status(each) != Snippet.Status.VALID)
@@ -71,7 +71,7 @@ record LearnerCode(
                 .forEach(offset -> problems.removeIf(each -> each.from() == offset));
         if (snippet instanceof DeclarationSnippet declaration
                 && shell.unresolvedDependencies(declaration).findAny().isPresent()) {
-            // JShell tells where a name is missing only for a statement, which cannot wait for a later declaration.
+            // JShell reports the position of a missing name only for a statement, so wrap the declaration in a block.
             String opening = "{ class $Local {";
             Snippet statement =
                     shell.eval(opening + snippet.source() + "\n;}}").get(0).snippet();
@@ -82,7 +82,7 @@ record LearnerCode(
         return problems;
     }
 
-    /** Takes note of what became of an input of the learner's. */
+    /** Records the result of one of the learner's inputs. */
     void note(Result result) {
         log.add(written(result.source()), result);
     }
@@ -93,7 +93,7 @@ record LearnerCode(
                 members().filter(ParsedInput::isVariable).map(ParsedInput::text).toList());
     }
 
-    /** Tells whether there was anything of that name. */
+    /** Drops all definitions of that name, and returns whether there were any. */
     boolean drop(String name) {
         List<Snippet> named = snippets()
                 .filter(each -> each instanceof PersistentSnippet definition
@@ -125,7 +125,7 @@ record LearnerCode(
                 .or(() -> lineOfCallback(className, line));
     }
 
-    /** A worker runs the variable's assignment, which is a snippet of ours with the same lines. */
+    /** A worker runs a callback variable's assignment, which is a generated snippet with the same lines as the declaration. */
     private Optional<SnippetLine> lineOfCallback(String className, int line) {
         return active().filter(VarSnippet.class::isInstance)
                 .map(Snippet::source)
@@ -167,7 +167,7 @@ record LearnerCode(
                 .toList();
     }
 
-    /** Variables come last, because what they use may have been declared again since. */
+    /** Variables come last, because something that they use may have been redeclared after them. */
     List<Definition> definitions() {
         List<String> methods = actingMethods();
         List<Definition> all = new ArrayList<>();
@@ -202,7 +202,7 @@ record LearnerCode(
         return new Definition(written(snippet.source()), List.of(((PersistentSnippet) snippet).name()));
     }
 
-    /** For a class that the learner has just declared, javac would say "cannot find symbol". */
+    /** Replaces javac's "cannot find symbol" with an explanation if the symbol is declared, but cannot be used yet. */
     Result withUnusableDeclarationNamed(Result result) {
         if (!(result instanceof Result.Rejected rejected)) {
             return result;

@@ -77,7 +77,7 @@ final class LocalShell implements Shell {
         this.state = new SessionState(learnerCode, control, each -> evaluate(each, each, 0));
     }
 
-    /** @param classPath what the compiler finds, as one string */
+    /** @param classPath the compiler's class path, as one string */
     static LocalShell open(AgentLink link, String classPath, List<String> compilerOptions) {
         LibraryFiles libraries = LibraryFiles.take(new LibraryFiles.Key(classPath, compilerOptions));
         return new LocalShell(AgentExecutionControl.of(link), libraries, compilerOptions);
@@ -269,7 +269,8 @@ final class LocalShell implements Shell {
     @Override
     public List<byte[]> initializers() {
         if (program.isClass()) {
-            // The variables of snippets are then trial lines and experiments.
+            // A program's class initializes its own fields. The variables of snippets are then only experiments, which
+            // workers do not need.
             return List.of();
         }
         List<String> acting = learnerCode.actingMethods();
@@ -358,7 +359,7 @@ final class LocalShell implements Shell {
         libraries.giveBack();
     }
 
-    /** Gives JShell the control that we made. */
+    /** Gives JShell the existing {@link AgentExecutionControl} as its execution engine. */
     private record Provider(AgentExecutionControl control) implements ExecutionControlProvider {
         @Override
         public String name() {

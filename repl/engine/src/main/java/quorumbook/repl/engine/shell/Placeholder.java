@@ -10,11 +10,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import quorumbook.repl.input.ParsedMembers;
 
-/** An empty version of a declaration, against which declarations that need each other can be compiled one at a time. */
+/** Creates a stub of a declaration. With stubs, declarations that depend on each other can be compiled one at a time. */
 final class Placeholder {
     private Placeholder() {}
 
-    /** A method keeps its signature. A type keeps only the names of itself and its nested types. */
+    /** The stub of a method keeps its signature. The stub of a type keeps only its name and the names of its nested types. */
     static String of(String declaration) {
         Tree tree = ParsedMembers.of(declaration).members().get(0);
         return tree instanceof ClassTree type
@@ -24,7 +24,9 @@ final class Placeholder {
                         .orElseGet(() -> withoutBodies(declaration));
     }
 
-    /** Every method in it keeps its signature. Constructors stay, since they may have to call another. */
+    /**
+     * Replaces the body of every method with a {@code throw}. Constructors are unchanged, since they may have to call another constructor.
+     */
     static String withoutBodies(String declaration) {
         ParsedMembers parsed = ParsedMembers.of(declaration);
         Deque<Tree> lastFirst = new ArrayDeque<>();

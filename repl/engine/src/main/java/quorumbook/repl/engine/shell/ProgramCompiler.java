@@ -32,9 +32,9 @@ import quorumbook.repl.input.ParsedMembers;
 import quorumbook.repl.input.SubmittedProgram;
 
 /**
- * Compiles the text of a whole program as a check would, in a shell of its own that runs nothing. Thread-safe: callers take turns.
+ * Compiles the text of a whole program as a check would, in a separate shell that runs nothing. Thread-safe: calls run one at a time.
  *
- * <p>Helpers are earlier definitions that the text may use. Its own definitions replace them, and their errors are not reported.
+ * <p>Helpers are earlier definitions that the text may use. The text's own definitions replace them, and their errors are not reported.
  */
 public final class ProgramCompiler {
     private final Factory factory;
@@ -59,12 +59,12 @@ public final class ProgramCompiler {
                         : List.of());
     }
 
-    /** In the order of the text, without those that follow from another. A syntax error comes alone. */
+    /** The errors in text order, without those that another error causes. If there is a syntax error, only that is returned. */
     public List<CompileProblem> errors(String fileName, String text, List<String> helpers) {
         return in(fileName, shell -> errors(shell, ProgramText.of(text, shell.reader()), helpers));
     }
 
-    /** Those of each declaration, even if another one has a syntax error. */
+    /** The errors of each declaration, even if another declaration has a syntax error. */
     public List<CompileProblem> allErrors(String text, List<String> helpers) {
         return in("", shell -> allErrors(shell, ProgramText.of(text, shell.reader()), helpers));
     }
@@ -99,7 +99,7 @@ public final class ProgramCompiler {
         });
     }
 
-    /** One for each method of the starter that the check needs and could not call. None while there are {@link #errors}. */
+    /** An error for each method of the starter that the check needs but could not call. Empty while there are other {@link #errors}. */
     public List<CompileProblem> signatureErrors(String fileName, String text, String starter, List<String> helpers) {
         return in(fileName, shell -> {
             ProgramText program = ProgramText.of(text, shell.reader());
@@ -109,7 +109,7 @@ public final class ProgramCompiler {
         });
     }
 
-    /** The offsets are those of the text. */
+    /** The completions at the cursor. Their offsets refer to {@code text}. */
     public List<Completion> complete(String text, int cursor, List<String> helpers) {
         return atCursor(
                 text,
@@ -122,7 +122,7 @@ public final class ProgramCompiler {
                         .toList());
     }
 
-    /** What is known of the class or the call at the cursor. */
+    /** The Javadoc of the class or the call at the cursor. */
     public List<JavadocEntry> explain(String text, int cursor, List<String> helpers) {
         return atCursor(text, cursor, helpers, (shell, source) -> shell.explain(source, source.length()));
     }
@@ -133,7 +133,7 @@ public final class ProgramCompiler {
                 .toList();
     }
 
-    /** Returns the number of helpers, which come before the program's inputs. */
+    /** Loads the program, and returns the number of helpers, which come before the program's inputs. */
     private int load(BiConsumer<ProgramDraft, List<String>> loading, ProgramText program, List<String> helpers) {
         List<String> used = program.usedAmong(helpers, required::contains);
         loading.accept(
@@ -156,7 +156,7 @@ public final class ProgramCompiler {
                 .toList();
     }
 
-    /** If neither a class nor snippets can have the declarations, javac's errors count. JShell would also blame valid Java. */
+    /** If the declarations compile neither as a class nor as snippets, reports javac's errors, because JShell also rejects valid Java. */
     private List<CompileProblem> allErrors(DryShell shell, ProgramText program, List<String> helpers) {
         int first = load(shell::load, program, helpers);
         List<CompileProblem> errors = located(shell.errors(), program, first);
@@ -220,13 +220,13 @@ public final class ProgramCompiler {
     public static final class Factory implements AutoCloseable {
         private final Supplier<String> classPath;
 
-        // Only this thread uses the shells. Ctrl-C interrupts a caller's thread, which would close a jar that javac is
-        // reading.
+        // Only this thread uses the shells. Ctrl-C interrupts a caller's thread, and an interrupt in javac would close
+        // the jar it is reading.
         private final ExecutorService thread =
                 Executors.newSingleThreadExecutor(DaemonThreads.factory("quorumbook-program-compiler"));
         private final Map<Connections, DryShell> shells = new HashMap<>();
 
-        /** @param classPath what the compiler finds, as one string */
+        /** @param classPath the compiler's class path, as one string */
         public Factory(Supplier<String> classPath) {
             this.classPath = classPath;
         }
@@ -247,7 +247,7 @@ public final class ProgramCompiler {
                     : CompletableFuture.supplyAsync(() -> run(cluster, work), thread);
         }
 
-        /** A crash of the compiler is no error of the learner's, and must not keep the program from being checked. */
+        /** A compiler crash is not the learner's fault and must not prevent the check, so it gives an empty result. */
         private <T> List<T> run(Connections cluster, Function<DryShell, List<T>> work) {
             try {
                 return work.apply(

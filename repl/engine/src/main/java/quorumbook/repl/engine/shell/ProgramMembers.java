@@ -29,8 +29,8 @@ import quorumbook.repl.input.JavaWords;
 import quorumbook.repl.input.ParsedInput;
 
 /**
- * The members of programs' classes that count as definitions of a session, like its snippets. Of two definitions with one signature,
- * the later one holds. JShell sees a member through an import, which is made when a snippet first mentions the name.
+ * Tracks the members of programs' classes, which count as definitions in the shell like its snippets. Of two definitions with the same
+ * signature, the later one wins. JShell sees a member through an import, which is added when a snippet first mentions the name.
  */
 final class ProgramMembers {
     /** A type and a method or field may have the same name, and have separate imports. */
@@ -39,16 +39,16 @@ final class ProgramMembers {
     private final JShell shell;
     private final Consumer<String> preload;
 
-    /** The oldest first. Those of other exercises stay, as helpers. */
+    /** The oldest first. The members of other exercises' programs stay here, and serve as helpers. */
     private final Map<ParsedInput, Origin> members = new LinkedHashMap<>();
 
-    /** It has only the name of the class, because a {@link Part} retains the javac that has parsed it. */
+    /** Holds only the class name and not the {@link Part}, because a part retains the javac instance that parsed it. */
     private record Origin(String className, boolean isHelper) {}
 
     /** Whether the learner's snippets may use a name that is not imported from its latest class. */
     private boolean hasChanged;
 
-    /** @param preload evaluates a snippet of ours */
+    /** @param preload evaluates a generated snippet */
     ProgramMembers(JShell shell, Consumer<String> preload) {
         this.shell = shell;
         this.preload = preload;
@@ -62,7 +62,7 @@ final class ProgramMembers {
         return members.containsKey(part.input());
     }
 
-    /** Makes these parts definitions, in place of the snippets and members that they declare again. */
+    /** Adds these parts as definitions, and drops the snippets and members that they redeclare. */
     void add(List<Part> parts, ProgramClass owner) {
         List<Declaration> declared = parts.stream()
                 .flatMap(each -> each.input().declarations().stream())
@@ -81,7 +81,7 @@ final class ProgramMembers {
         hasChanged = true;
     }
 
-    /** The class has its own copies of the predefined overloads of a method. */
+    /** A method also replaces its predefined overloads, because the program's class has its own copies of them. */
     private static boolean replaces(Declaration member, Snippet snippet) {
         if (!(snippet instanceof PersistentSnippet named) || !named.name().equals(member.name())) {
             return false;
@@ -97,7 +97,7 @@ final class ProgramMembers {
         };
     }
 
-    /** Takes note of a snippet that JShell has accepted. One import brings all members of a name, so they all go. */
+    /** Removes the members that an accepted snippet redeclares. One import covers all members of a name, so all of those are removed. */
     void removeReplacedBy(String snippet) {
         if (!members.isEmpty()) {
             Declaration.in(snippet).stream()
@@ -106,7 +106,7 @@ final class ProgramMembers {
         }
     }
 
-    /** Tells whether there was a member of that name. */
+    /** Removes the members of that name, and returns whether there were any. */
     boolean remove(String name) {
         shell.imports()
                 .filter(each -> isOwnImport(each) && each.name().equals(name))
@@ -119,7 +119,7 @@ final class ProgramMembers {
         return members.values().stream().map(Origin::className).collect(Collectors.toSet());
     }
 
-    /** A class is replaced when none of its file's declarations holds any more. Returns the helpers that were left in such classes. */
+    /** Removes each earlier class whose own declarations have all been replaced. Returns the helpers that were still in those classes. */
     List<ParsedInput> removeReplacedClasses(Optional<String> latest) {
         Set<String> kept = new HashSet<>(latest.stream().toList());
         members.forEach((member, origin) -> {
@@ -154,14 +154,14 @@ final class ProgramMembers {
         }
     }
 
-    /** Also imports those whose name begins as the last word of the source does. */
+    /** Like {@link #importFor}, and also imports the members whose names start with the last word of the source. */
     void importForCompletion(String source) {
         String lastWord = source.replaceFirst("(?s)^.*[^\\p{javaJavaIdentifierPart}]", "");
         importFor(source);
         importAll(name -> name.startsWith(lastWord));
     }
 
-    /** Has the earlier snippets use the latest classes. */
+    /** Updates the imports, so that the earlier snippets use the latest classes. */
     void updateImports(Stream<Snippet> learnersSnippets) {
         if (hasChanged) {
             hasChanged = false;
@@ -192,7 +192,8 @@ final class ProgramMembers {
         byKey.forEach((key, wanted) -> {
             Optional<ImportSnippet> old = Optional.ofNullable(present.get(key));
             if (old.filter(each -> each.source().equals(wanted)).isEmpty()) {
-                // JShell compiles the users of a name again when its import is dropped, but not when that is replaced.
+                // JShell recompiles the users of a name when its import is dropped, but not when the import is
+                // replaced.
                 old.ifPresent(each -> LearnerCode.drop(shell, each));
                 preload.accept(wanted);
             }

@@ -52,7 +52,7 @@ record ProgramText(String text, List<Input> inputs) {
                         .orElse(text.length());
     }
 
-    /** A problem of that input, at its place in the text. */
+    /** Converts a problem's position in that input to its position in the whole text. */
     CompileProblem locate(Input input, CompileProblem problem) {
         int start = startOfLine(input.line() + problem.line() - 1);
         String line = text.substring(start).lines().findFirst().orElse("");
@@ -87,7 +87,7 @@ record ProgramText(String text, List<Input> inputs) {
         return text.substring(0, startOfLine(input.line())) + text.substring(end);
     }
 
-    /** The names that it declares outside of classes. */
+    /** The names that the program declares at the top level. */
     List<String> names() {
         return sources().stream()
                 .flatMap(source -> Declaration.in(source).stream())

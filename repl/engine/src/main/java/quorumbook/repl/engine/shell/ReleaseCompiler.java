@@ -29,7 +29,8 @@ final class ReleaseCompiler {
     ReleaseCompiler(LearnerCode code) {
         this.code = code;
         JShell shell = code.shell();
-        // The other classes import these. One of them may hold several snippets, so its errors could not be placed.
+        // The other classes import these. One of them may hold several snippets, so its errors could not be mapped to a
+        // snippet.
         shell.snippets()
                 .filter(each ->
                         each instanceof DeclarationSnippet && shell.status(each).isDefined())
@@ -47,7 +48,7 @@ final class ReleaseCompiler {
         classes.put(wrapper.fullClassName() + suffix, new WrapperFile(wrapper, suffix));
     }
 
-    /** Those of the snippets, of the source files and of the program's class. */
+    /** The errors that the snippets, the source files and the program's class have in that release. */
     List<Result.Rejected> errors(int release) {
         List<Result.Rejected> errors = new ArrayList<>(code.sources().errorsIn(release));
         errors.addAll(code.program().errorsIn(release));
@@ -64,7 +65,7 @@ final class ReleaseCompiler {
         private final String text;
         private final boolean isExamined;
 
-        /** @param suffix for the name of its class, which is the same for all examined snippets; empty for an imported class */
+        /** @param suffix makes the class name unique, as JShell gives all examined snippets the same one; empty for an imported class */
         WrapperFile(SnippetWrapper wrapper, String suffix) {
             super(URI.create("snippet:/" + wrapper.fullClassName() + suffix), Kind.SOURCE);
             String header = "class " + wrapper.fullClassName().replaceFirst(".*\\.", "");
@@ -83,7 +84,8 @@ final class ReleaseCompiler {
             int inWrapper = (int) error.getPosition()
                     - (text.length() - wrapper.wrapped().length());
             int inSnippet = wrapper.wrappedToSourcePosition(inWrapper);
-            // JShell maps its own text to some place of the snippet too.
+            // JShell maps a position in its generated text to some position in the snippet too, so compare the
+            // characters.
             boolean isLearnersText = wrapper.wrapped().regionMatches(inWrapper, wrapper.source(), inSnippet, 2);
             if (!isExamined || !isLearnersText) {
                 return Optional.empty();

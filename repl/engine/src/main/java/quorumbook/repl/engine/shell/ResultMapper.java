@@ -40,7 +40,7 @@ final class ResultMapper {
      *
      * @param events all events of its evaluation
      * @param whole the whole input, to which the positions of problems refer
-     * @param offset where in it the snippet begins
+     * @param offset where the snippet begins in {@code whole}
      */
     Result of(SnippetEvent event, List<SnippetEvent> events, String whole, int offset) {
         Snippet snippet = event.snippet();
@@ -128,7 +128,8 @@ final class ResultMapper {
         if (overwritten(events).findAny().isEmpty()) {
             return "created";
         }
-        // To JShell each change is a new signature here, since our JVM never redefines a class.
+        // The agent JVM never redefines a class, so JShell reports every change as a signature change. Compare the
+        // signatures here.
         boolean sameSignature = overwritten(events)
                 .anyMatch(each -> each instanceof MethodSnippet before
                         && event.snippet() instanceof MethodSnippet after

@@ -16,10 +16,10 @@ import org.objectweb.asm.ClassWriter;
 import quorumbook.agent.protocol.GeneratedNames;
 
 /**
- * Lets JShell use the class name of a dropped snippet again, by giving the class another name in the learner's JVM.
+ * Lets JShell reuse the class name of a dropped snippet, by giving the class another name in the learner's JVM.
  *
  * <p>When a dropped name is declared again, JShell compiles it once for each earlier version, until it finds a free class name. If the
- * bytes equal those of an earlier version, it loads nothing, and relies on a class whose code we have ended.
+ * bytes equal those of an earlier version, JShell loads nothing, and relies on a class whose code has already been stopped.
  */
 final class RetiredClasses {
     /** JShell's latest bytes, by the outermost class. No entry is removed, because JShell keeps the same arrays and may reuse any name. */
@@ -48,7 +48,7 @@ final class RetiredClasses {
         }
     }
 
-    /** The retired classes that snippets have again. They must be loaded now. */
+    /** The retired classes that current snippets use again. The caller must load them now. */
     List<ClassBytecodes> takeReused(Supplier<Set<String>> current) {
         List<ClassBytecodes> reused = new ArrayList<>();
         for (String name : retired.isEmpty() ? Set.<String>of() : current.get()) {

@@ -17,21 +17,21 @@ import quorumbook.repl.input.JavaWords;
 import quorumbook.repl.input.ParsedMembers;
 
 /**
- * Lets a sealed type have its subclasses in other snippets, as it may in one file. JShell cannot infer a {@code permits} clause, and
- * with one it rejects most hierarchies in every order. So such a type is compiled as an open one.
+ * Lets a sealed type have its subclasses in other snippets, as it may in one file. JShell cannot infer a {@code permits} clause, and with
+ * one it rejects most hierarchies in every order. So such a type is <em>opened</em>: it is compiled without {@code sealed}.
  *
- * @param snippets the earlier ones, as JShell got them
+ * @param snippets the earlier snippets, as they were passed to JShell
  */
 record SealedTypes(Supplier<Stream<String>> snippets) {
     private static final String KEYWORD = "sealed";
     private static final Pattern FIRST_CASE = Pattern.compile("(?s)\\bcase\\b.*?(->|:)");
 
-    /** A snippet that has its whole hierarchy inside stays as it is. */
+    /** Opens the snippet's sealed types, unless the snippet contains their whole hierarchy. */
     String rewritten(String snippet) {
         return !snippet.contains(KEYWORD) || isSelfContained(snippet) ? snippet : opened(snippet);
     }
 
-    /** The earlier snippets, rewritten, that were taken for a whole hierarchy to which this snippet now adds a subclass. */
+    /** The opened versions of the earlier snippets that seemed to contain a whole hierarchy, until this snippet added a subclass. */
     List<String> parentsToOpen(String snippet) {
         return snippets.get()
                 .filter(earlier -> earlier.contains(KEYWORD) && addsSubclass(snippet, earlier))
@@ -39,7 +39,9 @@ record SealedTypes(Supplier<Stream<String>> snippets) {
                 .toList();
     }
 
-    /** The error that javac cannot give, since it does not see the {@code permits} clause of an opened type. */
+    /**
+     * Rejects a subclass that its parent does not permit. javac cannot, since it does not see the {@code permits} clause of an opened type.
+     */
     Optional<Result> refuseUnlisted(String snippet, String whole, int offset) {
         List<ClassTree> parents = snippets.get()
                 .filter(each -> each.contains(SnippetEdits.hidden("permits")))
@@ -79,7 +81,7 @@ record SealedTypes(Supplier<Stream<String>> snippets) {
                 || (!subclasses.isEmpty() && permitted(type).allMatch(subclasses::contains));
     }
 
-    /** To a sealed type without {@code permits}. Another version of the same declaration adds nothing. */
+    /** Whether the snippet adds a subclass to a sealed type without {@code permits}. A new version of that type adds nothing. */
     private static boolean addsSubclass(String snippet, String parents) {
         List<ClassTree> types = typesIn(parents);
         return types.stream()

@@ -26,9 +26,9 @@ import quorumbook.repl.engine.declaration.Definition;
 import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.input.ParsedInput;
 
-/** Takes out of a shell what a new version of the program or a new attempt has made useless. JShell would keep it, with null values. */
+/** Removes the snippets that a new version of the program or a new attempt has made useless. JShell would keep them, with null values. */
 public final class SessionState {
-    /** Of the results of calls, such as {@code $12}. JShell imports each into every later snippet. */
+    /** How many results of calls, such as {@code $12}, are kept. JShell imports each of them into every later snippet. */
     private static final int KEPT_RESULTS = 10;
 
     private static final String LOST_BY_IMPORT =
@@ -40,7 +40,7 @@ public final class SessionState {
     private final Consumer<String> evaluate;
     private final Deque<Snippet> resultsOfCalls = new ArrayDeque<>();
 
-    /** Their definitions stay, because a program may use them as helpers. */
+    /** The variables of earlier attempts. Their definitions stay, because a program may use them as helpers. */
     private final Set<VarSnippet> ofEarlierAttempts = new HashSet<>();
 
     /** The variables that JShell has reset, each with the template of the sentence that names it. */
@@ -86,7 +86,7 @@ public final class SessionState {
                 .toList();
     }
 
-    /** Drops what depends on the version before the latest one, and returns the names of the variables among that. */
+    /** Drops the snippets that depend on the program's previous version, and returns the names of the dropped variables. */
     public List<String> dropEarlierVersion() {
         ShellProgram.Version latest = code.program().version();
         List<String> lost = new ArrayList<>();
@@ -116,7 +116,7 @@ public final class SessionState {
         return named;
     }
 
-    /** The latest version counts too, because it takes the types of its helpers into its class. */
+    /** The latest version's types count too, because that version moves the types of its helpers into its own class. */
     private boolean holdsReplacedCode(VarSnippet variable, ShellProgram.Version latest) {
         boolean isCallback = isDefinition(variable)
                 && earlier.isUsedBy(variable.source())
@@ -139,7 +139,9 @@ public final class SessionState {
         return snippet instanceof PersistentSnippet && snippet.subKind() != Snippet.SubKind.TEMP_VAR_EXPRESSION_SUBKIND;
     }
 
-    /** Returns the names of those that the learner will miss. Loading the program declares its own variables again. */
+    /**
+     * Drops these variables, and returns the names to report. The program's own variables are omitted, as loading it declares them again.
+     */
     public List<String> dropVariables(List<String> names) {
         List<VarSnippet> dropped = shell.variables()
                 .filter(each -> !LocalShell.isPreloaded(each) && names.contains(each.name()))
@@ -152,7 +154,7 @@ public final class SessionState {
                 .toList();
     }
 
-    /** Returns the classes of the snippets and programs that still hold. No later snippet will use any other. */
+    /** Retires all classes but those of the active snippets and programs, which it returns. No later snippet will use a retired class. */
     public Set<String> retireClasses() {
         Set<String> classes = new HashSet<>(control.retireAllBut(() -> classesOf(any -> true)));
         classes.addAll(code.program().members().classNames());

@@ -14,16 +14,16 @@ import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.JavaFile;
 
 /**
- * Compiles the learner's snippets and source files, in this JVM or in a compiler JVM. Not thread-safe. Only the prompt needs
- * definitions, completion and Javadoc, so a compiler JVM offers none.
+ * Compiles the learner's snippets and source files, in this JVM or in a compiler JVM. Not thread-safe. Only the prompt needs definitions,
+ * completion and Javadoc, so a shell in a compiler JVM does not offer them.
  */
 public interface Shell extends AutoCloseable {
-    /** Opens one in this JVM. */
+    /** Opens a shell that compiles in this JVM. */
     static Shell open(AgentLink link, String classPath, List<String> compilerOptions) {
         return LocalShell.open(link, classPath, compilerOptions);
     }
 
-    /** The source of a result as the learner wrote it, without what was changed for JShell. */
+    /** The snippet as the learner wrote it, without the edits that were made for JShell. */
     static String written(String snippet) {
         return SnippetEdits.written(snippet);
     }
@@ -35,7 +35,7 @@ public interface Shell extends AutoCloseable {
      * The first snippet of a source, and the rest.
      *
      * @param snippet empty if there is none, or the text is not Java
-     * @param remaining what follows it
+     * @param remaining the text after the snippet
      */
     record Piece(Completeness completeness, Optional<String> snippet, String remaining) {}
 
@@ -63,25 +63,26 @@ public interface Shell extends AutoCloseable {
     /** As {@link #preload}, and the snippet runs again after each restart of the learner's JVM. */
     Optional<Result> preloadEachTime(String source);
 
-    /** Whether a preloaded variable is there and not replaced by one of the learner's. */
+    /** Whether a predefined variable of that name exists, and has not been replaced by one of the learner's. */
     boolean hasPreloaded(String name);
 
+    /** Drops the predefined variable of that name. */
     void drop(String name);
 
-    /** Removes the learner's definitions of that name, and tells whether there were any. */
+    /** Removes the learner's definitions of that name, and returns whether there were any. */
     boolean dropOwn(String name);
 
     /**
-     * Compiles a program's declarations as one class, unless only snippets can give them their meaning. Nothing runs. Afterwards evaluate
-     * the program's inputs in their order, whichever way was chosen.
+     * Compiles a program's declarations as one class, unless they are valid only as snippets. Nothing runs. In both cases the caller must
+     * then evaluate the program's inputs in their order.
      */
     DeclaredProgram declareProgram(ProgramDraft program);
 
     /**
-     * Evaluates one snippet, or source files. For the latter, an empty result means that they must be given as {@link #snippetsOf}.
+     * Evaluates one snippet, or source files. For source files, an empty result means that the caller must evaluate {@link #snippetsOf}.
      *
-     * @param whole all that was typed, which problems are placed in
-     * @param offset where in it the snippet begins
+     * @param whole the whole input, to which the positions of problems refer
+     * @param offset where the snippet begins in {@code whole}
      */
     Optional<Result> evaluate(String snippetSource, String whole, int offset);
 
@@ -93,9 +94,9 @@ public interface Shell extends AutoCloseable {
     List<Result> retryWaiting();
 
     /**
-     * Compiles one snippet and runs nothing; afterwards the session is as it was before.
+     * Compiles one snippet and returns its commands without running them. The shell's state does not change.
      *
-     * @throws NotRunnableException if the compiler does not take it
+     * @throws NotRunnableException if the snippet does not compile
      */
     CapturedCommands capture(String source) throws NotRunnableException;
 
@@ -107,7 +108,7 @@ public interface Shell extends AutoCloseable {
     /** Describes the first of the learner's methods that {@code source} mentions and that cannot run yet. */
     Optional<String> unfinished(String source);
 
-    /** The errors of the learner's latest version of what that call would run, if it did not compile. */
+    /** The compile errors in the latest version of the learner's code that the call would run. Empty if that code compiled. */
     Optional<Result> compileError(String call);
 
     List<Variable> variables();
@@ -124,16 +125,16 @@ public interface Shell extends AutoCloseable {
         return List.of();
     }
 
-    /** Makes these definitions the latest, so that a check calls their methods. Only the prompt changes between lessons. */
+    /** Makes these definitions the latest, so that a check calls their methods. Only the prompt needs this, when the lesson changes. */
     default void prefer(List<String> definitions) {}
 
-    /** The imports and types after a package declaration, one by one. */
+    /** Splits the imports and types after a file's package declaration into snippets. */
     default List<String> snippetsOf(JavaFile file) {
         return new InputReader(java -> completeness(java) == Completeness.INCOMPLETE)
                 .split(file.text().substring(file.packageEnd()));
     }
 
-    /** Those definitions that the source uses, directly or through others. */
+    /** The definitions that the source uses, directly or indirectly. */
     default List<String> definitionsUsedBy(String source) {
         return List.of();
     }

@@ -34,8 +34,8 @@ import quorumbook.repl.input.JavaWords;
 import quorumbook.repl.input.ParsedInput;
 
 /**
- * The program of a shell. Its class is compiled and loaded first. Its inputs are then evaluated in their order like any others, and this
- * class answers for those that the program's class has taken, so that JShell gets only the rest.
+ * The learner's program in a shell. Its class is compiled and loaded first. Its inputs are then evaluated in order like any others. This
+ * class supplies the results for the inputs that are members of the program's class, so that JShell gets only the rest.
  */
 final class ShellProgram {
     private final JShell shell;
@@ -54,7 +54,9 @@ final class ShellProgram {
     private Version version = Version.NONE;
     private int versions;
 
-    /** @param definitions what an edit replaces: the file's declarations without its trial variables, and the helpers in its class */
+    /**
+     * @param definitions the file's declarations except the variables of trial lines, and the helpers in its class; an edit replaces them
+     */
     record Version(List<ParsedInput> definitions, List<ParsedInput> statements) {
         static final Version NONE = new Version(List.of(), List.of());
 
@@ -123,7 +125,7 @@ final class ShellProgram {
 
     ProgramJavac javac(ProgramParts parts) {
         for (String input : parts.sourceFiles()) {
-            // Its errors are reported when its turn comes.
+            // The file's errors are ignored here. They are reported when its input is evaluated.
             if (!sources.inputs().contains(input)) {
                 sources.define(input, JavaSources.of(input).orElseThrow());
             }
@@ -163,19 +165,19 @@ final class ShellProgram {
         return latest.refusals();
     }
 
-    /** Empty if the variable is not the program's. */
+    /** True for a field, false for the variable of a trial line, and empty if the program has no such variable. */
     Optional<Boolean> isField(String variable) {
         boolean isTrialLine =
                 trialLines.stream().anyMatch(each -> each.variables().contains(variable));
         return Optional.of(fieldNames.contains(variable)).filter(isField -> isField || isTrialLine);
     }
 
-    /** Whether {@link #take} would answer for that snippet. */
+    /** Whether {@link #take} would return a result for that snippet. */
     boolean has(String snippet) {
         return find(snippet).isPresent();
     }
 
-    /** A variable that is entered a second time is a new variable, whose initializer runs, and a statement runs again. */
+    /** A variable or statement matches only once. If it is entered again, JShell must get it, so that it runs again. */
     private Optional<Part> find(String snippet) {
         return currentMembers()
                 .filter(each -> each.is(snippet))
@@ -186,10 +188,10 @@ final class ShellProgram {
     }
 
     /**
-     * The result of a snippet that JShell must not get.
+     * The result of a snippet that belongs to the program's class. Empty if JShell must evaluate the snippet.
      *
-     * @param whole all that was typed, which problems are placed in
-     * @param offset where in it the snippet begins
+     * @param whole the whole input, to which the positions of problems refer
+     * @param offset where the snippet begins in {@code whole}
      */
     Optional<Result> take(String snippet, String whole, int offset) {
         return find(snippet).map(part -> {
@@ -215,9 +217,9 @@ final class ShellProgram {
     }
 
     /**
-     * The error that has taken a method of that call out of the class.
+     * The error because of which a method that the call needs was left out of the class.
      *
-     * @param declarations JShell's errors for those that could not be parsed are among them
+     * @param declarations include JShell's errors for the declarations that could not be parsed
      */
     Optional<Result> errorBehind(String call, List<CallTarget> declarations) {
         return latest.compiled().stream()
@@ -236,7 +238,9 @@ final class ShellProgram {
                 .map(each -> new Result.Rejected(each.input(), each.errors(), Optional.empty()));
     }
 
-    /** Reading them creates the program's instance in the snippets' JVM. If that fails, they have no values. */
+    /**
+     * The fields with their values. Reading them creates the program's instance in the snippets' JVM. If that fails, the values are "?".
+     */
     List<Variable> fields() {
         List<Variable> fields = new ArrayList<>();
         boolean hasFailed = false;
@@ -275,7 +279,7 @@ final class ShellProgram {
         return version;
     }
 
-    /** Returns the helpers that were members of those classes, and that the latest version does not use. */
+    /** Removes the replaced classes. Returns the helpers that were their members, and that the latest version does not use. */
     List<ParsedInput> removeReplacedClasses() {
         List<ParsedInput> helpers =
                 members.removeReplacedClasses(latest.compiled().map(ProgramClass::name));
@@ -283,7 +287,7 @@ final class ShellProgram {
         return helpers;
     }
 
-    /** Says which initializer has thrown the exception of that stack, if one has. */
+    /** Notes that name the initializer which threw the exception with this stack trace. Empty if no initializer threw it. */
     List<String> failedInitializer(List<StackTraceElement> stack) {
         return stack.stream()
                 .filter(GeneratedNames::isInitializer)
@@ -300,7 +304,7 @@ final class ShellProgram {
                 .orElse(List.of());
     }
 
-    /** The members stay, as helpers for other programs. */
+    /** Forgets the current program. Its members stay, as helpers for other programs. */
     void unload() {
         latest = ProgramJavac.Outcome.NO_CLASS;
         fieldNames = List.of();
@@ -309,7 +313,7 @@ final class ShellProgram {
         pending.clear();
     }
 
-    /** Only for a shell that has run nothing. */
+    /** Forgets the program and all members. Call it only on a shell that has run nothing. */
     void clear() {
         unload();
         members.clear();

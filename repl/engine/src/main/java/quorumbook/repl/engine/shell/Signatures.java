@@ -19,9 +19,11 @@ import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.input.InputReader.Input;
 import quorumbook.repl.input.ParsedMembers;
 
-/** Finds the methods of a starter that a check could not call in a program. */
+/** Finds the methods of an exercise's starter code that a check could not call in the learner's program. */
 final class Signatures {
-    /** For any other type, a check may pass a lambda or a generic call, which fit more types than the starter's. So does null. */
+    /**
+     * The test argument for each type. Other reference types get null: like a check's lambda or generic call, it fits more than one type.
+     */
     private static final Map<String, String> ARGUMENTS =
             Map.of("String", "\"\"", "int", "0", "long", "0", "double", "0.0", "boolean", "false");
 
@@ -45,7 +47,7 @@ final class Signatures {
         List<Method> given = methods(starter);
         List<String> givenNames = given.stream().map(Method::name).toList();
         return given.stream()
-                // Of several overloads, only the check knows which it calls.
+                // Skip overloaded methods, because only the check knows which overload it calls.
                 .filter(each -> required.contains(each.name()) && Collections.frequency(givenNames, each.name()) == 1)
                 .filter(each -> !isCallable(shell, each))
                 .map(each -> error(each, program, givenNames))
@@ -94,7 +96,7 @@ final class Signatures {
                 .withAdvice(Texts.of("Declare it as {0}.", wanted.header()));
     }
 
-    /** With those of the top-level classes. */
+    /** The top-level methods, and the methods of the top-level classes. */
     private static List<Method> methods(ProgramText program) {
         List<Method> methods = new ArrayList<>();
         for (Input input : program.inputs()) {

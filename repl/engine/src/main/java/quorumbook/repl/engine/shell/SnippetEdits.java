@@ -15,8 +15,8 @@ import quorumbook.repl.input.JavaWords;
 import quorumbook.repl.input.ParsedMembers;
 
 /**
- * Changes a snippet that javac accepts and JShell does not. Comments mark each change, so that the learner's text can be had back.
- * Line numbers stay.
+ * Edits a snippet that javac accepts and JShell does not. Comments mark each edit, so that the learner's text can be restored. Line numbers
+ * do not change.
  */
 final class SnippetEdits {
     private static final Pattern CHANGE =

@@ -15,8 +15,8 @@ import quorumbook.repl.engine.advice.Advice;
 import quorumbook.repl.engine.result.Result;
 
 /**
- * Gives snippets to JShell, and makes up for what JShell refuses and javac accepts: forward references, overloads, sealed types and
- * synchronized methods. It serves what is typed outside a program, and a program that cannot be a class.
+ * Passes snippets to JShell, and works around the code that JShell refuses but javac accepts: forward references, overloads, sealed types
+ * and synchronized methods. It handles Java that is typed outside a program, and programs that cannot be compiled as a class.
  */
 final class SnippetEvaluator {
     private final JShell shell;
@@ -31,7 +31,7 @@ final class SnippetEvaluator {
     private final SealedTypes sealedTypes;
     private boolean needsRetry;
 
-    /** @param preload evaluates a snippet of ours */
+    /** @param preload evaluates a generated or predefined snippet */
     SnippetEvaluator(
             LearnerCode code,
             AgentExecutionControl control,
@@ -50,7 +50,6 @@ final class SnippetEvaluator {
         this.sealedTypes = new SealedTypes(() -> code.snippets().map(Snippet::source));
     }
 
-    /** For a snippet of ours. */
     Optional<Result> evaluatePredefined(String source) {
         return evaluateEdited(overloads.rewritten(source), source, 0);
     }
@@ -91,7 +90,8 @@ final class SnippetEvaluator {
     private Optional<Result> editAndEvaluate(String snippet, String whole, int offset) {
         return VarDeclarations.withTypeWrittenOut(snippet, shell)
                 .flatMap(typed -> evaluateEdited(typed, whole, offset))
-                // Two imports may have a class with the type's simple name.
+                // The written-out type may be ambiguous, as two imports may have a class of that simple name. Then the
+                // "var" is kept.
                 .filter(result -> !(result instanceof Result.Rejected))
                 .or(() -> evaluateEdited(edited(snippet), whole, offset));
     }
@@ -110,7 +110,7 @@ final class SnippetEvaluator {
         control.observeInvocations(invoked::add);
         List<SnippetEvent> events = overloads.eval(snippetSource);
         initializers.keep(events, invoked);
-        // The other events tell of snippets that changed because of this one.
+        // The other events are about snippets that changed because of this one.
         Optional<SnippetEvent> own =
                 events.stream().filter(event -> event.causeSnippet() == null).findFirst();
         Optional<Result> waits =
@@ -129,7 +129,7 @@ final class SnippetEvaluator {
         return result.map(advice::explain).map(code::withUnusableDeclarationNamed);
     }
 
-    /** JShell drops a definition for its successor even if that does not compile. */
+    /** Restores a definition that JShell dropped for a new version, which JShell does even if the new version does not compile. */
     private void declareAgain(Snippet dropped) {
         // A variable is not declared again, because its initializer may act on the cluster.
         if (LocalShell.isPreloaded(dropped) && !(dropped instanceof VarSnippet)) {

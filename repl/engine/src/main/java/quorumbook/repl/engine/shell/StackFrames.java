@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import quorumbook.agent.protocol.GeneratedNames;
 
-/** Writes the stack of an exception at the prompt as {@code jshell} does, without the frames of our own code. */
+/** Formats the stack trace of an exception at the prompt as {@code jshell} does, without Quorumbook's own frames. */
 final class StackFrames {
     private static final String AGENT_PACKAGE = "quorumbook.agent.";
 

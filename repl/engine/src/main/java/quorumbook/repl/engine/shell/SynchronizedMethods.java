@@ -10,12 +10,12 @@ import javax.lang.model.element.Modifier;
 final class SynchronizedMethods {
     private static final String KEYWORD = "synchronized";
 
-    /** The learner's class loader is the one object that each worker has to itself. */
+    /** The lock is the learner's class loader, because that is the only object that each worker has for itself. */
     private static final String ENTER = "{ synchronized (new Object() {}.getClass().getClassLoader()) ";
 
     private SynchronizedMethods() {}
 
-    /** Any other snippet stays as it is. */
+    /** Moves a method's {@code synchronized} into a block around its body. Any other snippet is returned unchanged. */
     static String rewritten(String snippet) {
         if (!snippet.contains(KEYWORD)) {
             return snippet;

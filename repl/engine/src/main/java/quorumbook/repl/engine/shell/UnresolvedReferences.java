@@ -13,7 +13,7 @@ import quorumbook.repl.engine.result.CompileProblem;
 
 /** Describes the names that a declaration uses and that are not declared yet. */
 record UnresolvedReferences(JShell shell) {
-    /** JShell also waits for an overload that fits a call, but does not list it. */
+    /** The undeclared names that the snippet uses, and the missing overloads, which JShell also waits for but does not list. */
     List<String> missing(DeclarationSnippet snippet) {
         Stream<String> overloads = shell.diagnostics(snippet).flatMap(error -> wantedOverload(error).stream());
         return Stream.concat(shell.unresolvedDependencies(snippet), overloads)
@@ -25,7 +25,9 @@ record UnresolvedReferences(JShell shell) {
         return Advice.wantedOverload(error.getMessage(Locale.ROOT));
     }
 
-    /** If nothing is missing, a change to what the snippet uses has given it a compile error. */
+    /**
+     * Explains why the declaration cannot be used. If no name is missing, a change to something that it uses has caused a compile error.
+     */
     String inWords(DeclarationSnippet snippet) {
         List<String> missing = missing(snippet);
         if (!missing.isEmpty()) {

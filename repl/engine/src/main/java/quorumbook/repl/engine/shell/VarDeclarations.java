@@ -7,11 +7,11 @@ import jdk.jshell.VarSnippet;
 import quorumbook.repl.input.JavaWords;
 import quorumbook.repl.input.ParsedMembers;
 
-/** JShell resets a {@code var} whenever a name in its initializer is declared again. With its type written out, it keeps its value. */
+/** Replaces {@code var} with the inferred type. Otherwise JShell resets the variable whenever a name in its initializer is redeclared. */
 final class VarDeclarations {
     private VarDeclarations() {}
 
-    /** Empty for any other snippet, and for an anonymous class or an intersection, which Java cannot write. */
+    /** Empty if the snippet declares no {@code var}, or if its type is an anonymous class or an intersection, which Java cannot express. */
     static Optional<String> withTypeWrittenOut(String snippet, JShell shell) {
         if (!new JavaWords(snippet).contain("var")) {
             return Optional.empty();

@@ -1,4 +1,4 @@
 package quorumbook.repl.engine.shell;
 
-/** A variable of the learner's, as it is now. */
+/** One of the learner's variables, with its current value as text. */
 public record Variable(String type, String name, String value) {}

@@ -36,7 +36,7 @@ final class WaitingDeclarations {
     private final Overloads overloads;
     private final Map<String, Waiting> bySignature = new LinkedHashMap<>();
 
-    /** @param missing in JShell's words: {@code method tryOnce(String)}, {@code class Bell} */
+    /** @param missing the undeclared names, in JShell's format: {@code method tryOnce(String)}, {@code class Bell} */
     record Waiting(DeclarationSnippet snippet, List<String> missing) {
         boolean needsOnly(List<String> names) {
             return missing.stream().allMatch(each -> names.contains(each.replaceAll("^\\w+ |\\(.*", "")));
@@ -48,7 +48,7 @@ final class WaitingDeclarations {
         this.overloads = overloads;
     }
 
-    /** Takes note of a snippet that was just evaluated, and tells whether it now waits. */
+    /** Records a snippet that was just evaluated. Returns its entry if it now waits for a later declaration. */
     Optional<Waiting> update(Snippet snippet) {
         if (!(snippet instanceof DeclarationSnippet declaration)) {
             return Optional.empty();
@@ -59,7 +59,7 @@ final class WaitingDeclarations {
         if (shell.status(snippet) == Snippet.Status.REJECTED && canWait(snippet)) {
             missing = missing(declaration);
         } else if (overloads.isLinked(snippet)) {
-            // In JShell, an incomplete method would break the others in its class.
+            // In JShell, an incomplete method would break the other overloads in its class.
             missing = new UnresolvedReferences(shell).missing(declaration);
         }
         if (!missing.isEmpty()) {
@@ -80,7 +80,7 @@ final class WaitingDeclarations {
                 || CallbackVariable.of(snippet.source()).isPresent();
     }
 
-    /** Empty if it has an error that no later declaration can fix. JShell lists nothing as missing for a rejected snippet. */
+    /** The names that a rejected snippet lacks, which JShell does not list. Empty if it has an error that no later declaration can fix. */
     private List<String> missing(DeclarationSnippet snippet) {
         List<String> missing = new ArrayList<>();
         boolean isBeyondJShell = snippet instanceof VarSnippet;
@@ -99,7 +99,7 @@ final class WaitingDeclarations {
                 isBeyondJShell = true;
             } else if (error.getCode().startsWith("compiler.err.unreported.exception")
                     && missing.stream().anyMatch(each -> each.contains("->") || each.startsWith("class "))) {
-                // Only the later method or interface says what a lambda may throw.
+                // Which exceptions a lambda may throw depends on the method or interface that is not declared yet.
                 isBeyondJShell = true;
             } else if (error.getCode().startsWith("compiler.err.cant.resolve")
                     && !message.contains("location: variable")
@@ -126,7 +126,10 @@ final class WaitingDeclarations {
         return !linked.isEmpty();
     }
 
-    /** Whether an evaluation may have supplied what one of them lacks. A needless retry of an overload would recompile its callers. */
+    /**
+     * Whether an evaluation may have declared something that a waiting declaration lacks. A needless retry recompiles an overload's
+     * callers.
+     */
     boolean mayBeHelpedBy(List<SnippetEvent> events) {
         return events.stream()
                 .map(SnippetEvent::snippet)
@@ -175,7 +178,7 @@ final class WaitingDeclarations {
                 .toList();
     }
 
-    /** Those that wait only for each other and for the {@link #blockedTypes}, so that none can be the first. */
+    /** The declarations that wait only for each other and for the {@link #blockedTypes}, so that none of them can be compiled first. */
     List<Waiting> cycle() {
         List<Waiting> cycle = new ArrayList<>(all());
         List<Waiting> blocked = blockedTypes();
