@@ -13,7 +13,7 @@ final class EvaluationStopper implements AutoCloseable {
     /** How long a snippet may take to stop before its JVM is ended. */
     private static final Duration GRACE = Duration.ofMillis(1500);
 
-    /** With the time that the agent gives to shutdown hooks and to closing clients. */
+    /** The grace period if a stop ends the whole program. It includes the agent's time for shutdown hooks and for closing clients. */
     private static final Duration PROGRAM_GRACE = Duration.ofSeconds(5);
 
     private static final long RESEND_MILLIS = 100;
@@ -25,7 +25,7 @@ final class EvaluationStopper implements AutoCloseable {
         this.jvm = jvm;
     }
 
-    /** Stops it after that time, unless the future is cancelled. */
+    /** Stops the evaluation after the time limit, unless the returned future is cancelled. */
     Future<?> stopAfter(Duration limit, RunningEvaluation run) {
         return clock.schedule(() -> requestStop(run, Result.Cause.TIME_LIMIT), limit.toMillis(), TimeUnit.MILLISECONDS);
     }

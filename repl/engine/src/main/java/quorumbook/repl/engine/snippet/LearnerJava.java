@@ -41,8 +41,8 @@ import quorumbook.repl.engine.source.SnippetLine;
 import quorumbook.repl.input.JavaWords;
 
 /**
- * Evaluates the learner's Java, and survives whatever that does. Thread-safe: callers take turns, except that {@link
- * #interrupt} never waits.
+ * Evaluates the learner's Java in an agent JVM, so that the code cannot crash this JVM. Thread-safe: calls run one at a time, except that
+ * {@link #interrupt} never waits.
  */
 public final class LearnerJava implements AutoCloseable {
     private static final long COMPLETION_MILLIS = 400;
@@ -81,7 +81,7 @@ public final class LearnerJava implements AutoCloseable {
         this.running = shell.state().map(state -> new RunningCode(jvm, state));
     }
 
-    /** For untrusted code, which is compiled in a compiler JVM of that pool. */
+    /** Opens an evaluator for untrusted code, which is compiled in a compiler JVM from the pool. */
     public static LearnerJava open(LearnerSettings settings, Output output, CompilerPool compilers) {
         SnippetJvm jvm = new SnippetJvm(settings.spec(), output);
         jvm.start();
@@ -106,7 +106,7 @@ public final class LearnerJava implements AutoCloseable {
         preloader.setCluster(cluster);
     }
 
-    /** Whether the source can be run as it is; does not need the learner's JVM. */
+    /** Whether the source is complete enough to run. This does not need the learner's JVM. */
     public Completeness completeness(String source) {
         return locked(() -> shell.completeness(source));
     }
@@ -128,13 +128,13 @@ public final class LearnerJava implements AutoCloseable {
             preloader.declare(program.text());
             DeclaredProgram declared = shell.declareProgram(program);
             running.ifPresent(RunningCode::endEarlierVersion);
-            // If a client cannot be opened, the first input that mentions it says so.
+            // If a client cannot be opened, the error is reported for the first input that mentions the client.
             Optional<Result> unused = preloader.prepare(String.join("\n", declared.members()));
             return declared;
         });
     }
 
-    /** Does work that {@link #interrupt} or that limit can stop. */
+    /** Runs work that {@link #interrupt} or the time limit can stop. */
     private <T> T stoppable(Optional<Duration> timeLimit, Function<RunningEvaluation, T> work) {
         return locked(() -> {
             RunningEvaluation run = new RunningEvaluation();
@@ -149,7 +149,7 @@ public final class LearnerJava implements AutoCloseable {
                 current = Optional.empty();
                 run.finish();
                 if (run.ending().isPresent()) {
-                    // At once, so that it is up by the time that the next line is typed.
+                    // Start a new JVM at once, so that it is ready when the next line is typed.
                     jvm.start();
                 }
                 limit.ifPresent(each -> each.cancel(false));
@@ -186,7 +186,7 @@ public final class LearnerJava implements AutoCloseable {
         }
     }
 
-    /** Removes the learner's definitions of that name, and tells whether there were any. */
+    /** Removes the learner's definitions of that name, and returns whether there were any. */
     public boolean drop(String name) {
         return locked(() -> {
             compiled.clear();
@@ -198,7 +198,7 @@ public final class LearnerJava implements AutoCloseable {
         });
     }
 
-    /** Whether stopping a later snippet also runs its shutdown hooks, and ends the threads and clients that it has made. */
+    /** Sets whether stopping a later snippet also runs its shutdown hooks, and stops the threads and clients that it has created. */
     public void stopEndsProgram(boolean ends) {
         jvm.stopEndsProgram(ends);
     }
@@ -207,7 +207,7 @@ public final class LearnerJava implements AutoCloseable {
         return locked(() -> closed ? Optional.empty() : shell.snippetLine(className, line));
     }
 
-    /** Stops the snippet that runs now, if one does, and tells whether one did. Returns at once. */
+    /** Requests a stop of the running snippet, without waiting for it. Returns false if no snippet is running. */
     public boolean interrupt() {
         Optional<RunningEvaluation> run = current;
         run.ifPresent(each -> stopper.requestStop(each, Result.Cause.INTERRUPTED));
@@ -219,7 +219,7 @@ public final class LearnerJava implements AutoCloseable {
         lock.interrupt(thread);
     }
 
-    /** Ends the program, and lets go of the cluster and of the values of all variables. */
+    /** Stops the program, disconnects from the cluster, and discards the values of all variables. */
     public void endAttempt() {
         interrupt();
         connect(Connections.none());
@@ -245,7 +245,7 @@ public final class LearnerJava implements AutoCloseable {
         return tryLocked(() -> shell.complete(source, cursor), List.of());
     }
 
-    /** What is known of the class or the call at the cursor. */
+    /** The Javadoc of the class or the call at the cursor. */
     public List<JavadocEntry> explain(String source, int cursor) {
         return tryLocked(() -> shell.explain(source, cursor), List.of());
     }
@@ -255,7 +255,7 @@ public final class LearnerJava implements AutoCloseable {
         return stoppable(Optional.of(VALUES_TIMEOUT), run -> shell.variables());
     }
 
-    /** The learner's own snippets that still hold, oldest first. */
+    /** The learner's own snippets that are still in effect, oldest first. */
     public List<String> snippets() {
         return locked(shell::snippets);
     }
@@ -265,7 +265,7 @@ public final class LearnerJava implements AutoCloseable {
         return locked(shell::definitions);
     }
 
-    /** Makes a check call the methods of these definitions, where another lesson has some of the same name. */
+    /** Makes a check call the methods of these definitions, even if another lesson has declared methods with the same names. */
     public void prefer(List<String> definitions) {
         locked(() -> {
             compiled.clear();
@@ -305,7 +305,7 @@ public final class LearnerJava implements AutoCloseable {
         return jvm.waited();
     }
 
-    /** The processor time that the learner's JVM has used so far, as far as this machine tells. */
+    /** The CPU time that the learner's JVM has used so far, or zero if it cannot be read on this machine. */
     public Duration cpu() {
         return jvm.cpu();
     }
@@ -321,7 +321,7 @@ public final class LearnerJava implements AutoCloseable {
         return locked(() -> Boolean.parseBoolean(jvm.ask(Payload.of(CommandType.HAS_THREADS))));
     }
 
-    /** Ends those threads, and the clients of their snippets. */
+    /** Stops the threads that earlier snippets have started, and closes the clients of those snippets. */
     public void stopThreads() {
         locked(() -> jvm.ask(Payload.of(CommandType.STOP_THREADS)));
     }
@@ -340,7 +340,7 @@ public final class LearnerJava implements AutoCloseable {
         return locked(() -> shell.state().flatMap(state -> state.copyOf(variable, serialize)));
     }
 
-    /** Ends the learner's JVM. A snippet that runs is not waited for. */
+    /** Closes the learner's JVM. If a snippet is running, it kills the JVM and does not wait for the snippet. */
     @Override
     public void close() {
         stopper.close();
@@ -368,7 +368,7 @@ public final class LearnerJava implements AutoCloseable {
         }
     }
 
-    /** For completion and Javadoc, which are useless if they come late. */
+    /** Waits only briefly for the lock, because completions and Javadoc are useless if they come late. */
     private <T> T tryLocked(Supplier<T> work, T otherwise) {
         try {
             if (!lock.tryLock(COMPLETION_MILLIS, TimeUnit.MILLISECONDS)) {

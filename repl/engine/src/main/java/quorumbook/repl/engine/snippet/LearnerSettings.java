@@ -22,7 +22,7 @@ public record LearnerSettings(JvmSpec spec, Optional<Duration> snippetLimit, Opt
     private static final List<String> OPTIONS =
             List.of("-Dslf4j.provider=quorumbook.agent.client.Slf4jProvider", "-Dslf4j.internal.verbosity=ERROR");
 
-    /** A process with those libraries, on this JVM's JDK, without a time limit. */
+    /** Settings for a plain process with these libraries, on this JVM's JDK, without a time limit. */
     public static LearnerSettings of(List<Path> classPath) {
         JvmSpec spec = new JvmSpec(JvmSpec.ownJavaHome(), classPath, DEFAULT_HEAP_MEGABYTES, Optional.empty(), OPTIONS);
         return new LearnerSettings(spec, Optional.empty(), OptionalInt.empty());

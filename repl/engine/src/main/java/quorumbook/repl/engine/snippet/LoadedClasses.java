@@ -46,7 +46,7 @@ final class LoadedClasses {
             return !Collections.disjoint(names, outermost);
         }
 
-        /** A setting of a client may name such a class, which no code refers to. */
+        /** A client's configuration may refer to a declared type by its name alone, so a worker always gets these types. */
         boolean declaresTypes() {
             return !isReplaced && !outermost.containsAll(classes);
         }
@@ -63,7 +63,7 @@ final class LoadedClasses {
         return loads.stream().map(each -> each.command).toList();
     }
 
-    /** What a worker needs to run these commands. */
+    /** The load commands that a worker needs before it can run these commands. */
     List<byte[]> neededFor(List<byte[]> commands) {
         Set<String> mentioned = commands.stream()
                 .flatMap(each -> GeneratedNames.mentionedIn(each).stream())

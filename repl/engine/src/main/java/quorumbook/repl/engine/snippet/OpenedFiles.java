@@ -16,7 +16,7 @@ import quorumbook.repl.engine.shell.Shell;
 import quorumbook.repl.engine.source.SnippetLine;
 import quorumbook.repl.input.JavaSources;
 
-/** The latest text of the files that were run. A snippet is found in them by its text, since it does not know where it came from. */
+/** Holds the latest text of the files that were run. A snippet does not know its file, so it is located by searching for its text. */
 public final class OpenedFiles {
     private static final int MAX_FILES = 20;
 
@@ -48,7 +48,7 @@ public final class OpenedFiles {
         }
     }
 
-    /** By their names, the latest first. */
+    /** The texts by file name, the latest first. */
     public synchronized Map<String, String> texts() {
         Map<String, String> texts = new LinkedHashMap<>();
         files.forEach(file -> texts.put(file.name(), file.text()));
