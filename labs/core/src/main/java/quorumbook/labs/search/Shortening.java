@@ -17,7 +17,7 @@ import quorumbook.labs.text.WorkerNames;
 final class Shortening {
     private static final int MIN_REPEATS = 3;
 
-    /** A step may not fit because it needs a gap too, while a later one does. */
+    /** There are more candidates than rows, because a step that needs an additional gap row may not fit, while a later step does. */
     private static final int CANDIDATES_PER_ROW = 4;
 
     private final List<Step> steps;
@@ -72,7 +72,7 @@ final class Shortening {
                         && !event.call().is("send"));
     }
 
-    /** What a program does for each record, or again and again. Other steps matter one by one. */
+    /** The key by which consecutive steps are merged. Empty for steps that must be shown individually. */
     private static Optional<String> series(Step step) {
         if (isComparedByText(step)) {
             return Optional.of(step.text() + " " + step.reply());
@@ -113,7 +113,7 @@ final class Shortening {
         return skipped.size() < 2 ? skipped : List.of(gap(skipped));
     }
 
-    /** It names their worker if it can, which shows that the others did nothing meanwhile. */
+    /** The row for skipped steps. If all are by one worker, it names that worker, to show that the others did nothing meanwhile. */
     private Step gap(List<Step> skipped) {
         String worker = skipped.get(0).worker();
         if (!worker.isEmpty()

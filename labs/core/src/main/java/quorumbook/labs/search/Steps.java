@@ -34,7 +34,7 @@ public final class Steps {
         return steps;
     }
 
-    /** Histories store the version -1 as it was sent. */
+    /** The request's text. A history stores the version -1 as it was sent, and this shows it as "any version". */
     public static String textOf(Event.Requested request) {
         String text = request.describe();
         return text.endsWith(ANY_VERSION)
@@ -42,7 +42,7 @@ public final class Steps {
                 : text;
     }
 
-    /** With the calls of Kafka clients between them, in causal order. */
+    /** The steps of these events together with the calls of Kafka clients, in causal order. */
     static List<Step> of(List<Event> events, ClientCalls calls, CausalOrder order) {
         Deque<Step> waiting = new ArrayDeque<>(
                 CallSteps.of(calls.all(), events.get(events.size() - 1).at()));

@@ -11,7 +11,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.search.Counterexample.Step;
 
-/** Finds the steps that a failure is about. They only decide what a shortened example keeps, so no proof is needed. */
+/** Finds the steps that a failure probably concerns. A heuristic is enough: they only decide what a shortened example keeps. */
 final class Suspects {
     private static final int MAX_COMPARED = 20;
 
@@ -36,7 +36,7 @@ final class Suspects {
                 .collect(Collectors.toSet());
     }
 
-    /** Of those that match the failure's names best: one that two workers made, or else the last two. */
+    /** Among the steps that best match the failure's names: the same write by two different workers, or else the last two steps. */
     private List<Integer> writes() {
         Set<String> wrong = values.wrongNames();
         long[] matches = steps.stream()
@@ -59,7 +59,7 @@ final class Suspects {
         return first.text().equals(second.text()) && !first.worker().equals(second.worker());
     }
 
-    /** A record that was lost occurs only in a poll. */
+    /** The text in which the failure's names are searched. Polls count too, because a lost record occurs only in a poll. */
     private String data(Step step) {
         if (Dependencies.isWrite(step)) {
             return step.event() instanceof Event.Requested request ? request.path() + " " + step.text() : step.text();
@@ -70,7 +70,7 @@ final class Suspects {
                 .collect(Collectors.joining(" "));
     }
 
-    /** A state such as {@code []} has no name by which {@link #writes} could find it, as a processed record has. */
+    /** Whether the step reports a wrong state. {@link #writes} cannot find a state such as {@code []}, because it contains no name. */
     private boolean isWrongState(Step step) {
         return step.event() instanceof Event.Reported report
                 && !report.what().equals("processed")

@@ -11,9 +11,9 @@ import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.search.Counterexample.Step;
 import quorumbook.labs.text.Texts;
 
-/** Names the threads of a worker whose threads race. Most programs with a watcher have two threads, so that alone is no reason. */
+/** Adds thread names to the steps of a worker whose threads race. Two threads alone are no race: most programs with a watcher have two. */
 public final class ThreadRaces {
-    /** What a failure expects if two calls of {@code report} have overlapped. */
+    /** The expected text of the failure that occurs when two calls of {@code report} overlap. */
     public static final String ORDERED_REPORTS = "an older report cannot come after a newer one";
 
     private ThreadRaces() {}
@@ -65,7 +65,7 @@ public final class ThreadRaces {
         return step.event() instanceof Event.ClientCalled called ? called.call().thread() : Optional.empty();
     }
 
-    /** Whether another thread did the same as one of two consecutive steps of this step's thread, between them and within one call. */
+    /** Whether, within one call, another thread acted on the same subject between this step and the next step of the same thread. */
     private static boolean isOvertaken(List<Step> steps, int index) {
         Step first = steps.get(index);
         for (int next = index + 1; next < steps.size() && !first.thread().isEmpty(); next++) {

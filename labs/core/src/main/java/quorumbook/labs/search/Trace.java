@@ -8,7 +8,7 @@ public record Trace(Plan plan, List<Visit> visits) {
         visits = List.copyOf(visits);
     }
 
-    /** The visits that only this case's disturbance has caused: those after it, without the end that the undisturbed case has too. */
+    /** The visits that this case's disturbance caused: those after it, except the final ones that the undisturbed case also has. */
     List<Visit> recovery(Trace undisturbed) {
         Point disturbed = firstPoint();
         List<Visit> now = after(disturbed);

@@ -4,7 +4,7 @@ import java.util.List;
 
 /** A point that a run has passed, with everything that could have been injected there. */
 public record Visit(Point point, List<Injection> possible, Kind kind) {
-    /** Among two interleaved calls, it matters for the choice of cases which requests only read. */
+    /** For two interleaved calls, the choice of cases depends on which requests only read. */
     public enum Kind {
         PLAIN,
         INTERLEAVED_READ,

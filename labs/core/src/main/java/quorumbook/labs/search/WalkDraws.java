@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * The random choices for one step of a walk. Each is a hash, and not the next value of a generator. So if an action is possible in one
- * run and not in another, the other choices stay the same.
+ * The random choices for one step of a walk. Each choice is a hash, and not the next value of a generator. So if an action is possible in
+ * one run and not in another, the other choices stay the same.
  */
 public record WalkDraws(int walk, int position) {
     /** Some bugs need many actions of one kind, or none of another. So each walk scales the weight of each kind by one of these. */
@@ -35,7 +35,7 @@ public record WalkDraws(int walk, int position) {
         return random(position, action).nextLong();
     }
 
-    /** One of the things to which the chosen action can happen. */
+    /** Chooses the subject, such as a worker, to which the chosen action is applied. */
     public <T> T pick(List<T> subjects) {
         return subjects.get((int) (random(position, "subject").nextDouble() * subjects.size()));
     }

@@ -30,7 +30,7 @@ public record WalkPlan(int number, List<WalkStep> steps) {
         return new WalkPlan(number, kept);
     }
 
-    /** The steps that both have. They must be parts of the same walk. */
+    /** The steps that both plans contain. Both must be parts of the same walk. */
     WalkPlan intersection(WalkPlan other) {
         return without(step -> other.steps.stream().noneMatch(each -> each.position() == step.position()));
     }

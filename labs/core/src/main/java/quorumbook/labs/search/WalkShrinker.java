@@ -40,7 +40,7 @@ public final class WalkShrinker {
         return (walk.steps().size() + CHUNKS - 1) / CHUNKS;
     }
 
-    /** The cause is usually near the end. The whole walk is among these: if even that passes, shrinking would only cost time. */
+    /** Suffixes of the walk, as the cause is usually near its end. They include the whole walk: if that passes, shrinking is useless. */
     private static Stream<WalkPlan> endings(WalkPlan walk) {
         int size = walk.steps().size();
         return IntStream.iterate(size, kept -> kept > 1, kept -> kept / 2)

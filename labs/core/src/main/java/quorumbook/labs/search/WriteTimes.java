@@ -12,8 +12,8 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.observe.Write;
 
 /**
- * Puts the servers' writes between the events of a case. A server notes the time in whole milliseconds, and a program sends several
- * requests in one. So a write gets the time of the event that shows it, or else the end of its millisecond.
+ * Assigns times to the servers' writes, to order them among the events of a case. A server records whole milliseconds, and a program sends
+ * several requests in one millisecond. So a write gets the time of the event that shows it, or else the end of its millisecond.
  */
 public final class WriteTimes {
     static final Set<String> ZOOKEEPER_WRITES = Set.of("create", "setData", "delete", "multi");

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.observe.Write;
 
-/** What the replies and watch events that a ZooKeeper client got say about a write. */
+/** Determines what the replies and watch events that a ZooKeeper client received reveal about a write. */
 final class ZnodeEvidence {
     private static final Pattern VERSION = Pattern.compile("v(\\d+)$");
 
@@ -42,7 +42,7 @@ final class ZnodeEvidence {
         };
     }
 
-    /** Whether the reply depends on that write. A refused write is a read too. */
+    /** Whether the reply depends on that write. A write request that the server refused also counts as a read. */
     static boolean reads(Event.Requested request, Write write) {
         boolean isSameZnode = write.target().equals(request.path());
         boolean isWholeList = request.reply().endsWith("]");
@@ -80,7 +80,7 @@ final class ZnodeEvidence {
         return read.reply().replace('[', ' ').replace(']', ',').contains(" " + child + ",");
     }
 
-    /** For a history without the server's log. The version is not known. */
+    /** Derives a write from its request, for a history without the server's log. The version is not known. */
     static Optional<Write> writeOf(Event.Requested request) {
         Map<String, Write.Kind> kinds =
                 Map.of("create", Write.Kind.CREATE, "setData", Write.Kind.SET_DATA, "delete", Write.Kind.DELETE);

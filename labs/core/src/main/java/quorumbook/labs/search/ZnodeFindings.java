@@ -47,7 +47,7 @@ record ZnodeFindings(List<Step> steps, FailureValues values, Event failure) {
                 : Optional.empty();
     }
 
-    /** Nobody creates a sequential znode of the same name again. */
+    /** A watch on a deleted sequential znode never fires, because its name is never created again. */
     private Optional<String> watchOfADeletedZnode(int index, Event.Requested exists) {
         boolean waitsForIt = exists.watch()
                 && Waited.timeoutOf(failure).isPresent()
