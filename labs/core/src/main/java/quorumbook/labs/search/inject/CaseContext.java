@@ -18,7 +18,7 @@ import quorumbook.labs.history.Waited;
 import quorumbook.labs.worker.LabAction;
 import quorumbook.labs.worker.ScenarioContext;
 
-/** The history of one case, how it fails, and its timeouts, which count from the last disturbance. */
+/** The context of one case: its history, the way it fails, and its timeouts, which count from the last disturbance. */
 public final class CaseContext extends ScenarioContext {
     public static final String CALL_WORKS = "{0}(…) works";
 

@@ -22,17 +22,17 @@ import quorumbook.labs.observe.TopicWrites;
 import quorumbook.labs.observe.Write;
 import quorumbook.labs.search.WriteTimes;
 
-/** The znodes and topics of one case. Their past is read from the servers' files after a failure, so no case notices that. */
+/** The znodes and topics of one case. Their writes are read from the servers' files after a failure, which does not affect any case. */
 public final class CaseData {
     private static final Logger LOG = LoggerFactory.getLogger(CaseData.class);
 
-    /** A part of the writes would show a wrong state, so none is kept of a case with more. */
+    /** A case with more writes keeps none of them, because an incomplete list would show a wrong state. */
     private static final int MAX_WRITES = 2_000;
 
     /** Files are read whole, and a reused server's log can be larger than this JVM's heap. */
     private static final long MAX_FILE_BYTES = 16 << 20;
 
-    /** A reused cluster's log may have the same paths from an earlier attempt, which took longer than this. */
+    /** Excludes an earlier attempt's writes to the same paths in a reused cluster's log. Such writes are older than this. */
     private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(1);
 
     private final Bench bench;
@@ -41,7 +41,7 @@ public final class CaseData {
     private final Set<String> topics = ConcurrentHashMap.newKeySet();
     private final Map<Long, String> workers = new ConcurrentHashMap<>();
 
-    /** The servers use the machine's clock, which may have been set since the attempt began. */
+    /** How far the bench's clock is ahead of the servers' system clock, which may have been adjusted since the attempt began. */
     private final Duration ahead;
 
     CaseData(Bench bench) {
@@ -49,7 +49,7 @@ public final class CaseData {
         this.ahead = Duration.between(Instant.now(), bench.clock().instant());
     }
 
-    /** A path, or a name that may become a topic's. */
+    /** Registers a znode's path, or a name that the case may use for a topic. */
     void addName(String name) {
         (name.startsWith("/") ? roots : topics).add(name);
     }
@@ -87,7 +87,7 @@ public final class CaseData {
         }
     }
 
-    /** It has no writes if they cannot be read, which must not cost the verdict. */
+    /** If the writes cannot be read, the event has none, so that the trial still gets its verdict. */
     Event.WritesSeen writesUntil(List<Event> failure) {
         WriteTimes times = new WriteTimes(failure);
         List<Write> writes = new ArrayList<>();
@@ -106,7 +106,7 @@ public final class CaseData {
                 writes.size() > MAX_WRITES ? List.of() : writes);
     }
 
-    /** From the server that is furthest ahead. */
+    /** Reads the transactions from the server that has the most of them. */
     private List<List<Write>> transactions() {
         return servers(NodeId.Kind.ZK).stream()
                 .filter(server -> logBytes(server) <= MAX_FILE_BYTES)
@@ -123,7 +123,7 @@ public final class CaseData {
                 .sum();
     }
 
-    /** A segment that is left out would show a wrong state, so a large one ends the reading. */
+    /** Throws if the segment is too large, because skipping only that segment would show a wrong state. */
     private Optional<byte[]> segment(NodeId broker, String file) {
         if (bench.cluster().dataFileSize(broker, file).orElse(0) > MAX_FILE_BYTES) {
             throw new IllegalStateException("The topics have too many records.");

@@ -29,7 +29,7 @@ public final class CaseJvms implements AutoCloseable {
         private final AtomicInteger workers = new AtomicInteger();
         private volatile Optional<Programs> common = Optional.empty();
 
-        /** @param most how many JVMs the case uses in turn */
+        /** @param most the number of JVMs over which the case's workers are distributed */
         Programs next(int most) {
             int index = workers.getAndIncrement() % most;
             return common.orElse((client, reach, call, sink) -> jvm(index).start(client, reach, call, sink));

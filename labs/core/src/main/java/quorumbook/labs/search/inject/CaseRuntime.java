@@ -33,7 +33,7 @@ public final class CaseRuntime {
     /** All other cases are derived from the undisturbed one, so it must not miss a request. */
     private static final Duration QUIET_IF_UNDISTURBED = Duration.ofMillis(120);
 
-    /** A program that polls is never quiet. */
+    /** Limits the wait for the workers to become quiet, because a program that polls never does. */
     static final Duration MAX_SETTLING = Duration.ofSeconds(1);
 
     private final CaseSetting setting;
@@ -45,7 +45,7 @@ public final class CaseRuntime {
     private volatile RequestGate gate = RequestGate.OPEN;
     private Supplier<Trace> trace;
 
-    /** Call it on the thread that will run the scenario. */
+    /** Must be called on the thread that will run the scenario. */
     public CaseRuntime(Bench trial, CaseSetting setting) {
         this.setting = setting;
         this.injector = new Injector(setting.plan());
@@ -101,7 +101,7 @@ public final class CaseRuntime {
         return setting.plan();
     }
 
-    /** Makes this case a walk, before it has a worker. */
+    /** Turns this case into a random walk. Call it before the case has a worker. */
     void walkWith(RequestGate walkGate, Supplier<Trace> stepsTaken) {
         gate = walkGate;
         trace = stepsTaken;
@@ -126,7 +126,7 @@ public final class CaseRuntime {
         return Objects.requireNonNull(traffic.get(worker));
     }
 
-    /** Lets a disturbance happen here as it would inside the worker's {@code report(what)}. */
+    /** Offers a point for a disturbance, as if the worker had called {@code report(what)}. */
     public void visitAsReport(String worker, String what) {
         Objects.requireNonNull(traffic.get(worker))
                 .reported(new Report(context.bench().clock().instant(), worker, what, ""));
@@ -136,7 +136,7 @@ public final class CaseRuntime {
         return traffic;
     }
 
-    /** Says that the znode or topic of that name belongs to this case. */
+    /** Registers the znode or topic with this name as belonging to this case. */
     public void addName(String name) {
         context.data().addName(name);
     }
@@ -162,7 +162,8 @@ public final class CaseRuntime {
         Patience patience = context.bench().patience();
         boolean isBaseline = setting.plan().isUndisturbed() && injector.hasWindows();
         Duration quiet = isBaseline ? QUIET_IF_UNDISTURBED : QUIET;
-        // Measuring the spare processor time costs some itself, so only the wait that decides the cases does it.
+        // Measuring the spare processor time is itself expensive, so it is done only in the case from which the others
+        // are derived.
         if (isBaseline) {
             patience.pauseForProgram(quiet, "the workers send their next requests");
         } else {

@@ -4,7 +4,9 @@ import java.util.function.Predicate;
 import quorumbook.labs.fault.ClientRequest;
 import quorumbook.labs.history.Sentence;
 
-/** What a disturbance does, and where it applies. It is not a record, because two with equal settings each happen once in a case. */
+/**
+ * What a disturbance does, and where it applies. It is not a record, because a case must treat two rules with equal settings as distinct.
+ */
 public final class DisturbanceRule {
     public enum Timing {
         BEFORE_REQUEST,
@@ -32,7 +34,7 @@ public final class DisturbanceRule {
     final Effect effect;
     final Timing timing;
     final Predicate<ClientRequest> filter;
-    /** 0 if it can happen only once in a case. */
+    /** How often the disturbance may be repeated; 0 if it can happen only once in a case. */
     final int repeats;
 
     final boolean recoveryOnly;

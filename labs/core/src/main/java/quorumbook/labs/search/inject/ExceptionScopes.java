@@ -38,7 +38,7 @@ public final class ExceptionScopes {
         }
     }
 
-    /** Empty if reading the value has a wait of its own, which leaves a scope. The outer wait would otherwise just read again. */
+    /** Empty if a wait inside {@code value} leaves a scope. Otherwise the outer wait would ignore that exception and read again. */
     <T> Optional<T> readUnlessLeaving(Callable<T> value) throws Exception {
         try {
             return Optional.of(value.call());
@@ -47,7 +47,7 @@ public final class ExceptionScopes {
         }
     }
 
-    /** What the current thread must throw instead of waiting any longer. */
+    /** The exception that the current thread must throw to leave a scope, instead of waiting any longer. */
     Optional<? extends RuntimeException> pendingExit() {
         return open.stream()
                 .filter(scope -> scope.thread.equals(Thread.currentThread()) && scope.hasThrown.getAsBoolean())

@@ -9,9 +9,7 @@ import quorumbook.labs.program.Report;
 import quorumbook.labs.worker.WorkerBackend;
 import quorumbook.labs.worker.WorkerProxy;
 
-/**
- * Runs a worker in a JVM that cases share. Stopping its code there leaves its clients running, so its proxy cuts them off first.
- */
+/** Runs a worker in a JVM that cases share. Stopping its code there leaves its clients running, so the proxy disconnects them first. */
 record HostedBackend(CaseContext context, CaseSetting setting, CaseTraffic traffic, Programs programs)
         implements WorkerBackend {
     @Override
@@ -29,7 +27,7 @@ record HostedBackend(CaseContext context, CaseSetting setting, CaseTraffic traff
         traffic.reported(report);
     }
 
-    /** A call that fails on its connection is otherwise inconclusive, since a starved machine can cause that. */
+    /** Fails the case if the links are intact. Otherwise a connection error is inconclusive, since an overloaded machine can cause it. */
     @Override
     public void failedOnConnection(Event.Called failed, WorkerProxy proxy) {
         context.expect(
@@ -53,7 +51,7 @@ record HostedBackend(CaseContext context, CaseSetting setting, CaseTraffic traff
         proxy.opened().ifPresent(ClientLinks::closeSessions);
     }
 
-    /** A stopped instance's clients may go on connecting, and must not reach a later case's proxy on the same port. */
+    /** Keeps the ports open: a stopped instance's clients may keep connecting, and must not reach a later case's proxy on the same port. */
     @Override
     public void release(ClientLinks links) {
         setting.jvms().closeAfterwards(links);

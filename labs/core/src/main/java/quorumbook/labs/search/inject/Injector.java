@@ -17,7 +17,7 @@ import quorumbook.labs.search.Point;
 import quorumbook.labs.search.Trace;
 import quorumbook.labs.search.Visit;
 
-/** Numbers the points of one case, and says at which of them its plan has a disturbance. Its own lock guards all fields. */
+/** Numbers the points of one case, and determines at which of them its plan has a disturbance. Thread-safe. */
 public final class Injector {
     /** A program that backs off exponentially may be right, so repeating ends when one of its pauses is this long. */
     private static final Duration LONG_PAUSE = Duration.ofMillis(1500);
@@ -30,7 +30,7 @@ public final class Injector {
     private final Map<String, Integer> windowCounts = new HashMap<>();
     private final Set<DisturbanceRule> used = new HashSet<>();
     private final List<Visit> visits = new ArrayList<>();
-    /** For each worker, what a walk wants at its next request, and what it is getting at the current one. */
+    /** A walk's disturbances by worker: {@code armed} waits for the next request, and {@code triggered} applies to the current one. */
     private final Map<String, DisturbanceRule> armed = new HashMap<>();
 
     private final Map<String, DisturbanceRule> triggered = new HashMap<>();
@@ -83,7 +83,7 @@ public final class Injector {
         return armed.containsKey(worker);
     }
 
-    /** Passes a point. If it returns a disturbance, call {@link #begin} and {@link #end} around its action. */
+    /** Records that the worker reached a point. If a disturbance is returned, call {@link #begin} and {@link #end} around its action. */
     synchronized Optional<DisturbanceRule> visit(
             String worker, ClientRequest request, Set<DisturbanceRule.Timing> timings) {
         DisturbanceRule next = armed.get(worker);

@@ -75,7 +75,8 @@ public final class Interleaving {
 
     private void letRun(WorkerDriver worker, BooleanSupplier paused) throws InterruptedException {
         long before = worker.requestCount();
-        // A client that opens in a new JVM takes longer than a blocked one is waited for.
+        // BLOCKED applies only after the worker's first request, because opening a client in a new JVM takes longer
+        // than that.
         run.context().bench().patience().holds(MAX_PAUSE, new Callable<>() {
             private long seen = before;
             private long seenAt = System.nanoTime();

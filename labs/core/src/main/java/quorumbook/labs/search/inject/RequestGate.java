@@ -7,7 +7,7 @@ interface RequestGate {
         return () -> {};
     };
 
-    /** Blocks until the request may go on. Run the result when the server has answered it. */
+    /** Blocks until the request may be forwarded. The caller must run the returned action when the server has answered. */
     Runnable enter(String worker, Runnable onRelease);
 
     default boolean countsReports(String what) {
@@ -16,6 +16,6 @@ interface RequestGate {
 
     default void killed(String worker) {}
 
-    /** Leaves no thread of a proxy blocked. */
+    /** Unblocks all proxy threads that wait in {@link #enter}. */
     default void releaseAll() {}
 }

@@ -56,7 +56,7 @@ public final class WalkGate implements RequestGate {
         return repliesTo(worker).size() >= permits;
     }
 
-    /** Lets so many requests of each worker through. With a common limit, the fastest worker would decide where the others stop. */
+    /** Lets this many requests of each worker through. With a shared limit, the fastest worker would decide where the others stop. */
     synchronized void allow(int requests) {
         open = false;
         permits = requests;
@@ -68,7 +68,7 @@ public final class WalkGate implements RequestGate {
         return permits == 0 || replies.values().stream().anyMatch(each -> each.size() >= permits);
     }
 
-    /** Whether the worker will get no further. A request on a connection that the server has closed gets no reply, so silence counts too. */
+    /** Whether the worker cannot proceed. Silence counts too, because a request on a connection that the server closed gets no reply. */
     synchronized boolean hasStopped(String worker, BooleanSupplier isSilent) {
         if (holds(worker)) {
             return repliesTo(worker).stream().allMatch(AtomicBoolean::get) || isSilent.getAsBoolean();
@@ -76,7 +76,7 @@ public final class WalkGate implements RequestGate {
         return killed.contains(worker) || (!waiting.contains(worker) && isSilent.getAsBoolean());
     }
 
-    /** What is left in its closed connections must not use up permits. */
+    /** The requests that remain in a killed worker's closed connections must not use up permits. */
     @Override
     public synchronized void killed(String worker) {
         killed.add(worker);

@@ -31,7 +31,7 @@ public final class Walker {
     private int requestsSinceAction = WalkStep.IDLE;
     private boolean hasRun;
 
-    /** What the kit's {@code WalkAction} declares. */
+    /** An action of a walk, as the kit's {@code WalkAction} declares it. */
     public record Action(
             String kind, String id, int weight, boolean needsIdle, Callable<Boolean> isPossible, Effect effect) {}
 
@@ -40,7 +40,7 @@ public final class Walker {
         void run(WalkDraws draws) throws Exception;
     }
 
-    /** @param actions is asked at each step, since an action may declare further ones */
+    /** @param actions is called at each step, since an action may declare further actions */
     public Walker(CaseRuntime run, Supplier<Stream<Action>> actions) {
         this.run = run;
         this.actions = actions;

@@ -47,7 +47,7 @@ public final class WorkerOutages implements AutoCloseable {
         }
     }
 
-    /** @param afterExpiry how long new connections are refused once the clients have got {@code Expired} */
+    /** @param afterExpiry how long new connections are refused after the clients have received {@code Expired} */
     public void losingSessions(Duration afterExpiry, LabAction meanwhile) throws InterruptedException {
         lostSession = true;
         outage.begin();
@@ -64,7 +64,7 @@ public final class WorkerOutages implements AutoCloseable {
         }
     }
 
-    /** On the scenario's thread, a wait in the action would never time out, since its timeout begins when the outage ends. */
+    /** On the scenario's thread, a wait inside the action would never time out, because timeouts there count from the outage's end. */
     private void runOnAnotherThread(LabAction action) throws InterruptedException {
         DaemonThreads.start("quorumbook-during-outage", () -> {
                     try {
@@ -81,7 +81,7 @@ public final class WorkerOutages implements AutoCloseable {
         outage.end();
     }
 
-    /** Whether no outage lasts, and each session has a connection or has ended. */
+    /** Whether no outage is in progress, and each session has a connection or has ended. */
     public boolean isReconnected() {
         return !outage.lasts() && outage.unconnectedSessions().isEmpty();
     }
@@ -107,7 +107,8 @@ public final class WorkerOutages implements AutoCloseable {
     }
 
     private void expireUnlessResumed(List<Handshake> sessions) throws InterruptedException {
-        // If a starved client comes too late, it has an expiry to survive, which the rule demands anyway.
+        // A starved client that reconnects too late finds its session expired. That is fair, since the exercise
+        // requires handling an expiry.
         Eventually.holds(RECONNECT_TIME, () -> {
             sessions.retainAll(unused());
             return sessions.isEmpty();
