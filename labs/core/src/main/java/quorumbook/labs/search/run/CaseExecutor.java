@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /** Runs cases on the servers. */
 public interface CaseExecutor {
-    /** Returns the first of so many unused case numbers. */
+    /** Reserves {@code count} unused case numbers, and returns the first. */
     int reserveNumbers(int count);
 
     /** Returns at once, and completes the run's result when the case has ended. */
@@ -13,12 +13,12 @@ public interface CaseExecutor {
     /** Returns when a case has ended since the last call, or after that time. */
     void awaitAnyEnd(Duration longest) throws InterruptedException;
 
-    /** The time on a clock that never jumps. */
+    /** The time on a monotonic clock. */
     Duration now();
 
     /** Whether a processor was mostly idle since the last call. */
     boolean hasIdleProcessor();
 
-    /** Deletes what that case has left, and replaces the shared JVMs. */
+    /** Deletes the data that the failed case has left, and replaces the shared JVMs. */
     void discard(CaseResult failed) throws InterruptedException;
 }

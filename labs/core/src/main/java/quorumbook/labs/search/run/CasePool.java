@@ -49,7 +49,7 @@ final class CasePool implements AutoCloseable {
         first.ifPresent(run -> ended(new Task(0, 0, run.plan()), run));
     }
 
-    /** A live list: when all of them have passed, the next wave is added. */
+    /** The search's tasks, as a live list. When all of them have passed, the next wave is appended. */
     List<Task> tasksOf(int search) {
         return planned.get(search).tasks();
     }
@@ -80,7 +80,7 @@ final class CasePool implements AutoCloseable {
         cases.cancelAll();
     }
 
-    /** The case has passed when it was repeated, so the later ones run after all. */
+    /** Dismisses a failure because the case passed when it was repeated. The later cases can then run again. */
     void dismiss(Task task, Trace trace) {
         queue.dismiss(task);
         pass(task, trace);

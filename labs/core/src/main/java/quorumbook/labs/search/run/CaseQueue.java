@@ -36,7 +36,7 @@ final class CaseQueue {
         queued.add(task);
     }
 
-    /** All earlier searches have passed. */
+    /** Called when all searches before this one have passed. */
     void reach(int search) {
         current = search;
     }
@@ -62,13 +62,13 @@ final class CaseQueue {
         return dismissed > 0 ? RunMode.FULL_TIMEOUTS : RunMode.SHORT_TIMEOUTS;
     }
 
-    /** Cases that wait leave the processors idle, so more can run. Measuring costs time, and is only done if that would help. */
+    /** Allows more parallel cases while a processor is idle. Measuring that costs time, so it is done only if a case is ready to start. */
     void adapt(BooleanSupplier hasIdleProcessor) {
         boolean grows = queued.stream().anyMatch(this::isDue) && hasIdleProcessor.getAsBoolean();
         growth = grows ? Math.min(MAX_GROWTH, growth + GROWTH_STEP) : Math.max(0, growth - GROWTH_STEP);
     }
 
-    /** Removes the case that is to start beside these, if there is one. */
+    /** Removes and returns the next case that may start in addition to the running ones, if there is one. */
     Optional<Task> poll(Set<Task> running) {
         // Cases that start together get the same JVMs, and too many would exceed the sandbox's limit on threads.
         growth = (int) Math.min(
@@ -84,8 +84,8 @@ final class CaseQueue {
     }
 
     /**
-     * All other cases are planned from the undisturbed ones. Repeated disturbances and walks take the longest, so they should not come
-     * last. Walks get only half of the places first, because most failures are found by a short case.
+     * A lower value starts earlier. Undisturbed cases come first, because all others are planned from them. Repeated disturbances and walks
+     * take the longest, so they come next. Walks are preferred for only half of the slots, because short cases find most failures.
      */
     private int priority(Task task, long runningWalks) {
         if (task.plan().isUndisturbed() || searches.get(task.search()).parallelism() == 1) {
@@ -114,7 +114,7 @@ final class CaseQueue {
         return competing.size() < competing.stream().mapToInt(this::limit).reduce(limit(task), Math::min);
     }
 
-    /** A program whose cases keep disturbing each other, for example through a fixed path, gets fewer at a time. */
+    /** The parallelism limit. It is lowered if a program's cases keep interfering with each other, for example through a fixed path. */
     private int limit(Task task) {
         int limit = Math.max(1, searches.get(task.search()).parallelism() / Math.max(1, dismissed * dismissed));
         return limit == SearchSpec.DEFAULT_PARALLELISM ? limit + growth : limit;

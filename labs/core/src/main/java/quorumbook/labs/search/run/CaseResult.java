@@ -10,13 +10,13 @@ import quorumbook.labs.search.Trace;
 import quorumbook.labs.worker.TrialOutput;
 
 /**
- * How one case ended.
+ * The result of one case.
  *
- * @param requests how many the workers sent
- * @param failure its events up to the expectation that was not met
- * @param check the id of the check that is charged with the failure, unless that is the check of the phase
- * @param error what the scenario threw
- * @param notes what the scenario passed to {@code Case.noteInTrial}
+ * @param requests how many requests the workers sent
+ * @param failure the case's events up to the expectation that was not met
+ * @param check the id of the check that the failure counts against, unless that is the check of the phase
+ * @param error the exception that the scenario threw
+ * @param notes the notes that the scenario passed to {@code Case.noteInTrial}
  * @param output is complete once the case's workers are closed
  * @param writes reads from the servers what was written until that failure
  */
@@ -35,7 +35,7 @@ public record CaseResult(
         return failure.isEmpty() && error.isEmpty();
     }
 
-    /** For a failure that must not count, because its mistake is known already. The search goes on, but derives no case from this one. */
+    /** This result without its failure, whose mistake is already known. The search continues, but derives no case from this one. */
     public CaseResult excused(String claim) {
         Trace withoutVisits = new Trace(trace.plan(), List.of());
         return new CaseResult(
@@ -64,7 +64,7 @@ public record CaseResult(
         return lastEvent().flatMap(Waited::timeoutOf).isPresent();
     }
 
-    /** What failed, and after how many of the lab's actions. It has no paths or values, which differ between runs. */
+    /** Identifies what failed, and after how many of the scenario's actions. It omits paths and values, which differ between runs. */
     public Optional<String> symptom() {
         return lastEvent()
                 .map(last -> List.of(check.orElse(""), reached, kindOf(last), scenarioSteps())

@@ -11,7 +11,7 @@ import quorumbook.labs.search.Trace;
  *
  * @param search the index of its search
  * @param number makes the names of its znodes and topics unique in the trial
- * @param cancelled asks it to end soon. An interrupt would close the files that the compiler is reading.
+ * @param cancelled asks the run to stop soon. It replaces an interrupt, which would close the files that the compiler is reading.
  */
 public record CaseRun(
         int search,
@@ -20,7 +20,7 @@ public record CaseRun(
         RunMode mode,
         AtomicBoolean cancelled,
         CompletableFuture<CaseResult> result) {
-    /** A cancelled case may have skipped an expectation, so its result says nothing. */
+    /** A cancelled case does not count as finished, because it may have skipped an expectation. */
     boolean hasFinished() {
         return result.isDone() && !cancelled.get();
     }

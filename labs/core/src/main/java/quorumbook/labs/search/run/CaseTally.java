@@ -9,8 +9,8 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.history.Event.CaseOutcome;
 
 /**
- * Counts the cases that are evidence for a claim in a scoring run. A scenario is evidence only if more of its cases have passed than
- * were {@linkplain CaseResult#excused excused}. So the undisturbed case cannot stand for faults that all ended in a known mistake.
+ * Counts the cases that are evidence for a claim in a scoring run. A scenario counts only if more of its cases passed than were
+ * {@linkplain CaseResult#excused excused}. Otherwise its undisturbed case would count although all faults ended in a known mistake.
  */
 public final class CaseTally implements SearchLog {
     private final Clock clock;

@@ -6,11 +6,11 @@ public enum RunMode {
     FIRST,
     /** Alone in new JVMs of its own. */
     ISOLATED,
-    /** Beside other cases. */
+    /** In parallel with other cases. */
     SHORT_TIMEOUTS,
-    /** Beside other cases, after a failure was not reproduced. */
+    /** In parallel with other cases, after a failure was not reproduced. */
     FULL_TIMEOUTS,
-    /** A part of a walk that ended in a timeout, for which each round of shrinking has to wait. */
+    /** For shrinking a walk that ended in a timeout, because each round of shrinking has to wait for that timeout. */
     SHORTEST_TIMEOUTS;
 
     public int timeoutDivisor() {
@@ -21,7 +21,7 @@ public enum RunMode {
         };
     }
 
-    /** Whether the case may get into the history. Fetching the output of all cases would slow the search. */
+    /** Whether the case may be added to the history. Fetching the output of all cases would slow the search. */
     public boolean keepsOutput() {
         return this == FIRST || this == ISOLATED;
     }

@@ -33,7 +33,7 @@ public final class SearchRunner {
     private final SearchListener listener;
     private boolean jvmsAreUsed;
 
-    /** @param retried whether it is the last check's failure, in which case no search has begun */
+    /** @param retried whether the previous check's failure occurred again, in which case no search has begun */
     public record Failure(int search, CaseResult result, boolean retried) {}
 
     /** @param jvmsAreUsed whether earlier searches have passed in the shared JVMs */
@@ -175,7 +175,7 @@ public final class SearchRunner {
                 .toList();
     }
 
-    /** Only a failure of such a run counts. The first one uses the shared JVMs, which load their classes meanwhile. */
+    /** Runs a case alone, which is required for a failure to count. The first run uses the shared JVMs, so that they load their classes. */
     private CaseRun runAlone(int search, Plan plan) throws InterruptedException {
         RunMode mode = jvmsAreUsed ? RunMode.ISOLATED : RunMode.FIRST;
         jvmsAreUsed = true;

@@ -10,12 +10,12 @@ import quorumbook.labs.search.Trace;
 import quorumbook.labs.search.WalkPlan;
 import quorumbook.labs.search.WalkShrinker;
 
-/** Which cases a search has. The choice never depends on the order in which cases finish. */
+/** Chooses the cases of a search. The choice never depends on the order in which cases finish. */
 public sealed interface Strategy {
-    /** The cases that follow when those of all earlier waves have passed with these traces. None ends the search. */
+    /** The cases to run after all earlier waves have passed with these traces. An empty list ends the search. */
     List<Plan> nextWave(List<List<Trace>> earlier, long seed);
 
-    /** At least as many as it has cases. Changing this changes the paths in the cases of all later searches. */
+    /** How many case numbers to reserve, at least one for each case. Changing this changes the paths in all later searches. */
     int caseNumbers();
 
     /** The plan may be from a cache that another version of the exercise has written. */
@@ -32,7 +32,7 @@ public sealed interface Strategy {
         return Optional.empty();
     }
 
-    /** Each scenario undisturbed, then with one disturbance, then with several. So the first failure is already small. */
+    /** Runs each scenario undisturbed, then with one disturbance, then with several. So the first failure is already small. */
     record Systematic(int scenarios, int disturbedCases) implements Strategy {
         /** Far more than a trial can run. An author may write Integer.MAX_VALUE for a budget without a limit. */
         private static final int MAX_CASES = 1_000_000;
@@ -64,7 +64,7 @@ public sealed interface Strategy {
         }
     }
 
-    /** The walks from 1 to {@code count} and the kept ones, in one wave. */
+    /** Runs the walks from 1 to {@code count} and those whose numbers are in {@code kept}, in one wave. */
     record Walks(int count, List<Integer> kept) implements Strategy {
         @Override
         public List<Plan> nextWave(List<List<Trace>> earlier, long seed) {
