@@ -16,7 +16,7 @@ public final class Bytes {
                 .noneMatch(each -> each == 0xFFFD || (Character.isISOControl(each) && "\t\r\n".indexOf(each) < 0));
     }
 
-    /** The text, or else hexadecimal digits such as {@code 0x00ff}. It is cut after so many characters. */
+    /** The text, or else hexadecimal digits such as {@code 0x00ff}, truncated after {@code length} characters. */
     public static String preview(ByteBuffer data, int length) {
         if (isText(data)) {
             String text = UTF_8.decode(data.slice()).toString();

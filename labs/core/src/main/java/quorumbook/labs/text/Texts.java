@@ -52,7 +52,7 @@ public final class Texts {
         }
     }
 
-    /** Replaces {@code {0}} to {@code {9}}. Without arguments, it marks a word or a stored text as ours to translate. */
+    /** Replaces {@code {0}} to {@code {9}}. Without arguments, it marks a word or a stored text as translatable. */
     public static String of(String template, @Nullable Object... arguments) {
         List<String> texts = new ArrayList<>();
         for (Object argument : arguments) {
@@ -78,7 +78,7 @@ public final class Texts {
         return Collectors.collectingAndThen(Collectors.toList(), items -> join(separator, items));
     }
 
-    /** An equal text that is shown as it is in every language, because the copy is no literal and has no template. */
+    /** An equal string that is never translated, because the copy is not a literal and has no template. */
     public static String untranslated(String text) {
         return new String(text);
     }
@@ -87,7 +87,7 @@ public final class Texts {
         return SOURCES.get(text);
     }
 
-    /** Whether this object is a literal of some class. The JVM interns literals, and no text that was read or computed. */
+    /** Whether this object is a string literal of some class. The JVM interns literals, but not strings that were read or computed. */
     @SuppressWarnings("ReferenceEquality")
     public static boolean isLiteral(String text) {
         return new String(text).intern() == text;
