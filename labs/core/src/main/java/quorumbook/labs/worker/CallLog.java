@@ -16,7 +16,7 @@ final class CallLog {
 
     private CallLog() {}
 
-    /** The calls as they were at that moment. Of too many, the last stay, and the earlier ones are merged with similar ones. */
+    /** The calls in their state at {@code end}. If there are too many, the last are kept, and similar earlier ones are merged. */
     static List<Event.ClientCalled> until(Instant end, List<Event.ClientCalled> calls) {
         List<Event.ClientCalled> all = calls.stream()
                 .filter(each -> !each.at().isAfter(end))
@@ -46,7 +46,7 @@ final class CallLog {
                         call.thread()));
     }
 
-    /** A report gets its line from its own call, so merged ones are of no use. */
+    /** Reports are dropped: a report finds its source line through its individual call, so a merged call would be useless. */
     private static Collection<Event.ClientCalled> merged(List<Event.ClientCalled> calls) {
         Map<ClientCall.Key, Event.ClientCalled> merged = new LinkedHashMap<>();
         calls.stream()

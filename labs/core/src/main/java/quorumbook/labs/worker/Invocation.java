@@ -1,6 +1,6 @@
 package quorumbook.labs.worker;
 
-/** Java that a worker runs, and the name of the method that stands for it in the history. */
+/** The Java code that a worker runs, and the method name under which the history records that call. */
 public record Invocation(String method, String java) {
     public static final Invocation NOTHING = new Invocation("start-up", "{}");
 }

@@ -14,7 +14,7 @@ import quorumbook.labs.fault.Fault;
 import quorumbook.labs.fault.Faults;
 import quorumbook.labs.history.Event;
 
-/** What the workers of one run of a scenario share: its history and output, how it waits, and how it ends early. */
+/** The state that the workers of one run of a scenario share: the history, the output, and the ways to wait and to end early. */
 public class ScenarioContext {
     private final Bench bench;
     private final TrialOutput output;
@@ -41,7 +41,7 @@ public class ScenarioContext {
         bench.journal().note(event);
     }
 
-    /** Says what the lab does, where that is shown: in the failing example of a search. */
+    /** Describes a step of the scenario for the failing example of a search. Outside a search, it does nothing. */
     public void describe(String template, Object... arguments) {}
 
     /** Every wait for the program whose timeout is a failure goes through here, since a case adjusts such timeouts. */
@@ -57,7 +57,7 @@ public class ScenarioContext {
         }
     }
 
-    /** Returns false if the fault was on a worker's link, and the program sent nothing that it applied to. */
+    /** Runs the action during the fault. Returns false if the fault was on a worker's link, and affected none of its requests. */
     public final boolean during(Fault fault, LabAction action) throws Exception {
         AtomicBoolean ran = new AtomicBoolean();
         try {

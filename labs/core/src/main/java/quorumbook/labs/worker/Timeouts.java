@@ -2,7 +2,7 @@ package quorumbook.labs.worker;
 
 import java.time.Duration;
 
-/** How long the lab waits for a program. The kit publishes and explains these in {@code Worker}, {@code Idle} and {@code Polling}. */
+/** How long a trial waits for a program. The kit publishes and explains these in {@code Worker}, {@code Idle} and {@code Polling}. */
 public final class Timeouts {
     public static final Duration CALL = Duration.ofSeconds(20);
     public static final Duration REACTION = Duration.ofSeconds(6);

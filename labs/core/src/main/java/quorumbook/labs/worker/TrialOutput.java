@@ -47,7 +47,7 @@ public final class TrialOutput {
         }
     }
 
-    /** Its log ends here, since what a program throws while it is being killed is not its mistake. */
+    /** Ends the worker's log at this time, since an exception that a program throws while it is being killed is not its mistake. */
     synchronized void killed(String worker) {
         killed.putIfAbsent(worker, clock.instant());
     }
@@ -70,7 +70,7 @@ public final class TrialOutput {
         requests.put(worker, log.requests());
     }
 
-    /** The event of an answered request. It remembers the request's number on the wire, by which it is found in its worker's log. */
+    /** Creates the event of an answered request, and stores the request's protocol id, by which it is found in its worker's log. */
     public Event.Requested requested(
             Instant at, String worker, ClientRequest request, int id, Interceptor.Reply reply) {
         Event.Requested event = new Event.Requested(
@@ -92,7 +92,7 @@ public final class TrialOutput {
         ofCase = output;
     }
 
-    /** A scoring run keeps the output of each failing case. They ran one after the other, so their times tell them apart. */
+    /** A scoring run keeps the output of each failing case. The cases ran in sequence, so the timestamps distinguish them. */
     public synchronized void addCase(List<Event.Diagnostic> output) {
         events.addAll(output);
     }

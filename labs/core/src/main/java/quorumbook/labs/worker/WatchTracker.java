@@ -10,7 +10,7 @@ import quorumbook.labs.fault.ClientRequest;
 import quorumbook.labs.fault.Handshake;
 import quorumbook.labs.fault.Interceptor;
 
-/** Follows which watches a worker has set, from its requests and watch events. It passes everything on to the next interceptor. */
+/** Tracks which watches a worker has set, from its requests and watch events. It forwards everything to the next interceptor. */
 final class WatchTracker implements Interceptor {
     private static final int MAX_WATCHES = 10_000;
 
@@ -88,7 +88,7 @@ final class WatchTracker implements Interceptor {
         next.ifPresent(inner -> inner.connected(handshake));
     }
 
-    /** The worker's sessions have ended. */
+    /** Called when the worker's sessions have ended. */
     void clear() {
         watches.clear();
     }

@@ -7,11 +7,11 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.program.Programs;
 import quorumbook.labs.program.Report;
 
-/** Where a worker's program runs, and what follows from that: in a dedicated JVM, or hosted in a JVM that cases share. */
+/** Runs a worker's program either in a dedicated JVM or in a JVM that cases share, and handles the differences between the two. */
 public interface WorkerBackend {
     Programs programs();
 
-    /** What sees the program's requests. Without one, the proxy does not decode Kafka's. */
+    /** The interceptor of the program's requests. Without one, the proxy does not decode Kafka requests. */
     Optional<Interceptor> interceptor();
 
     boolean keepsOutput();
@@ -19,7 +19,7 @@ public interface WorkerBackend {
     /** Runs inside the program's call of {@code report}. */
     default void reported(Report report) {}
 
-    /** The call, which had to return, has thrown an exception about its connection. */
+    /** Called when a call that was expected to return has thrown a connection error. */
     default void failedOnConnection(Event.Called call, WorkerProxy proxy) {}
 
     default void beforeKill(WorkerProxy proxy) {}

@@ -150,7 +150,7 @@ public final class WorkerDriver implements AutoCloseable {
         return end();
     }
 
-    /** A problem of ours ends a wait too, and {@link #end} then throws it. */
+    /** An infrastructure failure also ends a wait, and {@link #end} then throws it. */
     private boolean hasEnded() {
         try {
             return end().isPresent();
@@ -163,7 +163,7 @@ public final class WorkerDriver implements AutoCloseable {
         return program.flatMap(Program::end);
     }
 
-    /** Gives the end of the current call, until the next one starts. */
+    /** Supplies the result of the current call. The supplier is empty once the next call has started. */
     public Supplier<Optional<Event.Called>> endOfCurrentCall() {
         int number = callCount.get();
         Invocation current = call;
@@ -212,7 +212,7 @@ public final class WorkerDriver implements AutoCloseable {
         context.record(at -> new Event.Gone(at, name, "killed"));
     }
 
-    /** A client without a session may take seconds to close. */
+    /** Kills the program without recording an event. Closing it could take seconds if a client has lost its session. */
     private void killQuietly() {
         try {
             if (program.isPresent()) {

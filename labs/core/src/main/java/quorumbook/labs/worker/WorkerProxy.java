@@ -112,7 +112,7 @@ public final class WorkerProxy {
         return new Fault.SessionExpired(name, session, handshake.password());
     }
 
-    /** The worker's clients have lost their sessions. */
+    /** Called when the worker's clients have lost their sessions. */
     public void forgetWatches() {
         watches.clear();
     }
