@@ -19,12 +19,12 @@ import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.PageWriter;
 
 /**
- * The key moments of a timeline on one screen of 80 by 24. Each server has a column. Everybody else shares the last one,
+ * Renders the key moments of a timeline on one screen of 80 by 24. Each server has a column. All other participants share the last column,
  * because a row's text names who acted.
  */
 public final class SummaryPage {
     private static final int COLUMNS = 80;
-    /** The typed command, the next prompt and the status line take the other three. */
+    /** The typed command, the next prompt and the status line take the other three of the 24 rows. */
     private static final int ROWS = 21;
 
     private static final int NARROWEST_TEXT = 24;
@@ -135,7 +135,7 @@ public final class SummaryPage {
         return below;
     }
 
-    /** Most rows get one line. Those whose end must not be cut off get two. */
+    /** Truncates most rows to one line. A failed check, a server action and a data loss get two, because the end of their text matters. */
     private Span words(SummaryRow row) {
         boolean mayWrap = !row.broken().isEmpty()
                 || row.importance() == Importance.SERVER_ACTION
@@ -155,7 +155,7 @@ public final class SummaryPage {
 
     private String cut(String text, int lines) {
         int room = Math.max(NARROWEST_TEXT, COLUMNS - cells.indent() - pitch * (servers.size() + 1));
-        // Wrapping at a space leaves the end of the first line empty.
+        // Allow for the columns that word wrapping leaves empty at the end of the first line.
         int columns = lines == 1 ? room : lines * room - NARROWEST_TEXT / 2;
         return Columns.cut(Translator.current().text(text).replaceAll("\\s+", " "), columns, "…");
     }

@@ -14,7 +14,7 @@ import quorumbook.labs.text.Texts;
 /**
  * One row of a summary: a moment, or several similar ones such as the starts of three servers.
  *
- * @param moments in the order of time; the same claims broke in all of them
+ * @param moments in the order of time; the same claims failed at all of them
  */
 public record SummaryRow(List<Moment> moments, Importance importance) {
     public SummaryRow {
@@ -68,7 +68,7 @@ public record SummaryRow(List<Moment> moments, Importance importance) {
             return Texts.of("healed: {0}", healed.fault());
         }
         if (event instanceof Event.Observed) {
-            // A long row is cut, so the leader and the servers that are down come first.
+            // A long row is truncated, so the leader and the servers that are down come first.
             return marks().stream()
                     .sorted(Comparator.comparing(mark -> mark.sign() != Sign.LEADS && mark.sign() != Sign.DOWN))
                     .map(Mark::words)

@@ -17,9 +17,9 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.history.invariant.SentRecords;
 import quorumbook.labs.text.Texts;
 
-/** Goes through events in the order of time, and tells each of them in a moment. */
+/** Builds a timeline's moments, state intervals and fault intervals from a history's events, in the order of time. */
 final class Telling {
-    /** For each verb of a proof, the verbs whose effect it ends. */
+    /** Maps each action to the earlier actions whose effect it ends. */
     private static final Map<Verb, Set<Verb>> UNDOES = Map.of(
             Verb.STARTED,
             Set.of(Verb.KILLED, Verb.STOPPED, Verb.PAUSED),
@@ -40,7 +40,7 @@ final class Telling {
     private final Map<String, List<Proof>> proofs = new HashMap<>();
     private final List<Trouble> troubles = new ArrayList<>();
 
-    /** @param history in the order of time */
+    /** @param history its events must be sorted by time */
     Telling(History history, List<Break> breaks) {
         this.history = history;
         for (Break each : breaks) {
@@ -77,7 +77,7 @@ final class Telling {
         moments.add(new Moment(moments.size() + 1, event.shownAt(), shown, told, broken(told)));
     }
 
-    /** A look that found what was known already says nothing of its own. */
+    /** Attaches an event without marks, such as an observation that found no change, to the previous moment. */
     private void addToLast(Event event) {
         Moment last = moments.remove(moments.size() - 1);
         List<Event> told = new ArrayList<>(last.events());
@@ -122,7 +122,7 @@ final class Telling {
                 .orElseGet(() -> List.of(Looks.mark(event, history.given())));
     }
 
-    /** How many records were not there any more, of those that this trial had seen acknowledged. */
+    /** The number of records that were acknowledged in this trial and are missing from the log. */
     private int lost(Event.LogSeen log) {
         History until = history.part(0, history.events().indexOf(log) + 1);
         return SentRecords.of(until.sinceLast(History.TRIAL).orElse(until), log.topic())
@@ -150,7 +150,10 @@ final class Telling {
         return marks(lanes, Sign.HEALED, Texts.of("healed: {0}{1}", event.fault(), evidence(event.proofs())));
     }
 
-    /** A lab may leave a server crashed or paused for the learner to bring back. The history then has no healing. */
+    /**
+     * An exercise may leave a server crashed or paused for the learner to restart or resume. The history then has no event that heals the
+     * fault, so the learner's action ends it.
+     */
     private void endFaultsUndoneBy(Proof done) {
         Set<Verb> undone = UNDOES.getOrDefault(Verb.of(done), Set.of());
         for (String fault : List.copyOf(open.keySet())) {
@@ -169,7 +172,7 @@ final class Telling {
         return over;
     }
 
-    /** The same fault at several servers is said once. */
+    /** Marks each of the lanes. Only the first mark has the text, so that a fault on several servers is described once. */
     private static List<Mark> marks(Set<Lane> lanes, Sign sign, String words) {
         if (lanes.isEmpty()) {
             return List.of(Mark.of(Lane.WORKBOOK, sign, words));

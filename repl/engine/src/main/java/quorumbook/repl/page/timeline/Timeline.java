@@ -12,16 +12,18 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.search.CausalOrder;
 
-/** An attempt as lanes: every event of its history stands in one of the moments, except the beginning of long output
- * and the other diagnostics, which {@code /logs} shows. */
+/**
+ * An attempt's history, arranged in lanes and numbered moments. Every event belongs to one moment, except for the older part of long output
+ * and the other diagnostics, which {@code /logs} shows.
+ */
 public record Timeline(List<Lane> lanes, List<Moment> moments, List<Stretch> stretches, List<Trouble> troubles) {
     /** The name of an {@link Event.Noted} that holds a line which the learner typed. */
     public static final String TYPED = "typed by the learner";
 
-    /** The sentence about a truncation. Its subject is the broker. */
+    /** The note with the sentence that describes a log truncation. The note's subject is the broker. */
     public static final Note<String> DISCARDED = Note.text("discarded:");
 
-    /** More would hide what else happened. The workers' logs have the rest. */
+    /** The number of output entries that are shown. More would hide the other events, and the workers' logs have the rest. */
     private static final int MAX_OUTPUT = 100;
 
     public Timeline {
@@ -31,12 +33,12 @@ public record Timeline(List<Lane> lanes, List<Moment> moments, List<Stretch> str
         troubles = List.copyOf(troubles);
     }
 
-    /** Of a history whose events may stand in any order, and of the claims that did not hold. */
+    /** Builds the timeline of a history, whose events may be in any order, and marks the events at which claims failed. */
     public static Timeline of(History history, List<Break> breaks) {
         return of(history, breaks, event -> false);
     }
 
-    /** Leaves out what an exercise has noted for its own checks, unless a broken claim refers to it. */
+    /** Leaves out what an exercise has noted for its own checks, unless a failed claim refers to it. */
     public static Timeline withoutInternalNotes(History history, List<Break> breaks) {
         return of(history, breaks, Looks::isInternalNote);
     }
@@ -69,20 +71,21 @@ public record Timeline(List<Lane> lanes, List<Moment> moments, List<Stretch> str
     }
 
     /**
-     * The same if it has no more moments than that; else shorter: operations acknowledged one after the other share a moment.
+     * Returns this timeline if it has at most {@code most} moments, or else one in which consecutive acknowledged operations share a
+     * moment.
      */
     public Timeline folded(int most) {
         return moments.size() <= most ? this : Folding.of(this);
     }
 
-    /** The moment in which an event stands. */
+    /** The moment that shows the event. */
     public Optional<Moment> momentOf(Event event) {
         return moments.stream()
                 .filter(moment -> moment.events().contains(event))
                 .findFirst();
     }
 
-    /** From the first moment to the one of that number. */
+    /** The time from the first moment to the given one. */
     public Duration since(Moment moment) {
         return Duration.between(begin(), moment.at());
     }
@@ -91,7 +94,7 @@ public record Timeline(List<Lane> lanes, List<Moment> moments, List<Stretch> str
         return moments.isEmpty() ? Instant.EPOCH : moments.get(0).at();
     }
 
-    /** What somebody is right after the moment of that number. */
+    /** The lane's state directly after the moment with that number. */
     Optional<State> state(Lane lane, int number) {
         return stretches.stream()
                 .filter(stretch -> stretch.lane().equals(lane) && stretch.follows(number))

@@ -4,12 +4,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A fault from its beginning to its healing.
+ * The interval from the injection of a fault until it is healed.
  *
- * @param words as the history calls it: {@code "zk3 paused"}
- * @param lanes the servers that it was proved at
- * @param from the number of the moment with which it begins
- * @param to the number of the moment with which it is healed; past the last one if it lasts
+ * @param words the fault's name in the history, such as {@code "zk3 paused"}
+ * @param lanes the lanes of the servers for which the fault has a proof
+ * @param from the number of the moment at which it begins
+ * @param to the number of the moment at which it is healed; greater than the last moment's number if it is never healed
  */
 public record Trouble(String words, Set<Lane> lanes, int from, int to) {
     public Trouble {

@@ -1,6 +1,6 @@
 /**
- * The course of an attempt as lanes: what each server, each client and the learner did when, made from a history alone, and
- * drawn as a page for the terminal or as a file for a browser. It measures pages but prints none, and knows nothing of clusters or
+ * The timeline of an attempt: what each server, each client and the learner did, and when. It is built from a history alone, and rendered
+ * as a page for the terminal or as an HTML file. This package measures pages but does not print them, and does not depend on clusters or
  * verdicts.
  */
 @NullMarked
