@@ -12,9 +12,10 @@ import quorumbook.repl.input.Comments;
 /**
  * A submission whose verdict is known in advance.
  *
- * @param folder where its file, its recording and its approved page are
- * @param text what is submitted
- * @param portable its seed and its text without the lesson's values, some of which are paths of this machine
+ * @param folder the folder of its file, its recording and its approved page
+ * @param text the text that is submitted
+ * @param portable the seed and the text without the lesson's given values. Some of those values are local paths, so only this form is the
+ *     same on every machine.
  */
 public record Answer(
         Lab lab, String name, Path folder, String text, String portable, long seed, Expectation expectation) {
@@ -24,16 +25,19 @@ public record Answer(
     /** A line that stands for the exercise's starter file. */
     public static final String STARTER = "// the starter file";
 
-    /** A line that stands for the exercise's {@code answer.jsh}. What follows it can replace single methods. */
+    /** A line that stands for the exercise's {@code answer.jsh}. The lines after it can replace single methods. */
     public static final String MODEL_ANSWER = "// the model answer";
 
-    /** In a project, a line that stands for {@code answer.jsh} of the stage before. */
+    /** In a project, a line that stands for the {@code answer.jsh} of the previous stage. */
     public static final String PREVIOUS_STAGE = "// the previous stage";
 
     public static final String RECORDING_SUFFIX = ".recording.gz";
     public static final String PAGE_SUFFIX = ".page.txt";
 
-    /** The comments that Quorumbook reads, and those with a Unicode escape, which can end a comment. */
+    /**
+     * The comments that count as code in {@link #codeDigest}: Quorumbook's directives, and comments with a Unicode escape, which can end a
+     * comment.
+     */
     private static final Pattern DIRECTIVE = Pattern.compile(String.join(
             "|",
             "^(" + String.join("|", LESSON_LINES, STARTER, MODEL_ANSWER, PREVIOUS_STAGE) + ")$",
@@ -41,12 +45,12 @@ public record Answer(
             "^// [\\w-]+/[\\w-]+(, answered for draw \\d+)?$",
             "^////|^//>|// stopped after \\d|\\\\u"));
 
-    /** Changes when the answer does. */
+    /** A hash of the seed and the whole text. */
     String digest() {
         return Sha256.of(portable);
     }
 
-    /** Stays the same when an ordinary comment changes, unless that moves lines: a history has line numbers. */
+    /** A hash that ignores ordinary comments. It still changes if a comment moves lines, because a history contains line numbers. */
     String codeDigest() {
         return Sha256.of(Comments.removeFrom(portable, DIRECTIVE.asPredicate()));
     }
@@ -55,7 +59,7 @@ public record Answer(
         return LessonId.of(lab.id().toString());
     }
 
-    /** Unique among all answers: {@code zookeeper/tree/answer-by-code}. */
+    /** An id that is unique among all answers, such as {@code zookeeper/tree/answer-by-code}. */
     public String id() {
         return lab.id() + "/" + name;
     }

@@ -49,7 +49,8 @@ public record AnswerFolder(Path root, Book book) {
         List<Answer> answers = new ArrayList<>();
         for (Path file : files(folder(lab))) {
             String text = read(file);
-            // Right answers get different values, so that a check cannot fit one draw only.
+            // Each right answer has its own seed, so that a check which works for only one set of given values is
+            // noticed.
             answers.add(answer(lab, file, text, SEED + name(file).hashCode(), passes(lab, file, text)));
         }
         if (answers.isEmpty()) {

@@ -5,10 +5,10 @@ import java.util.List;
 import quorumbook.labs.history.History;
 
 /**
- * What one live run of an answer produced, without any verdict.
+ * The result of running an answer on real servers, without any verdict.
  *
  * @param runtime {@code processes} or {@code containers}
- * @param took from a ready cluster to the verdict
+ * @param took the time from a ready cluster to the verdict
  * @param errors each input that failed, with its number, and each limit that was reached
  */
 public record AnswerRun(String runtime, Duration took, List<String> errors, History history) {

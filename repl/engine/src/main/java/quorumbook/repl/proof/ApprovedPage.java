@@ -32,7 +32,7 @@ final class ApprovedPage {
     /** The first line that differs from the approved page. Empty if none does, or no page is approved. */
     static Optional<String> difference(Answer answer, AnswerRun run) {
         return approved(answer).flatMap(approved -> {
-            // A page that was approved before failures named their calls stays valid.
+            // An approved page without "called" rows stays valid: the current page is compared without those rows too.
             boolean hasCalls = approved.stream().anyMatch(line -> line.startsWith(CALL_ROW));
             List<String> seen = lines(answer, run).stream()
                     .filter(line -> hasCalls || !line.startsWith(CALL_ROW))
@@ -43,12 +43,15 @@ final class ApprovedPage {
         });
     }
 
-    /** Earlier releases showed a failed check's claim, which has no full stop. Such a page stays valid for the same failures. */
+    /**
+     * Whether the page has the older format, with a failed check's claim (no full stop) instead of a headline. Such a page stays valid as
+     * long as the failures are the same.
+     */
     private static boolean lacksHeadlines(List<String> page) {
         return page.stream().anyMatch(line -> line.matches("✗ .*[^.。] {2}\\S+"));
     }
 
-    /** The same for the lesson's failing lines alone. Unlike the wording of a verdict, they do not depend on timing. */
+    /** Compares only the list of the lesson's failing lines. Unlike the wording of a verdict, that list does not depend on timing. */
     static Optional<String> differenceInLessonErrors(Answer answer, AnswerRun run) {
         List<String> approved = approved(answer).orElse(List.of(NO_ERRORS)).stream()
                 .takeWhile(line -> !line.isEmpty())
@@ -68,7 +71,7 @@ final class ApprovedPage {
         return Optional.empty();
     }
 
-    /** A page that was approved with 1.9.0 stays valid, although these words of ours have changed, and with them the columns. */
+    /** Normalises the phrases and column widths that differ from release 1.9.0, so that a page approved with that release stays valid. */
     private static String inEarlierWords(String line) {
         return line.replace(" any version", " v-1")
                 .replace("/reset helps", "/hint helps")
@@ -98,7 +101,7 @@ final class ApprovedPage {
                 : run.errors().stream().collect(Collectors.joining("\n  ", "Lines of the lesson that fail:\n  ", ""));
     }
 
-    /** Hides ids, ports and the counts of a race, so that a new recording does not change the page. */
+    /** Masks ids, ports and counts that depend on timing, so that a new recording does not change the page. */
     private static List<String> masked(String text) {
         return text.replaceAll("0x[0-9a-f]+", "0x…")
                 .replaceAll("127\\.0\\.0\\.1:[0-9]+", "127.0.0.1:…")

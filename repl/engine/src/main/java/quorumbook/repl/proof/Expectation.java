@@ -12,7 +12,7 @@ public sealed interface Expectation {
     /** How the report differs from this expectation; empty if it meets it. */
     Optional<String> mismatch(Report report);
 
-    /** For a line of output: {@code passes}, {@code is caught}. */
+    /** The expectation as a phrase for the output, such as "passes" or "is caught". */
     String describe();
 
     /** A right answer: every check passes. */
@@ -61,7 +61,7 @@ public sealed interface Expectation {
         }
     }
 
-    /** An attempt that leaves the lab untouched: it fails, and exactly the safety checks pass. */
+    /** An empty attempt: it fails, and exactly the safety checks pass. */
     record NoProgress() implements Expectation {
         @Override
         public Optional<String> mismatch(Report report) {

@@ -5,27 +5,27 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * What a wrong answer is known again by: the checks that fail, and what each of them expected and found, without that which
- * differs from attempt to attempt. Names and values are drawn anew each time, races lose another number of writes, and
- * another broker leads; the servers of an ensemble are the same each time.
+ * Identifies a mistake across attempts: the checks that fail, each with its expected and actual text. The parts that vary between attempts
+ * are masked: given names and values, numbers such as the writes lost in a race, and the names of brokers, since any broker may lead. The
+ * names of ZooKeeper servers are kept, because they are the same each time.
  */
 public record Fingerprint(List<Failed> failed) {
     private static final Pattern BLANKS = Pattern.compile("\\s+");
-    /** The four digits with which a given word ends: {@code /shop-4f2a}. */
+    /** The four hexadecimal digits at the end of a given name, as in {@code /shop-4f2a}. */
     private static final Pattern GIVEN = Pattern.compile("-[0-9a-f]{4}(?![0-9a-z])");
 
     /**
-     * Such words that stand by themselves, one or a list: which of the keys move is drawn as well. A list gives nothing back,
-     * since a long one would need a deep stack.
+     * A given name outside a path, or a list of such names. It is masked completely, because the choice of keys, such as those that move,
+     * also depends on the seed. The quantifier is possessive, because backtracking over a long list would need a deep stack.
      */
     private static final Pattern GIVEN_WORDS =
             Pattern.compile("(?<![/\\w-])[a-z]+-[0-9a-f]{4}(?![0-9a-z/-])(?:, [a-z]+-[0-9a-f]{4}(?![0-9a-z/-]))*+");
 
     private static final Pattern HEXADECIMAL = Pattern.compile("0x[0-9a-f…]+");
-    /** The number that a server appends, to whatever name: {@code n-0000000007}. */
+    /** The number that ZooKeeper appends to a sequential znode's name, as in {@code n-0000000007}. */
     private static final Pattern SEQUENTIAL = Pattern.compile("\\d{10}");
 
-    /** Whose value it is. Earlier releases did not say that, and their failures are the same mistakes. */
+    /** The partition or member that a value belongs to. It is removed because results of earlier releases lack it for the same mistake. */
     private static final Pattern OWNER = Pattern.compile(" \\((?:partition|member) \\d+\\)");
 
     /** Earlier releases wrote "get(…) in copy 2 is" for "get(…) on copy 2 returns". */
@@ -37,7 +37,7 @@ public record Fingerprint(List<Failed> failed) {
 
     private static final Pattern WRONG_ANSWER =
             Pattern.compile("✗ Your answer to (\\S+) is wrong: you answered \"(.*)\"\\. .*");
-    /** Releases differ in where and how they suggest it. */
+    /** The suggestion to use /reset, whose place and wording differ between releases. */
     private static final Pattern RESET = Pattern.compile("; [^;]*/reset .*");
 
     private static final Pattern BROKER = Pattern.compile("\\bkafka\\d+");
@@ -47,14 +47,14 @@ public record Fingerprint(List<Failed> failed) {
         failed = List.copyOf(failed);
     }
 
-    /** A check that failed; its texts are without what differs. */
+    /** A failed check. {@link #of} masks the parts of its texts that vary between attempts. */
     public record Failed(String check, String expected, String actual) {
         public static Failed of(String check, String expected, String actual) {
             return new Failed(check, steady(expected), steady(actual));
         }
     }
 
-    /** Of the page that a learner sees, as text: {@code ✗ headline  check}, and below it what was expected and found. */
+    /** Parses the text of a verdict page, which has a line {@code ✗ headline  check}, and below it the rows "expected" and "actual". */
     public static Fingerprint ofPage(String page) {
         List<Failed> failed = new ArrayList<>();
         List<String> waiting = new ArrayList<>();
@@ -62,12 +62,13 @@ public record Fingerprint(List<Failed> failed) {
         for (String line : page.lines().toList()) {
             if (line.startsWith("✗ ")) {
                 waiting.add(line.substring(line.lastIndexOf(' ') + 1));
-                // A wrong prediction has no row for what its result stores as expected.
+                // The page of a wrong prediction has no "expected" row, so rebuild the text that its verdict stores.
                 expected = WRONG_ANSWER.matcher(line).replaceFirst("the result matches your prediction for $1: $2");
             } else if (line.startsWith("  expected ")) {
                 expected = line.substring("  expected ".length());
             } else if (line.startsWith("  actual ")) {
-                // Checks that say the same say it once, below the last of them.
+                // Checks with the same expected and actual texts share one pair of rows, below the last of their
+                // headlines.
                 for (String check : waiting) {
                     failed.add(Failed.of(check, expected, line.substring("  actual ".length())));
                 }

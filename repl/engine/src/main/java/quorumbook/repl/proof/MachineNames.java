@@ -18,7 +18,7 @@ import quorumbook.repl.file.Places;
  * @param folders the replacement for each folder
  */
 public record MachineNames(Map<Path, String> folders, String user, String host) {
-    /** Directly before or after a name, such a character makes it part of a longer name. */
+    /** If such a character is directly before or after a name, that name is only a part of a longer one. */
     private static final String NAME_CHARACTER = "[\\w.-]";
 
     public MachineNames {
@@ -41,15 +41,16 @@ public record MachineNames(Map<Path, String> folders, String user, String host) 
         try {
             return InetAddress.getLocalHost().getHostName();
         } catch (UnknownHostException e) {
-            // No Java program on this machine can have learned the name either.
+            // If this JVM cannot get the host name, no other Java program on this machine can have written it into a
+            // history.
             return "localhost";
         }
     }
 
-    /** Replaces them in JSON or plain text. */
+    /** Replaces this machine's names in JSON or plain text. */
     public String removeFrom(String text) {
         String result = text;
-        // The longest first: the state folder usually lies inside the user's home.
+        // Replace the deepest folder first, because the state folder is usually inside the user's home.
         for (Path folder : folders.keySet().stream()
                 .sorted(Comparator.comparing(Path::getNameCount).reversed())
                 .toList()) {
@@ -68,7 +69,7 @@ public record MachineNames(Map<Path, String> folders, String user, String host) 
                 .collect(Collectors.joining("(?:/|\\\\{1,2})"));
     }
 
-    /** Whole names only. In JSON, a name at the start of a line follows the letter of an escape sequence. */
+    /** Replaces only whole names. In JSON, a name may also directly follow the escape sequence of a line break or a tab. */
     private static String replace(String text, String pattern, String replacement) {
         return text.replaceAll(
                 "(?:(?<!" + NAME_CHARACTER + ")|(?<=\\\\[nt]))" + pattern + "(?![\\w-]|\\.\\w)",

@@ -6,7 +6,10 @@ import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.repl.file.Sha256;
 
-/** A short hash of a {@link Fingerprint}. A workbook without the answers can compute it, and one with them can name it. */
+/**
+ * A short hash of a {@link Fingerprint}. An installation without the answers can compute it, and one with the answers can look up which
+ * wrong answer it belongs to.
+ */
 public final class MistakeDigest {
     private static final int HEX_DIGITS = 16;
 
@@ -22,7 +25,7 @@ public final class MistakeDigest {
         return of(new Fingerprint(failed));
     }
 
-    /** Of an approved page. */
+    /** The digest of the mistake that an approved page shows. */
     public static String ofPage(List<String> lines) {
         return of(Fingerprint.ofPage(String.join("\n", lines)));
     }

@@ -11,18 +11,18 @@ import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
 import quorumbook.repl.proof.ProofResult.Status;
 
-/** The lines that {@code prove} prints, one result after the other, and its exit code. Not thread-safe. */
+/** Formats the results that {@code prove} prints, one after the other, and computes its exit code. Not thread-safe. */
 public final class ProofOutput {
     private final List<ProofResult> results = new ArrayList<>();
 
     private final boolean namesCases;
 
-    /** @param namesCases whether to say which case of a search has failed, so that an author can keep that walk */
+    /** @param namesCases whether to print which case of a search has failed, so that an author can make that random case a fixed one */
     public ProofOutput(boolean namesCases) {
         this.namesCases = namesCases;
     }
 
-    /** Counts the result and returns its line. A detail that the result before had too is not repeated. */
+    /** Counts the result and returns its line. Its detail is omitted if the previous result had the same one. */
     public Page add(ProofResult result) {
         boolean repeats =
                 !results.isEmpty() && results.get(results.size() - 1).detail().equals(result.detail());

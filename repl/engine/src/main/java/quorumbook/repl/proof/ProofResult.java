@@ -6,13 +6,13 @@ import quorumbook.labs.Verdict.Outcome;
 import quorumbook.repl.attempt.command.Verdicts;
 
 /**
- * Whether one answer came out as it declares.
+ * Whether one answer got the verdict that it declares.
  *
  * @param detail what is wrong and what to do; if nothing is wrong, a remark or empty
  * @param run empty if there was nothing to judge
  */
 public record ProofResult(Answer answer, Status status, String detail, Optional<AnswerRun> run) {
-    /** From good to bad. */
+    /** Ordered from best to worst. */
     public enum Status {
         AS_DECLARED,
         /** A live run had too little evidence for a verdict. */
@@ -22,7 +22,7 @@ public record ProofResult(Answer answer, Status status, String detail, Optional<
         DIFFERS
     }
 
-    /** Judges the run with today's checks. */
+    /** Judges the run with the exercise's current checks. */
     public static ProofResult of(Answer answer, AnswerRun run) {
         Report report = Report.of(answer.lab(), run.history());
         Optional<String> mismatch = answer.expectation().mismatch(report);
@@ -40,7 +40,7 @@ public record ProofResult(Answer answer, Status status, String detail, Optional<
         return status == Status.AS_DECLARED;
     }
 
-    /** For a live run: also requires that the lines of the lesson which fail are the approved ones. */
+    /** For a live run: also requires that exactly those lines of the lesson fail which the approved page lists. */
     public ProofResult withLessonLinesCompared() {
         return run.filter(live -> isAsDeclared())
                 .flatMap(live -> ApprovedPage.differenceInLessonErrors(answer, live))

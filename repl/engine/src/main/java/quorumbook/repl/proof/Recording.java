@@ -7,12 +7,12 @@ import java.util.TreeMap;
 /** A stored live run, with the inputs that it was made from. */
 public record Recording(Inputs inputs, AnswerRun run) {
     /**
-     * What a run was made from. The exercise's revision is in the history.
+     * The inputs of a run. The exercise's revision is stored in the history.
      *
      * @param answer see {@link Answer#digest()}
      * @param code see {@link Answer#codeDigest()}; absent before 1.6.0
-     * @param servers the version of each kind of server in the exercise's cluster. A newer server does not make the
-     *     recording stale, because a recording tests the checks, and they must go on judging older histories.
+     * @param servers the version of each kind of server in the exercise's cluster. A newer server does not make the recording stale,
+     *     because a recording tests the checks, and they must still judge older histories.
      */
     public record Inputs(String answer, Optional<String> code, Map<String, String> servers) {
         public Inputs {

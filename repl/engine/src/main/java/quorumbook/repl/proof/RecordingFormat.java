@@ -64,7 +64,7 @@ final class RecordingFormat {
         return bytes.toByteArray();
     }
 
-    /** @throws IOException unless all of it can be read: a part of a history could get another verdict */
+    /** @throws IOException if any part cannot be read, because an incomplete history could get a different verdict */
     static Recording decode(byte[] bytes) throws IOException {
         try {
             String[] parts = headerAndHistory(bytes);

@@ -27,11 +27,11 @@ public record Recordings(Versions versions, String command) {
                         + course.map(own -> " --course \"" + own.root() + "\"").orElse(""));
     }
 
-    /** Recordings are committed, so one that grows without bound must be noticed. */
+    /** Recordings are committed to Git, so their size is limited. */
     static final int MAX_KILOBYTES = 256;
 
     /**
-     * Stores a live run if it came out as declared. Otherwise the recording that is there stays.
+     * Stores a live run if its verdict is the declared one. Otherwise the existing recording is kept.
      *
      * @return the live result, or why it could not be stored
      */
@@ -69,7 +69,7 @@ public record Recordings(Versions versions, String command) {
         return RecordingFormat.decode(StoredFile.bytes(answer.recordingFile()));
     }
 
-    /** Judges the answer's recording with today's checks, and compares the page with the approved one. */
+    /** Judges the answer's recording with the current checks, and compares the page with the approved one. */
     public ProofResult replay(Answer answer) {
         Recording recording;
         try {
@@ -90,7 +90,8 @@ public record Recordings(Versions versions, String command) {
         }
         ProofResult result = ProofResult.of(answer, recording.run());
         if (!result.isAsDeclared()) {
-            // A recording had enough evidence when it was made, so "unknown" is a change in a check as well.
+            // A recording had enough evidence when it was made, so an unknown verdict also means that a check has
+            // changed.
             return result.with(Status.DIFFERS, result.detail());
         }
         return ApprovedPage.difference(answer, recording.run())
@@ -102,8 +103,8 @@ public record Recordings(Versions versions, String command) {
     }
 
     /**
-     * Compares a live run with the approved page's failing lesson lines, and with the recording. Other verdicts or phases than the
-     * recording's are a remark, not a failure: where a wrong answer fails first can depend on timing.
+     * Compares a live run with the approved page's failing lesson lines, and with the recording. If the verdicts or phases differ from the
+     * recording's, that is only a remark, because the point where a wrong answer first fails can depend on timing.
      */
     public ProofResult compare(ProofResult live) {
         ProofResult result = live.withLessonLinesCompared();

@@ -8,7 +8,7 @@ import quorumbook.labs.Report;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 
-/** Compares what a trial does today with what it did when a recording was made. Times and values differ in every run. */
+/** Compares a live run of a trial with its recording. Only verdicts and phases count, because times and values differ in every run. */
 final class RunComparison {
     private RunComparison() {}
 
@@ -26,7 +26,7 @@ final class RunComparison {
                         .formatted(what, without(live, recorded), without(recorded, live)));
     }
 
-    /** Lists that differ only in their order are shown whole. */
+    /** The elements of {@code all} that are not in {@code others}. If the lists differ only in their order, returns the whole list. */
     private static List<String> without(List<String> all, List<String> others) {
         return all.containsAll(others) && others.containsAll(all)
                 ? all
