@@ -13,16 +13,16 @@ import quorumbook.labs.cluster.Installation;
 import quorumbook.labs.cluster.Software;
 import quorumbook.labs.text.Texts;
 
-/** Which of the program's jars other JVMs of ours get. */
+/** Selects the jars for the class paths of child JVMs. */
 public final class ClassPaths {
-    /** What the learner's Java may use; not the workbook itself, its prompt, or what runs clusters. */
+    /** The libraries that the learner's Java may use. They exclude the workbook, its prompt and the code that runs clusters. */
     private static final Pattern LEARNERS = Pattern.compile(
             "(zookeeper|zookeeper-jute|kafka-clients|audience-annotations|netty-.*|slf4j-api|snappy-java|lz4-java|zstd-jni"
                     + "|commons-io|metrics-core|curator-[a-z]+|guava|failureaccess|h2)-[0-9].*\\.jar");
 
     private ClassPaths() {}
 
-    /** The jars of the Kafka 4 line-up, which holds Kafka's tools. */
+    /** The jars of the Kafka 4 server, which include Kafka's tools. */
     public static List<Path> kafkaTools(Path home) {
         Installation installation = new Installation(home);
         Path lib = installation.serverJars(Software.KAFKA);
@@ -38,7 +38,7 @@ public final class ClassPaths {
         return matching(LEARNERS);
     }
 
-    /** The same with a logging backend, since a program that an IDE starts has no agent. */
+    /** The learner's libraries plus a logging backend, since a program that an IDE starts does not run in the agent JVM. */
     public static List<Path> ide() {
         return matching(Pattern.compile(LEARNERS.pattern() + "|slf4j-simple-.*"));
     }

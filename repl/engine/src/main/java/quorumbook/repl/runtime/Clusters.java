@@ -22,7 +22,10 @@ import quorumbook.labs.reset.BrokerRecovery;
 import quorumbook.labs.reset.Reset;
 import quorumbook.labs.reset.ResetResult;
 
-/** Keeps the one cluster that is in use: cleaned for the next attempt where that can be proved, else started anew. */
+/**
+ * Provides a cluster for each attempt. It reuses the current cluster if that can be cleaned and verified as clean, and otherwise takes a
+ * new one, which may be a {@link Spare} that was started in the background.
+ */
 public final class Clusters implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Clusters.class);
     private static final Duration READY = Duration.ofSeconds(120);
@@ -32,12 +35,12 @@ public final class Clusters implements AutoCloseable {
     private final Spare spare;
     private volatile Optional<Live> live = Optional.empty();
     private Optional<Attempt> last = Optional.empty();
-    /** What may make a spare of the servers of the last attempt. */
+    /** How to recover the last attempt's servers so that they can become the spare cluster, if that is possible. */
     private Optional<BrokerRecovery> recovery = Optional.empty();
-    /** What ends a cluster that was given up for a spare one. */
+    /** The thread that shuts down a cluster which the spare cluster has replaced. */
     private Optional<Thread> ending = Optional.empty();
 
-    /** The shape that {@link #startAhead} has asked for during this attempt. */
+    /** The cluster spec that {@link #startAhead} has requested during this attempt. */
     private Optional<ClusterSpec> ahead = Optional.empty();
 
     private boolean looksAhead;
@@ -49,7 +52,7 @@ public final class Clusters implements AutoCloseable {
         this.spare = new Spare(backend, run, Clock.systemUTC());
     }
 
-    /** A running cluster and the watch over it. */
+    /** A running cluster and its monitor. */
     public record Live(Cluster cluster, ClusterWatch watch) implements AutoCloseable {
         @Override
         public void close() {
@@ -63,9 +66,10 @@ public final class Clusters implements AutoCloseable {
     }
 
     /**
-     * Begins an attempt on the cluster that is there, if it has the shape and can be proved clean, else on a new one. On the
-     * spare one if that stands ready, even if servers run again that were down when it was wanted: one of the two has to go,
-     * unless we {@link #lookAhead}.
+     * Begins an attempt on the current cluster if it has the right spec and can be verified as clean, and otherwise on a new cluster.
+     *
+     * <p>A spare cluster that is ready is preferred, even if the current cluster could be cleaned by now because its servers run again: one
+     * of the two clusters must be shut down anyway. With {@link #lookAhead} on, both are kept and the current one is tried first.
      */
     public synchronized Attempt begin(Lab lab, long seed, Progress progress) throws Exception {
         refuseWhatCannotBeDone(lab);
@@ -95,13 +99,14 @@ public final class Clusters implements AutoCloseable {
         return attempt;
     }
 
-    /** Begins an attempt on another cluster than the one that is there. */
+    /** Begins an attempt without reusing the current cluster. */
     public synchronized Attempt beginFresh(Lab lab, long seed, Progress progress) throws Exception {
         refuseWhatCannotBeDone(lab);
         ClusterSpec shape = lab.cluster(lab.given(seed));
         backend.pullRequired(shape, lab.demands(), progress);
         if (!meetsDemands(fresh(shape, progress).cluster(), lab)) {
-            // It was a spare that started as processes, before the image had arrived.
+            // That cluster was a spare that had started as processes before the container image was pulled, so start
+            // another.
             fresh(shape, progress);
         }
         ZooKeeperPreload.awaitFor(shape, progress);
@@ -115,12 +120,12 @@ public final class Clusters implements AutoCloseable {
         return Capability.missing(lab.demands(), cluster.capabilities()).isEmpty();
     }
 
-    /** Why no attempt at that lab can begin here, however its servers are. */
+    /** Why this backend cannot run that exercise, whatever state the servers are in. Empty if it can. */
     public Optional<String> refusal(Lab lab) {
         return Demands.refusal(lab.demands(), backend.name(), backend.capabilities(lab.cluster()));
     }
 
-    /** Before any server is started for it. */
+    /** Throws before any server is started, if the backend cannot run the exercise. */
     private void refuseWhatCannotBeDone(Lab lab) {
         refusal(lab).ifPresent(sentence -> {
             throw new ClusterException(sentence);
@@ -139,7 +144,7 @@ public final class Clusters implements AutoCloseable {
         recovery = Optional.empty();
     }
 
-    /** A ready cluster of that shape that nobody has used, or that was recovered since. */
+    /** Replaces the current cluster with a ready one of that spec, which is unused or was recovered after its last use. */
     public synchronized Live fresh(ClusterSpec shape, Progress progress) {
         if (ended) {
             drop();
@@ -147,7 +152,8 @@ public final class Clusters implements AutoCloseable {
         }
         try {
             if (spare.has(shape) && recovery.isEmpty()) {
-                // While the spare is awaited, the old servers must not be shown as those of the new attempt.
+                // Release the old cluster first. Otherwise its servers would be shown as the new attempt's while this
+                // thread waits for the spare.
                 dropMeanwhile();
             }
             Optional<Cluster> ready = spare.take(shape, progress);
@@ -166,30 +172,32 @@ public final class Clusters implements AutoCloseable {
         }
     }
 
-    /** Also of a cluster that is only starting, so that it can be seen to start. */
+    /**
+     * Makes this the current cluster and monitors it. The backend calls this while the cluster is starting, so that the start can be shown.
+     */
     private void watch(Cluster cluster) {
         live.ifPresent(Live::close);
         live = Optional.of(new Live(cluster, ClusterWatch.over(cluster)));
     }
 
-    /** The cluster that is there now, if any, starting or ready; never blocks. */
+    /** The current cluster, if any, which may still be starting. Never blocks. */
     public Optional<Live> live() {
         return live;
     }
 
     /**
-     * Brings up another cluster in the background if the one in use cannot be cleaned as it is now, so that the next attempt
-     * at the same exercise need not wait for it. Takes a second cluster's memory: for a person who tries again and again.
+     * Starts a spare cluster in the background if the current one cannot be cleaned in its present state, so that the next attempt at the
+     * same exercise need not wait. This takes the memory of a second cluster, and is meant for a learner who retries often.
      */
     public synchronized void spareIfNotReusable() {
         last.filter(Clusters::isNotReusable).ifPresent(this::spareFor);
     }
 
     /**
-     * Starts that lab's servers in the background, unless the cluster in use can be cleaned for it or memory is short. They end
-     * when an attempt on another shape begins.
+     * Starts the servers for that exercise in the background, unless the current cluster can be cleaned for it or memory is short. They are
+     * shut down when an attempt with a different cluster spec begins.
      *
-     * @param onNewServers whether its attempt will begin with {@link #beginFresh}
+     * @param onNewServers whether the exercise's attempt will begin with {@link #beginFresh}
      */
     public synchronized void startAhead(Lab next, boolean onNewServers) {
         ClusterSpec shape = next.cluster();
@@ -202,7 +210,7 @@ public final class Clusters implements AutoCloseable {
         }
     }
 
-    /** Ends those servers if they are still starting, so that they take no processor time from a check. */
+    /** Shuts down the servers of {@link #startAhead} if they are still starting, so that they take no processor time from a check. */
     public synchronized void cancelStartAhead() {
         if (ahead.filter(spare::has).isPresent() && !spare.isReady()) {
             spare.close();
@@ -214,9 +222,11 @@ public final class Clusters implements AutoCloseable {
     }
 
     /**
-     * For a grader, which does not pause between attempts. While this is on, a spare is brought up as soon as an attempt has
-     * begun that is likely to spoil its servers: every attempt on that shape does, or the one before did. The spare is kept until
-     * it is needed, and servers that can be recovered become the next one.
+     * Turns early spare clusters on or off. They are for a grader, which does not pause between attempts.
+     *
+     * <p>While this is on, a spare cluster is started as soon as an attempt begins that will probably leave its servers unusable: either
+     * every attempt with that spec does so, or the previous one did. The spare is kept until it is needed, and used servers that can be
+     * recovered become the next spare.
      */
     public synchronized void lookAhead(boolean on) {
         looksAhead = on;
@@ -231,24 +241,24 @@ public final class Clusters implements AutoCloseable {
     }
 
     private static void warm(Lab lab, Cluster cluster) throws Exception {
-        // It may not depend on the values, which are not drawn yet.
+        // The attempt's values are not drawn yet, so the warm-up must not depend on them, and any seed will do.
         try (Bench bench = new Bench(cluster, lab.given(0), Clock.systemUTC())) {
             lab.warm(bench);
         }
     }
 
-    /** Whether such a cluster stands ready; never blocks. */
+    /** Whether a spare cluster is ready. Never blocks. */
     public boolean hasSpare() {
         return spare.isReady();
     }
 
-    /** Closes, and starts no more. */
+    /** Shuts down all clusters, and refuses to start another. */
     public void end() {
         ended = true;
         close();
     }
 
-    /** Ends the cluster in use, and the spare one; the next attempt gets a new one. */
+    /** Shuts down the current cluster and the spare one. The next attempt gets a new cluster. */
     @Override
     public synchronized void close() {
         drop();
@@ -265,14 +275,14 @@ public final class Clusters implements AutoCloseable {
         }
     }
 
-    /** Ends the cluster in use. */
+    /** Shuts down the current cluster. */
     private void drop() {
         forget();
         live.ifPresent(Live::close);
         live = Optional.empty();
     }
 
-    /** Gives the cluster in use to the spare. */
+    /** Recovers the current cluster in the background, where it becomes the next spare. */
     private void recoverMeanwhile(BrokerRecovery how) {
         Lab lab = last.orElseThrow().lab();
         Live used = live.orElseThrow();
@@ -283,7 +293,9 @@ public final class Clusters implements AutoCloseable {
         spare.recover(used.cluster(), how, cluster -> warm(lab, cluster));
     }
 
-    /** Ends it for whoever has another one already, and need not wait until servers and clients have ended. */
+    /**
+     * Shuts down the current cluster on a background thread, so that a caller with another cluster need not wait for servers and clients.
+     */
     private void dropMeanwhile() {
         Optional<Thread> earlier = ending;
         Optional<Attempt> attempt = last;

@@ -38,7 +38,7 @@ public final class JavaLevelNotes {
     }
 
     private static String line(int number, String text, int needs) {
-        // The remarks are printed on the teacher's terminal.
+        // Replace control characters, because the notes are printed on the teacher's terminal.
         String code = text.strip().replaceAll("\\p{Cc}", " ");
         boolean isLong = code.codePointCount(0, code.length()) > MAX_QUOTED_LENGTH;
         String quoted = isLong ? code.substring(0, code.offsetByCodePoints(0, MAX_QUOTED_LENGTH)) + "…" : code;

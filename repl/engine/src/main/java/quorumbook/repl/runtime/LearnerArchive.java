@@ -7,12 +7,12 @@ import quorumbook.repl.engine.snippet.LearnerSettings;
 import quorumbook.repl.engine.snippet.SnippetTraining;
 
 /**
- * The class-data archive of the learner's JVM, beside the workbook's own.
+ * The CDS archive of the agent JVM, which is stored beside the workbook's own archive.
  *
- * @param place where it is, or will be
+ * @param place the archive's path; the file may not exist yet
  */
 public record LearnerArchive(Path place) {
-    /** Set by the launcher: where the workbook's own archive is, or will be. */
+    /** The system property in which the launcher passes the path of the workbook's own archive. The file may not exist yet. */
     private static final String OWN = "quorumbook.archive";
 
     /** Empty if this JVM was not started by the launcher. */
@@ -20,14 +20,14 @@ public record LearnerArchive(Path place) {
         return besideOurs("learner-").map(LearnerArchive::new);
     }
 
-    /** The place of another archive of this start, named as the workbook's own with something before it. */
+    /** The path of another archive in the same folder, named like the workbook's own with a prefix. */
     static Optional<Path> besideOurs(String before) {
         return Optional.ofNullable(System.getProperty(OWN))
                 .map(Path::of)
                 .map(own -> own.resolveSibling(before + own.getFileName()));
     }
 
-    /** What the learner's JVM is made of, with its archive where there is one. */
+    /** The settings of the agent JVM, including its archive if the launcher started this JVM. */
     public static LearnerSettings settings() {
         LearnerSettings settings = OwnLibraries.settingsAfter(ClassPaths.learner());
         return ofThisStart()
@@ -35,7 +35,7 @@ public record LearnerArchive(Path place) {
                 .orElse(settings);
     }
 
-    /** Makes it; takes a few seconds. */
+    /** Creates the archive with a training run, which takes a few seconds. */
     public void make() throws IOException {
         SnippetTraining.of(LearnerSettings.of(ClassPaths.learner()), place);
     }

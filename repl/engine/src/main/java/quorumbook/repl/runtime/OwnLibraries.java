@@ -19,13 +19,13 @@ import quorumbook.labs.kit.Message;
 import quorumbook.repl.engine.launch.JvmSpec;
 import quorumbook.repl.engine.snippet.LearnerSettings;
 
-/** The jars and class folders of {@code --class-path}. They are set once, at the start. Graders never have them. */
+/** The learner's own jars and class folders from {@code --class-path}. They are set once, at startup. A grader never has them. */
 public final class OwnLibraries {
     private static volatile Map<Path, Set<String>> packages = Map.of();
 
     private OwnLibraries() {}
 
-    /** @throws IllegalArgumentException if one cannot be read; the message is for the learner */
+    /** @throws IllegalArgumentException if a library cannot be read; the message is for the learner */
     public static void use(List<Path> libraries) {
         Map<Path, Set<String>> found = new LinkedHashMap<>();
         for (Path library : libraries) {
@@ -41,7 +41,7 @@ public final class OwnLibraries {
         packages = found;
     }
 
-    /** Ours and the agent come first, or the class-data archive would not fit. */
+    /** Quorumbook's jars and the agent come first, because the CDS archive is valid only if the class path begins with them. */
     static LearnerSettings settingsAfter(List<Path> ours) {
         if (packages.isEmpty()) {
             return LearnerSettings.of(ours);
@@ -56,7 +56,7 @@ public final class OwnLibraries {
         return packages.containsKey(library.toAbsolutePath().normalize());
     }
 
-    /** Those with a package that the text names, in an import or in a setting. */
+    /** The libraries that contain a package which the submission names, in an import or in a setting. */
     public static List<Path> usedBy(String submission) {
         return packages.entrySet().stream()
                 .filter(library -> library.getValue().stream().anyMatch(name -> isNamedIn(submission, name)))
