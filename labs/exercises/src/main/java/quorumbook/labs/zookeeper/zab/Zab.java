@@ -28,7 +28,7 @@ import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Verdicts;
 import quorumbook.labs.kit.Znodes;
 
-/** The learner leaves one write on a majority and one on the leader alone, and predicts what two recoveries do with them. */
+/** The learner gets one write logged by a majority and one only by the leader, and predicts which writes survive two recoveries. */
 public final class Zab extends Exercise {
     /** The leader waits a day for paused followers, so that the outcome does not depend on how fast the learner types. */
     private static final ServerSettings SETTINGS =
