@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** A piece of a lesson, in reading order. */
+/** One part of a lesson, such as prose, a command to run or a prediction. A lesson lists its blocks in reading order. */
 public sealed interface Block {
-    /** The line of the lesson's file that the block begins at, counted from 1. */
+    /** The line of the lesson's file at which the block begins, counted from 1. */
     int line();
 
-    /** The same block with {@code ${name}} replaced by the values of an attempt. */
+    /** Returns a copy of this block in which each {@code ${name}} is replaced by the given value of an attempt. */
     Block filledWith(Map<String, String> values);
 
-    /** What the author wrote in it, without the fence. */
+    /** The texts that the author wrote in this block, without the fence lines. */
     List<String> texts();
 
     /** Whether the block is only read, and asks the learner for nothing. */
@@ -20,7 +20,7 @@ public sealed interface Block {
         return this instanceof Prose || this instanceof Figure;
     }
 
-    /** Text to read: Markdown with headings, tables, lists, links and code that is only shown. */
+    /** Markdown text with headings, tables, lists, links, and code that is shown but not run. */
     record Prose(String markdown, int line) implements Block {
         @Override
         public Prose filledWith(Map<String, String> values) {
@@ -33,7 +33,7 @@ public sealed interface Block {
         }
     }
 
-    /** A drawing that the reader steps through. Like prose, it asks for nothing. */
+    /** A drawing that the learner steps through. Like prose, it needs no input from the learner. */
     record Figure(quorumbook.lessons.figure.Figure figure, int line) implements Block {
         @Override
         public Figure filledWith(Map<String, String> values) {
@@ -46,7 +46,7 @@ public sealed interface Block {
         }
     }
 
-    /** Something to type, offered at the prompt and executed by the build, so that the text cannot rot. */
+    /** A command or Java code that the prompt offers to the learner. The build runs it too, so that it cannot become outdated. */
     record Run(Language language, String source, int line) implements Block {
         @Override
         public Run filledWith(Map<String, String> values) {
@@ -59,7 +59,7 @@ public sealed interface Block {
         }
     }
 
-    /** A question asked before the experiment; the answer is sealed, then the real cluster decides. */
+    /** A question that is asked before an experiment. The answer is locked in, and then compared with what the real cluster does. */
     record Predict(String id, String question, int line) implements Block {
         @Override
         public Predict filledWith(Map<String, String> values) {
@@ -72,7 +72,7 @@ public sealed interface Block {
         }
     }
 
-    /** What only the web site shows. The prompt leaves it out. */
+    /** A block that only the web site shows. The prompt skips it. */
     sealed interface OnSite extends Block {}
 
     /** A prediction that no exercise judges, so the page can reveal its result and the reason. */
@@ -96,7 +96,7 @@ public sealed interface Block {
         }
     }
 
-    /** The place of the lesson's recorded run. */
+    /** Marks where the web site shows the lesson's recorded run. */
     record Demo(int line) implements OnSite {
         @Override
         public Demo filledWith(Map<String, String> values) {
@@ -109,7 +109,7 @@ public sealed interface Block {
         }
     }
 
-    /** A check's time limits and staging, without their heading. They belong to the task's step, and are shown on request. */
+    /** The section on a check's time limits and set-up, without its heading. It belongs to the task's step, and is shown on request. */
     record Details(String markdown, int line) implements Block {
         static final String HEADING = "## Details of the check";
 
@@ -124,7 +124,7 @@ public sealed interface Block {
         }
     }
 
-    /** The hints of one check, from "look where" to "nearly there"; shown one by one, on demand, never with the text. */
+    /** The hints of one check, from the vaguest to the most specific. They are shown one at a time on request, never with the text. */
     record CheckHints(String check, List<String> rungs, int line) implements Block {
         public CheckHints {
             rungs = List.copyOf(rungs);
@@ -144,7 +144,7 @@ public sealed interface Block {
         }
     }
 
-    /** What a {@link Run} block is written in; its fence begins with {@link #word()}. */
+    /** The language of a {@link Run} block. The block's fence begins with {@link #word()}. */
     enum Language {
         ZK,
         KAFKA,

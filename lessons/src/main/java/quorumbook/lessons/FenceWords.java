@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import quorumbook.lessons.figure.FigureParser;
 
-/** What the words behind the backticks of a fence mean to the workbook. */
+/** Interprets the info string of a Markdown code fence, the words after its backticks, such as {@code zk run} or {@code quiz <id>}. */
 final class FenceWords {
-    /** Languages of fences that are only shown. */
+    /** The languages of fences whose code is shown but not run. */
     static final List<String> SHOWN =
             List.of("text", "java", "zk", "kafka", "command", "sh", "yaml", "properties", "json", "xml", "markdown");
 
-    /** The forms that an author may write, for messages. */
+    /** The info strings that an author may write, for error messages. */
     static final List<String> FORMS = forms();
 
     private FenceWords() {}
@@ -20,7 +20,7 @@ final class FenceWords {
         return fence.info().matches("quiz(\\s.*)?");
     }
 
-    /** It is written like a quiz question. */
+    /** A {@code predict} block is ungraded if it has options, like a quiz question. */
     static boolean isUngradedPrediction(Manuscript.Fence fence) {
         return fence.info().matches("predict\\s.*") && QuestionParser.hasOptions(fence);
     }
@@ -37,12 +37,12 @@ final class FenceWords {
         return FigureParser.parse(name(fence), fence.text());
     }
 
-    /** What follows the first word, such as a question's id. */
+    /** Returns the info string without its first word, such as a question's id. */
     static String name(Manuscript.Fence fence) {
         return fence.info().replaceFirst("\\S+\\s*", "");
     }
 
-    /** The block that the piece is; empty if it is only shown, or if it is not understood. */
+    /** Converts the piece to a block. Empty for plain text, for code that is only shown, and for a fence that is not recognized. */
     static Optional<Block> block(Manuscript.Piece piece) {
         return piece instanceof Manuscript.Fence fence ? block(fence) : Optional.empty();
     }
@@ -64,7 +64,7 @@ final class FenceWords {
         };
     }
 
-    /** Whether the fence's first line means what an author can mean: a block, or code of a known language. */
+    /** Whether the fence's info string is valid: empty, a kind of block, or a known language. */
     static boolean isUnderstood(Manuscript.Fence fence) {
         return fence.info().isEmpty()
                 || SHOWN.contains(fence.info())

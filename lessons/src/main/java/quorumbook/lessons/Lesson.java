@@ -10,10 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One lesson as written: what is read, typed, predicted and hinted. What is checked is not said here; the checks say it.
+ * One parsed lesson: its text, commands to run, predictions and hints. The checks themselves are defined by the exercise.
  *
- * @param source the file it was read from
- * @param questions for {@code /quiz}; like the notes for {@code /compare}, they are not among the blocks that are read
+ * @param source the file that the lesson was read from
+ * @param questions the questions for {@code /quiz}; like the notes for {@code /compare}, they are not among the blocks
  */
 public record Lesson(
         LessonId id,
@@ -28,7 +28,7 @@ public record Lesson(
     public record Servers(boolean kafka, int count) {
         private static final Pattern WRITTEN = Pattern.compile("(zookeeper|kafka)(?: +([1-5]))?");
 
-        /** Reads {@code zookeeper}, {@code zookeeper 3}, {@code kafka 3}. */
+        /** Parses {@code zookeeper}, {@code zookeeper 3} or {@code kafka 3}. */
         static Optional<Servers> parse(String text) {
             return Optional.of(WRITTEN.matcher(text))
                     .filter(Matcher::matches)
@@ -44,7 +44,7 @@ public record Lesson(
         answerNotes = List.copyOf(answerNotes);
     }
 
-    /** The lesson as this attempt sees it: {@code ${app}} becomes the value given for {@code app}; others stay. */
+    /** Returns a copy in which a placeholder such as {@code ${app}} is replaced by its value. Placeholders without a value stay. */
     public Lesson filledWith(Map<String, String> values) {
         if (values.isEmpty()) {
             return this;
@@ -59,7 +59,7 @@ public record Lesson(
                 answerNotes);
     }
 
-    /** The ladder of hints for a check, lowest rung first; empty if the lesson has none for it. */
+    /** Returns the hints for a check, the vaguest first. Empty if the lesson has none for that check. */
     public List<String> hints(String check) {
         return checks().stream()
                 .filter(block -> block.check().equals(check))
@@ -84,7 +84,7 @@ public record Lesson(
         return only(Block.Predict.class);
     }
 
-    /** The names of the values that the text expects of its lab. */
+    /** The names of the placeholders in the text, for which the exercise must give values. */
     public Set<String> placeholders() {
         Set<String> names = new LinkedHashSet<>();
         for (Block block : blocks) {

@@ -1,6 +1,6 @@
 package quorumbook.lessons;
 
-/** The text of the workbook is missing or broken; the message says where and what to do. Never the learner's fault. */
+/** The course's text is missing or invalid. The message says where, and what to do. This is never the learner's fault. */
 public final class LessonException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

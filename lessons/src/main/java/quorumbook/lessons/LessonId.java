@@ -2,7 +2,7 @@ package quorumbook.lessons;
 
 import java.util.Optional;
 
-/** Joins a lesson's text with its lab and its answers, which lie at equal paths: {@code zookeeper/tree}. */
+/** The id of a lesson, such as {@code zookeeper/tree}. The lesson's text, its exercise and its answers are all found by this id. */
 public record LessonId(String track, String name) {
     public LessonId {
         requireWord(track);
@@ -30,7 +30,7 @@ public record LessonId(String track, String name) {
         return track + "/" + name;
     }
 
-    /** Whether a track, a lesson, a check or a prediction may be called so. By hand: the first prompt waits for it. */
+    /** Whether the text is a valid name for a track, lesson, check or prediction. Avoids a regex, which would delay the first prompt. */
     static boolean isWord(String text) {
         boolean wordMayEnd = false;
         for (int i = 0; i < text.length(); i++) {

@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Looks at one lesson. */
+/** Finds the mistakes in one lesson's file: in its front matter, fenced blocks, placeholders and prose. */
 final class LessonLint {
     private static final List<String> FRONT_MATTER = List.of("title", "cluster");
 

@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
 import quorumbook.lessons.text.DecodedText;
 
 /**
- * Reads lessons from the folder that holds {@code syllabus.yaml}. A block that the reader does not understand is shown as the
- * author wrote it, so a learner is never stopped by it; the lint stops the author. A broken question is left out, because its text
- * shows the right option.
+ * Reads lessons from the folder that contains {@code syllabus.yaml}. A block that is not recognized is shown as the author wrote it, so
+ * that it never stops a learner; the lint reports it to the author. An invalid question is left out, because its raw text reveals the right
+ * option.
  */
 public final class LessonReader {
     private final Path folder;
@@ -21,7 +21,7 @@ public final class LessonReader {
         this.folder = folder;
     }
 
-    /** Where the text of a lesson is or would be. */
+    /** Returns the path of the lesson's file, which need not exist. */
     public Path file(LessonId id) {
         return folder.resolve(id.track()).resolve(id.name() + ".md");
     }
@@ -78,7 +78,7 @@ public final class LessonReader {
         }
     }
 
-    /** Only directly before the checks does the heading begin the details. Elsewhere it hides nothing. */
+    /** Splits off the details section. Its heading counts only directly before the checks; elsewhere it is ordinary prose. */
     private static void endDetails(List<Manuscript.Piece> prose, List<Block> blocks) {
         int heading = prose.stream().map(Manuscript.Piece::source).toList().indexOf(Block.Details.HEADING);
         if (heading >= 0) {

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A lesson's file taken apart by lines: front matter, text, fences at the left margin. A full Markdown parser costs the
- * first prompt 30 ms to load; the lint uses one, and reports where the two would disagree.
+ * A lesson's file, split by lines into front matter, text, and fenced blocks at the left margin. Loading a full Markdown parser would delay
+ * the first prompt by 30 ms. The lint does use one, and reports where the two parsers disagree.
  */
 record Manuscript(Map<String, Entry> frontMatter, List<Piece> pieces) {
     private static final String RULE = "---";
@@ -19,7 +19,7 @@ record Manuscript(Map<String, Entry> frontMatter, List<Piece> pieces) {
     sealed interface Piece {
         int line();
 
-        /** The lines as they stand in the file. */
+        /** The lines exactly as they are in the file. */
         String source();
     }
 
@@ -55,7 +55,7 @@ record Manuscript(Map<String, Entry> frontMatter, List<Piece> pieces) {
         entries.put(key, new Entry(unquoted(value), number));
     }
 
-    /** YAML allows a plain scalar without quotes, and needs them around one with {@code ": "} or a leading mark. */
+    /** Removes the quotes around a value. YAML requires them if the value contains {@code ": "} or starts with a special character. */
     static String unquoted(String value) {
         boolean quoted = value.length() >= 2
                 && (value.startsWith("\"") || value.startsWith("'"))
@@ -106,7 +106,7 @@ record Manuscript(Map<String, Entry> frontMatter, List<Piece> pieces) {
         }
     }
 
-    /** The run of three or more backticks or tildes that opens a fence here, or an empty text. */
+    /** Returns the three or more backticks or tildes with which the line opens a fence, or an empty string if it opens none. */
     private static String fenceMark(String line) {
         if (!line.startsWith("```") && !line.startsWith("~~~")) {
             return "";

@@ -5,14 +5,16 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 
-/** "Did you mean": the known words that fewest letters separate from what was written. */
+/** Finds suggestions for "did you mean": the known words with the smallest edit distance to what was written. */
 public final class Nearest {
     private static final int MOST = 3;
 
     private Nearest() {}
 
-    /** At most three, nearest first; none that differs in more than a third of what was written, unless it
-     * goes on from there. */
+    /**
+     * Returns at most three words, nearest first. A word must start with the written text, or differ from it in at most a third of its
+     * characters (two are allowed for short texts).
+     */
     public static List<String> of(String written, Collection<String> known) {
         return known.stream()
                 .filter(word -> word.startsWith(written) || isNear(written, word))
@@ -22,7 +24,7 @@ public final class Nearest {
                 .toList();
     }
 
-    /** Two changes turn any short word into another, so there they count only if they swap letters. */
+    /** Two edits turn almost any short word into another, so for up to three characters they count only if they reorder characters. */
     private static boolean isNear(String written, String known) {
         int distance = distance(written, known);
         if (written.length() <= 3 && distance == 2) {
@@ -32,7 +34,7 @@ public final class Nearest {
         return distance <= Math.max(2, written.length() / 3);
     }
 
-    /** Levenshtein's distance, over the last part too, so that "tree" is near "zookeeper/tree". */
+    /** The Levenshtein distance to the known word or to its part after the slash, so that "tree" is near "zookeeper/tree". */
     private static int distance(String written, String known) {
         int slash = known.indexOf('/');
         int whole = levenshtein(written, known);

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** {@code ${name}} in the text of a lesson stands for a value that each attempt has of its own. */
+/** Finds and replaces the placeholders in a lesson's text. {@code ${name}} stands for a given value, which differs between attempts. */
 final class Placeholders {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([a-z][A-Za-z0-9]*)}");
 
@@ -28,7 +28,7 @@ final class Placeholders {
         }
     }
 
-    /** Where in the line a dollar and brace begin that are no placeholder; empty if all are well formed. */
+    /** Returns the indexes in the line at which a dollar sign and a brace begin a malformed placeholder. */
     static List<Integer> broken(String line) {
         List<Integer> columns = new ArrayList<>();
         Matcher matcher = PLACEHOLDER.matcher(line);

@@ -3,16 +3,17 @@ package quorumbook.lessons;
 import java.nio.file.Path;
 
 /**
- * Something that an author should mend, with all that is needed to mend it.
+ * A mistake in a lesson's file, with its location and a suggested correction for the author.
  *
  * @param line counted from 1
- * @param instead the nearest right thing
+ * @param what describes the mistake
+ * @param instead the suggested correction
  */
 public record Problem(Weight weight, Path file, int line, String what, String instead) {
-    /** What to run when it is mended. */
+    /** The command that the author should run after the correction. */
     public static final String NEXT = "mvn -q -pl lessons test";
 
-    /** Whether the build fails on it. */
+    /** The build fails on an error, but not on a warning. */
     public enum Weight {
         ERROR,
         WARNING
@@ -26,7 +27,7 @@ public record Problem(Weight weight, Path file, int line, String what, String in
         return new Problem(Weight.WARNING, file, line, what, instead);
     }
 
-    /** As a compiler says it, so that an editor can jump to it. */
+    /** Formats the problem like a compiler's message, so that an editor can jump to its line. */
     @Override
     public String toString() {
         String word = weight == Weight.ERROR ? "error" : "warning";

@@ -16,7 +16,7 @@ import org.commonmark.parser.IncludeSourceSpans;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.text.TextContentRenderer;
 
-/** Reads a lesson with a full Markdown parser: what a Git host shows must be what the workbook shows. */
+/** Checks a lesson with a full Markdown parser: a Git host must show the same blocks as the workbook. Also warns of discouraged words. */
 final class ProseLint extends AbstractVisitor {
     private static final Pattern UNKIND = Pattern.compile("\\b(simply|just|obviously)\\b", Pattern.CASE_INSENSITIVE);
 
@@ -82,7 +82,7 @@ final class ProseLint extends AbstractVisitor {
         return node.getSourceSpans().get(0).getLineIndex() + 1;
     }
 
-    /** Blank lines in its place, so that line numbers stay. */
+    /** Replaces the front matter with blank lines, so that line numbers stay the same. */
     private static List<String> withoutFrontMatter(List<String> lines, Manuscript manuscript) {
         List<String> body = new ArrayList<>(lines);
         int first =

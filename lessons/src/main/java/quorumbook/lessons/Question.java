@@ -21,7 +21,7 @@ public record Question(String id, String text, List<Option> options, Optional<Re
     public record Option(String text, boolean isRight, String explanation) {}
 
     /**
-     * What the question claims about a recording.
+     * The failure in a recording that the question refers to.
      *
      * @param answer the name of a file in the exercise's folder {@code wrong}, without {@code .jsh}
      * @param check the id of a check that fails

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds what makes a well-formed question hard to show, or easy to guess. */
+/** Finds flaws that make a well-formed question hard to display, or easy to guess. */
 final class QuestionLint {
     private static final int MAX_CODE_LINES = 10;
     private static final int MAX_CODE_COLUMNS = 76;

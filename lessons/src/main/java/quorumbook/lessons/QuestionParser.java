@@ -141,7 +141,7 @@ final class QuestionParser {
         return text.toString().strip().replaceAll(" +", " ");
     }
 
-    /** @param index of a line in the block; -1 is the opening fence */
+    /** Reports a problem at the line with this index in the block. The index -1 is the opening fence. */
     private void error(int index, String what, String instead) {
         problems.add(Problem.error(file, fence.line() + 1 + index, what, instead));
     }

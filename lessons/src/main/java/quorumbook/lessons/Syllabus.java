@@ -10,11 +10,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The order of the lessons; {@code syllabus.yaml} is the only place where it is written.
+ * The tracks, chapters and order of the lessons, as read from {@code syllabus.yaml}. No other file defines the order.
  *
  * @param javaLevel the release of Java that submissions are graded with
- * @param showsAnswers whether {@code /answer} is on
- * @param lines the line of the file that lists each lesson
+ * @param showsAnswers whether {@code /answer} is enabled
+ * @param lines for each lesson, the line of the file that lists it
  * @param core the lessons of the short path through the course; empty if there is none
  * @param newer the {@link #generation} of each lesson that was added to the course later
  */
@@ -25,7 +25,7 @@ public record Syllabus(
         Map<LessonId, Integer> lines,
         Set<LessonId> core,
         Map<LessonId, Integer> newer) {
-    /** That of the sandbox's default image. */
+    /** The Java release of the sandbox's default image. */
     static final int USUAL_JAVA_LEVEL = 17;
 
     public Syllabus(List<Track> tracks) {
@@ -111,7 +111,10 @@ public record Syllabus(
                 .toList();
     }
 
-    /** Adds the opening to the first lesson of a chapter that is taken, and the closing to the last. Prose moves no saved position. */
+    /**
+     * Adds each chapter's opening to its first lesson that {@code isTaken} accepts, and its closing to the last. Added prose does not shift
+     * a learner's saved position.
+     */
     public Lesson withChapterText(Lesson lesson, Predicate<LessonId> isTaken) {
         List<Block> blocks = new ArrayList<>(lesson.blocks());
         for (Chapter chapter : chapters()) {
@@ -134,22 +137,22 @@ public record Syllabus(
                 lesson.answerNotes());
     }
 
-    /** Where one who has never been here begins. */
+    /** The lesson with which a new learner begins. */
     public LessonId first() {
         return lessons().get(0);
     }
 
-    /** Empty after the last lesson, and for one that is not listed. */
+    /** Returns the following lesson. Empty for the last lesson, and for a lesson that is not listed. */
     public Optional<LessonId> next(LessonId id) {
         return at(lessons().indexOf(id), 1);
     }
 
-    /** Empty before the first lesson, and for one that is not listed. */
+    /** Returns the preceding lesson. Empty for the first lesson, and for a lesson that is not listed. */
     public Optional<LessonId> previous(LessonId id) {
         return at(lessons().indexOf(id), -1);
     }
 
-    /** The lesson that was meant by {@code zookeeper/tree}, {@code tree} or a beginning that only one lesson has. */
+    /** Finds a lesson by its id ({@code zookeeper/tree}), its name ({@code tree}) or an unambiguous prefix of either. */
     public Optional<LessonId> find(String text) {
         List<LessonId> lessons = lessons();
         for (LessonId id : lessons) {
@@ -166,12 +169,12 @@ public record Syllabus(
         return meant.size() == 1 ? Optional.of(meant.get(0)) : Optional.empty();
     }
 
-    /** 0 for the course's original lessons, and higher for each later addition. The oldest lesson keeps an abbreviation. */
+    /** 0 for the course's original lessons, and higher for each later addition. An ambiguous prefix means the oldest lesson. */
     public int generation(LessonId id) {
         return newer.getOrDefault(id, 0);
     }
 
-    /** What to type for that lesson: its name, or its full id if the name would find a lesson of another track. */
+    /** The text to type for the lesson: its name, or its full id if the name would find a lesson of another track. */
     public String shortName(LessonId id) {
         return find(id.name()).equals(Optional.of(id)) ? id.name() : id.toString();
     }

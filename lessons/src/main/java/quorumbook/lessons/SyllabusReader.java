@@ -31,7 +31,7 @@ final class SyllabusReader {
     }
 
     static Syllabus read(Path file) {
-        // Text that was copied from a web page has no-break spaces, which YAML does not take for spaces.
+        // Text that was copied from a web page has no-break spaces, which YAML does not treat as spaces.
         String text = String.join("\n", LessonReader.lines(file)).replaceAll("\\p{Zs}", " ");
         SyllabusReader reader = new SyllabusReader(file);
         try {
@@ -66,7 +66,7 @@ final class SyllabusReader {
                 generations(settings.get("newer")));
     }
 
-    /** Single ids are the first addition to the course. Each list among them is an addition after those above it. */
+    /** Reads the key {@code newer}. A single id is of generation 1, and a nested list is of the generation given by its position. */
     private Map<LessonId, Integer> generations(@Nullable Node newer) {
         Map<LessonId, Integer> generations = new HashMap<>();
         List<Node> items = list(newer);
@@ -80,7 +80,7 @@ final class SyllabusReader {
         return generations;
     }
 
-    /** Full ids of lessons that the tracks list. */
+    /** Parses full lesson ids, each of which must be listed in a track. */
     private Set<LessonId> listed(List<Node> ids) {
         return ids.stream()
                 .map(node -> LessonId.parse(text(node))
@@ -148,7 +148,7 @@ final class SyllabusReader {
         return list(lessons).stream().map(lesson -> entry(track, lesson)).toList();
     }
 
-    /** Either a name alone, or a mapping that has the name and the estimates. */
+    /** Parses a lesson's entry: either a name alone, or a mapping with the name and the estimates. */
     private Syllabus.Entry entry(String track, Node node) {
         if (!(node instanceof MappingNode)) {
             return new Syllabus.Entry(lesson(track, node), Optional.empty(), OptionalInt.empty());
@@ -179,7 +179,7 @@ final class SyllabusReader {
         return Integer.parseInt(text);
     }
 
-    /** A name within the track, or the full id of a lesson of another track. */
+    /** Parses a name within the track, or the full id of a lesson of another track. */
     private LessonId lesson(String track, Node node) {
         String text = text(node);
         LessonId id =

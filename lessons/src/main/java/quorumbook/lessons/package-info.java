@@ -1,7 +1,7 @@
 /**
- * The text of the workbook: what a lesson is, the order of lessons, and the lint that keeps both whole. Reading is quick,
- * since the first prompt waits for it. Knows nothing of labs, clusters, Java that is evaluated, or terminals: a check is an
- * id and a ladder of hints here, and Markdown stays Markdown.
+ * The course's text: the model and parser of lessons, the syllabus that orders them, and the lint that checks them. Parsing must be fast,
+ * because the first prompt waits for it. This package does not depend on exercises, clusters, Java evaluation or terminals: here a check is
+ * only an id with hints, and Markdown is not rendered.
  */
 @NullMarked
 package quorumbook.lessons;
