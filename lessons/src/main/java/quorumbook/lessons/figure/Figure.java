@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param frames one for each step
  */
 public record Figure(Kind kind, String title, Frame start, List<Frame> frames) {
-    /** A word of a language, and not zk1, 0x8, ISR, NodeDeleted, /a/b, acks=all or get(). */
+    /** Matches a natural-language word, but not a technical token such as zk1, 0x8, ISR, NodeDeleted, /a/b, acks=all or get(). */
     private static final Pattern WORD =
             Pattern.compile("(?<![\\w./${=-])\\p{L}[\\p{Ll}\\p{Lo}]++(?:-\\p{Ll}++)*+(?![\\w/=-]|\\(|\\.\\w)");
 
@@ -29,7 +29,7 @@ public record Figure(Kind kind, String title, Frame start, List<Frame> frames) {
         TIMELINE,
         ASSIGNMENT;
 
-        /** As in the first line of the fence. */
+        /** The word that names this kind in the first line of the fence. */
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }
@@ -45,9 +45,9 @@ public record Figure(Kind kind, String title, Frame start, List<Frame> frames) {
     public record Frame(String caption, List<Row> rows, List<Mark> marks, List<Group> groups, List<Event> events) {}
 
     /**
-     * A lane, a log, a znode, a server, a line of bars or an owner.
+     * One row of a figure: a lane, a log, a znode, a server, a line of bars or an owner.
      *
-     * @param name of a znode, its path
+     * @param name the row's name; for a znode, its path
      * @param items cells, bars or assigned items; a server's note or a znode's value is one item
      */
     public record Row(String name, String status, Role role, List<Item> items, Change change) {
@@ -74,7 +74,7 @@ public record Figure(Kind kind, String title, Frame start, List<Frame> frames) {
         }
     }
 
-    /** What a step has done to a row. */
+    /** How a step has changed a row. */
     public enum Change {
         NONE,
         ADDED,
@@ -86,9 +86,11 @@ public record Figure(Kind kind, String title, Frame start, List<Frame> frames) {
     }
 
     /**
+     * One element of a row, such as a log's cell or a timeline's bar.
+     *
      * @param from the column of a cell, or the time at which a bar begins
      * @param to equal to {@code from} for a moment and for a segment boundary
-     * @param epoch of a cell; empty if it has none
+     * @param epoch the epoch of a cell; empty if it has none
      */
     public record Item(String text, Shape shape, int from, int to, String epoch, boolean isNew) {}
 
@@ -100,13 +102,13 @@ public record Figure(Kind kind, String title, Frame start, List<Frame> frames) {
         MOMENT
     }
 
-    /** @param at a number of columns, or a time */
+    /** A labelled position in the figure. {@code at} is a number of columns, or a time. */
     public record Mark(String label, int at, boolean isNew) {}
 
-    /** @param rows indexes, in ascending order */
+    /** A labelled group of rows, which are given by their indexes in ascending order. */
     public record Group(String label, List<Integer> rows, boolean isNew) {}
 
-    /** @param to the receiving lanes; empty unless it is a message */
+    /** A message, note or change of status in a lane. {@code to} has the receiving lanes, and is empty unless this is a message. */
     public record Event(Type type, int lane, List<Integer> to, String label) {
         public enum Type {
             MESSAGE,
@@ -122,7 +124,7 @@ public record Figure(Kind kind, String title, Frame start, List<Frame> frames) {
         return new Replacement(replace, replace, replace, replace).in(this);
     }
 
-    /** Replaces the title, the captions and all labels that have words. Paths and the cells of logs stay. */
+    /** Translates the title, the captions and all labels that contain words. Paths and the cells of logs stay unchanged. */
     public Figure translated(UnaryOperator<String> translate) {
         UnaryOperator<String> label = text -> WORD.matcher(text).find() ? translate.apply(text) : text;
         UnaryOperator<String> keep = UnaryOperator.identity();
@@ -130,7 +132,7 @@ public record Figure(Kind kind, String title, Frame start, List<Frame> frames) {
                 .in(this);
     }
 
-    /** Every text, once. */
+    /** Returns all distinct texts of the figure. */
     public List<String> texts() {
         Set<String> texts = new LinkedHashSet<>();
         withTexts(text -> {

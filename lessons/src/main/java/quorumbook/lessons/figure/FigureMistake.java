@@ -15,7 +15,7 @@ final class FigureMistake extends Exception {
         return instead;
     }
 
-    /** A placeholder counts as a short value. */
+    /** Returns the text, or throws if it is longer than {@code length}. A placeholder counts as five characters. */
     static String atMost(int length, String what, String text) throws FigureMistake {
         int actual = text.replaceAll("\\$\\{\\w+}", "value").length();
         if (actual > length) {

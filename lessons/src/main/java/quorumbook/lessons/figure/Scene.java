@@ -13,7 +13,7 @@ import quorumbook.lessons.figure.Figure.Mark;
 import quorumbook.lessons.figure.Figure.Role;
 import quorumbook.lessons.figure.Figure.Row;
 
-/** The state of a figure while one step is parsed. Rows are still known by name. */
+/** The mutable state of a figure while one step is parsed. Unlike a {@link Frame}, it refers to rows by name. */
 final class Scene {
     final Map<String, Row> rows = new LinkedHashMap<>();
     final Map<String, Integer> marks = new LinkedHashMap<>();
@@ -36,7 +36,7 @@ final class Scene {
         return next;
     }
 
-    /** @param names of all rows of the figure, in the order in which they are drawn */
+    /** Builds this step's frame. {@code names} lists all rows of the figure, in the order in which they are drawn. */
     Frame frame(Scene before, List<String> names) {
         List<Mark> allMarks = new ArrayList<>();
         marks.forEach((label, at) -> allMarks.add(new Mark(label, at, !at.equals(before.marks.get(label)))));
