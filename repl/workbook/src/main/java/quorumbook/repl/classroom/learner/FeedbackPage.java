@@ -18,7 +18,7 @@ import quorumbook.repl.page.failure.FailedCheck;
 import quorumbook.repl.page.failure.FailurePage;
 import quorumbook.repl.page.failure.SourceFile;
 
-/** What {@code /feedback} shows. All its text comes from another machine. */
+/** Builds the page that {@code /feedback} shows. All its text comes from another machine, and is sanitised. */
 final class FeedbackPage {
     private static final int LONGEST_TEXT = 2_000;
 
@@ -81,7 +81,7 @@ final class FeedbackPage {
                     ? Optional.of(AtomicFiles.write(file, page.get().document()))
                     : Optional.empty();
         } catch (IOException | RuntimeException e) {
-            // The points and the verdict are shown without it.
+            // The points and the verdict can still be shown without this page.
             LoggerFactory.getLogger(FeedbackPage.class).warn("The page of a failing case was not written.", e);
             return Optional.empty();
         }

@@ -9,7 +9,7 @@ import quorumbook.repl.classroom.protocol.Welcome;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** What a learner is told when their workbook has connected to the class. */
+/** Builds the message that a learner sees when their workbook has connected to the class. */
 final class Greeting {
     private Greeting() {}
 

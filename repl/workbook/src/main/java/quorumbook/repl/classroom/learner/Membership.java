@@ -11,15 +11,15 @@ import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.classroom.protocol.Welcome;
 
 /**
- * A learner's place in one class. It is kept after {@code /leave}, so that joining again leads to the same place.
+ * A learner's membership in one class. It is retained after {@code /leave}, so that joining again resumes it.
  *
  * @param name as the learner typed it
  * @param lastMessage the id of the teacher's last message that was shown
- * @param outbox the submissions that the teacher's process has not acknowledged, by exercise
+ * @param outbox the submissions that the teacher's server has not acknowledged, by exercise
  * @param handedIn the exercises that were ever queued; absent if the membership was stored by a release that did not record them
- * @param dueDates as the class last gave them, so that they can be shown while it is not running
- * @param stored by exercise, the {@link Welcome#digest} of the work that the class last had; earlier releases did not record it
- * @param onlyIfNew the exercises whose latest queued text must not replace other work in the class
+ * @param dueDates as the server last sent them, so that they can be shown while it is not running
+ * @param stored by exercise, the last known {@link Welcome#digest} of the work on the server; earlier releases did not record it
+ * @param onlyIfNew the exercises whose latest queued text must not replace different work on the server
  */
 record Membership(
         String invitation,
@@ -43,7 +43,7 @@ record Membership(
         LEFT
     }
 
-    /** The pin identifies a class, since its address may change. */
+    /** Compares the certificate's pin instead of the address, because the address of a class may change. */
     boolean matches(Invitation other, String otherName) {
         return Invitation.parse(invitation).pin().equals(other.pin()) && name.equalsIgnoreCase(otherName);
     }
@@ -148,7 +148,7 @@ record Membership(
         return !onlyIfNew.orElse(Set.of()).contains(exercise);
     }
 
-    /** A newer text that was queued meanwhile stays. */
+    /** Removes this text from the outbox. A newer text that was queued meanwhile is not removed. */
     Membership withoutQueued(String exercise, String text) {
         Map<String, String> next = new HashMap<>(outbox);
         next.remove(exercise, text);

@@ -28,7 +28,7 @@ final class MembershipFile {
         this.screen = screen;
     }
 
-    /** Empty if nothing is stored. */
+    /** The path of a sibling of {@code classes.json}; empty if memberships are not stored. */
     Optional<Path> beside(String name) {
         return file.map(each -> each.resolveSibling(name));
     }
@@ -52,8 +52,8 @@ final class MembershipFile {
     }
 
     /**
-     * Applies the change to the stored entry, which another workbook may have changed. Never replaces a file that it cannot read:
-     * that one may hold tokens, or come from a newer release.
+     * Applies the change to the stored entry, which another workbook may have changed. An unreadable file is never replaced, because it may
+     * hold tokens or come from a newer release.
      *
      * @return the changed membership, with the stored outbox
      */
@@ -67,7 +67,8 @@ final class MembershipFile {
             FolderLock.holding(
                     Objects.requireNonNull(file.get().toAbsolutePath().getParent()), () -> {
                         List<Membership> stored = stored().orElse(known);
-                        // After a failed write the entry lacks earlier changes of this workbook.
+                        // After a failed write, ignore the stored entry, because it lacks earlier changes of this
+                        // workbook.
                         known = with(
                                 stored,
                                 find(stored, own)

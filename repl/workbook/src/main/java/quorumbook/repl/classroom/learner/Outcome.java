@@ -3,7 +3,7 @@ package quorumbook.repl.classroom.learner;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** How a request to the class ended, in words for the learner. */
+/** The result of a request to the teacher's server, with the text to show to the learner. */
 public record Outcome(boolean succeeded, Page page) {
     static Outcome done(String sentence) {
         return new Outcome(true, Page.of(Span.good(sentence)));

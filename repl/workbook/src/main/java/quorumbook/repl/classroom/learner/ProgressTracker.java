@@ -21,8 +21,8 @@ import quorumbook.repl.classroom.protocol.Welcome;
 import quorumbook.repl.proof.MistakeDigest;
 
 /**
- * Decides which progress leaves the machine, and remembers what has not been sent. Recording only stores references, so it
- * cannot delay or fail a check; the messages are built on the connection's thread.
+ * Decides which progress is shared with the teacher, and tracks what has not been sent. Recording only stores references, so it cannot
+ * delay or fail a check. The messages are built on the connection's thread.
  */
 public final class ProgressTracker {
     private final Map<String, Entry> entries = new HashMap<>();
@@ -48,7 +48,7 @@ public final class ProgressTracker {
         change(id, entry -> lesson = id.toString());
     }
 
-    /** The learner has typed a line of an attempt. Only the first one is a change. */
+    /** Records that the learner has typed a line of an attempt. Only the first line causes an update. */
     public synchronized void typed(LessonId id) {
         Entry entry = entries.get(id.toString());
         if (entry == null || !entry.started) {
@@ -61,12 +61,12 @@ public final class ProgressTracker {
         isEdited = test;
     }
 
-    /** Another editor tells the workbook nothing, so the files are read, without holding the lock. */
+    /** Reads the program files to detect edits, because an external editor does not notify the workbook. Holds no lock while reading. */
     void lookForEdits() {
         notStarted().stream().filter(isEdited).forEach(this::typed);
     }
 
-    /** Of the open lesson, and those that are about to be sent. */
+    /** The exercises that are not started, among the open lesson and those whose progress is about to be sent. */
     private synchronized List<LessonId> notStarted() {
         return entries.entrySet().stream()
                 .filter(each -> !each.getValue().started)
@@ -76,7 +76,7 @@ public final class ProgressTracker {
                 .toList();
     }
 
-    /** It counts as a failed check. */
+    /** Records a program that did not compile, which counts as a failed check. */
     public void didNotCompile(LessonId id) {
         change(id, entry -> {
             entry.started = true;
@@ -131,7 +131,7 @@ public final class ProgressTracker {
         listener = next;
     }
 
-    /** After a new connection, nobody knows what has arrived. */
+    /** Marks all progress as unsent, because after a reconnect it is unknown which updates have arrived. */
     synchronized void resendAll() {
         unsent.addAll(entries.keySet());
         changed = true;
@@ -176,7 +176,8 @@ public final class ProgressTracker {
                     .filter(each -> each.verdict() instanceof Verdict.Fail)
                     .map(each -> each.check().id())
                     .toList();
-            // Any other digest would let the teacher confirm a guess of what the messages quote.
+            // Send only the digests of known mistakes. Any other would let the teacher confirm a guess at the learner's
+            // text in the messages.
             Optional<String> mistake = Optional.of(MistakeDigest.of(judged)).filter(welcome.knownMistakes()::contains);
             return new CheckSummary(result, (int) achieved, failed, mistake);
         }

@@ -19,8 +19,8 @@ record SharedAnswer(LabQuestions lab, Given given, String question, String answe
     private static final String PROBE = "qzxjv";
 
     /**
-     * The parsed value, so that "3" and "zk3" count as one answer. Drawn names become {@code $name}, so that learners with
-     * different draws can agree. An answer in free text is a typed line, and is not shared.
+     * The answer in its parsed form, so that "3" and "zk3" count as the same answer. Given values become {@code $name}, so that learners
+     * with different seeds can have the same answer. Free text is not shared, because it is private like any typed line.
      */
     String text() {
         try {
@@ -33,7 +33,7 @@ record SharedAnswer(LabQuestions lab, Given given, String question, String answe
         }
     }
 
-    /** A question does not declare this, so the test is whether a word without meaning survives its parser. */
+    /** Whether the question accepts free text. Questions do not declare that, so this tests whether the parser keeps a nonsense word. */
     private boolean acceptsFreeText() {
         return Stream.of(PROBE, answer + " " + PROBE)
                 .flatMap(probe -> read(probe).stream())
@@ -70,7 +70,10 @@ record SharedAnswer(LabQuestions lab, Given given, String question, String answe
         return drawnName(value.toString());
     }
 
-    /** Only drawn words, which end in four hexadecimal digits: a number or a server may equal a given value by chance. */
+    /**
+     * Replaces a given value by {@code $name}. Only generated names, which end in four hexadecimal digits, are replaced, because a number
+     * or a server's name may equal a given value by chance.
+     */
     private String drawnName(String word) {
         return given.values().entrySet().stream()
                 .filter(entry -> entry.getValue().equals(word) && word.matches(".*[a-z].*-[0-9a-f]{4}"))

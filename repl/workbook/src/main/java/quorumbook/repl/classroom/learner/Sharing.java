@@ -8,9 +8,9 @@ import quorumbook.repl.classroom.protocol.HelpRequest;
 import quorumbook.repl.classroom.protocol.Limits;
 import quorumbook.repl.classroom.protocol.SharedProgram;
 
-/** What a raised hand sends, and how the learner is told of it. */
+/** Sends a help request, and describes to the learner what it shares with the teacher. */
 record Sharing(HelpRequest request) {
-    /** One sentence for each part, each after a space. */
+    /** One sentence for each shared part. Each sentence begins with a space. */
     String description() {
         List<String> sentences = new ArrayList<>();
         request.program().ifPresent(program -> {
