@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param mistake one of {@link Welcome#knownMistakes}
  */
 public record CheckSummary(Result result, int achieved, List<String> failed, Optional<String> mistake) {
-    /** Stands among the failed checks. A class of an earlier release drops the id, and still counts the failure. */
+    /** A pseudo id in the list of failed checks. A server of an earlier release drops the id, but still counts the failure. */
     public static final String DOES_NOT_COMPILE = "does-not-compile";
 
     public static final CheckSummary NOT_COMPILED =

@@ -21,8 +21,8 @@ public final class Endpoints {
     public static final String SUBMISSIONS = "/v1/submissions/";
 
     /**
-     * A parameter of {@link #SUBMISSIONS} for work that has not passed: the class refuses it if it has other work for that exercise. A
-     * class of 1.11.0 or before ignores it.
+     * A parameter of {@link #SUBMISSIONS} for work that has not passed. The server refuses the submission if it has different work for that
+     * exercise. Servers up to 1.11.0 ignore the parameter.
      */
     public static final String ONLY_IF_NEW = "only-if-new";
 

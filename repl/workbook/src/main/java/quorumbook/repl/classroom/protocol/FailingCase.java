@@ -18,15 +18,15 @@ import quorumbook.labs.history.HistoryFile;
 import quorumbook.lessons.text.LimitedInput;
 
 /**
- * What is needed to draw a failure's page. No HTML is sent, so the page is in its reader's language, and runs no script from
- * another machine.
+ * The data from which the receiver renders a failure's page. No HTML is sent, so the page is in its reader's language, and runs no script
+ * from another machine.
  *
  * @param check the id of one of the exercise's failed checks
- * @param events the indices in the history at which it failed
- * @param history compressed with gzip, in Base64, as the submission is
+ * @param events the indices of the events in the history at which the check failed
+ * @param history compressed with gzip and encoded in Base64, as is {@code submission}
  */
 public record FailingCase(String check, List<Integer> events, String history, String submission) {
-    /** Those of all programming exercises must fit into one response. */
+    /** Small enough that the failing cases of all programming exercises fit into one response. */
     private static final int MAX_CHARACTERS = 20_000;
 
     private static final int MAX_UNPACKED_BYTES = 4 << 20;

@@ -51,7 +51,9 @@ public record Feedback(List<GradedAssignment> assignments) implements Json.Trans
     public record Grade(Optional<String> earned, String max) {}
 
     /**
-     * @param claim what happened; earlier releases sent the check's claim
+     * A check that has failed.
+     *
+     * @param claim a headline that says what happened; earlier releases sent the check's claim here
      * @param expected empty for a wrong prediction
      */
     public record FailedCheck(String id, Sentence claim, Sentence expected, Sentence actual) {

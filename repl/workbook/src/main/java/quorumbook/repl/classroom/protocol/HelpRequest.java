@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A raised hand. Its text is safe to show and within the limits, on whichever side it was created.
+ * A learner's request for help (a raised hand). The constructor sanitises and shortens its text, so both sides can safely show it.
  *
  * @param question may be empty
  * @param lines the last typed lines, if the learner chose to share them
- * @param program absent from an earlier release
+ * @param program absent if the sender is of an earlier release
  */
 public record HelpRequest(String question, List<String> lines, Optional<SharedProgram> program)
         implements Json.Translatable {

@@ -11,11 +11,12 @@ import quorumbook.repl.file.Sha256;
 import quorumbook.repl.net.tls.Pin;
 
 /**
- * Where a class is, how to recognise it, and the permission to join it: {@code HOST[:PORT]/xxxx-xxxx-xxxx-xxxx-xxxx-xxxx}. The
- * 24 characters are Crockford's base 32: 16 for the pin, 6 for the join code, and 2 for a checksum of everything.
+ * The address of a class, the pin of its certificate, and the code that permits joining it:
+ * {@code HOST[:PORT]/xxxx-xxxx-xxxx-xxxx-xxxx-xxxx}. The 24 characters are Crockford's base 32: 16 for the pin, 6 for the join code, and 2
+ * for a checksum of everything.
  *
  * @param host a name, an IPv4 address, or an IPv6 address in brackets
- * @param joinCode a secret, unlike the pin, which anybody who connects can compute
+ * @param joinCode a secret, unlike the pin, which any client can compute from the certificate
  */
 public record Invitation(String host, int port, Pin pin, String joinCode) {
     public static final int DEFAULT_PORT = 7420;

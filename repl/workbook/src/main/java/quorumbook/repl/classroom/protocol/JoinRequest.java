@@ -1,8 +1,8 @@
 package quorumbook.repl.classroom.protocol;
 
 /**
- * Asks for a place in the class.
+ * A request to join the class.
  *
- * @param token chosen by the workbook, so that a request that is repeated after a lost response gets the same place
+ * @param token chosen by the workbook, so that a retry after a lost response does not create a second membership
  */
 public record JoinRequest(String name, String token) {}

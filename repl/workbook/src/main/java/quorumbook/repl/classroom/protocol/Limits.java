@@ -2,7 +2,7 @@ package quorumbook.repl.classroom.protocol;
 
 import java.time.Duration;
 
-/** The limits of a class; docs/teaching/classroom.md states those that a teacher can meet. Lengths of text are in Unicode code points. */
+/** The limits of a class. docs/teaching/classroom.md lists those that a teacher may reach. Lengths of text are in Unicode code points. */
 public final class Limits {
     public static final int LEARNERS = 500;
     public static final int WRONG_JOINS_PER_MINUTE = 10;
@@ -12,7 +12,7 @@ public final class Limits {
     public static final int HELP_REQUEST_BYTES = 256 * 1024;
     public static final int RESPONSE_BYTES = 1024 * 1024;
 
-    /** What {@code grade} reads at most. */
+    /** The size of the largest file that {@code grade} reads. */
     public static final int SUBMISSION_BYTES = 256 * 1024;
 
     public static final int STORED_BYTES_PER_LEARNER = 8 * 1024 * 1024;

@@ -6,7 +6,7 @@ import quorumbook.labs.history.History;
 import quorumbook.repl.page.failure.FailedCheck;
 
 /**
- * The program that {@code /ask --share} sends. Its text is safe to show and within the limits, on whichever side it was created.
+ * The program that {@code /ask --share} sends. The constructor sanitises and shortens its text, so both sides can safely show it.
  *
  * @param failure present if the last check ran this text, and failed
  */
@@ -42,7 +42,7 @@ public record SharedProgram(String exercise, String text, List<CompileError> err
                     history.flatMap(each -> lastTrial(check, each)));
         }
 
-        /** The history before it has the learner's predictions and earlier checks, which are not shared. */
+        /** Only the last trial is shared, because the earlier history has the learner's predictions and earlier checks. */
         private static Optional<FailingCase> lastTrial(FailedCheck check, History history) {
             int start = history.lastNoted(History.TRIAL).orElse(0);
             List<Integer> events = check.events().stream()

@@ -8,14 +8,14 @@ import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.file.Sha256;
 
 /**
- * What a workbook learns when it connects.
+ * The server's response when a workbook joins or reconnects.
  *
- * @param name the learner's name in the class, which has a number if it was taken
+ * @param name the learner's name in the class, with a number if the name was taken
  * @param exercises the ids of the exercises of the teacher's course
  * @param knownMistakes the digests of the wrong answers that have a name; a workbook sends no other digest
- * @param dueDates absent if the class runs an earlier release
- * @param showsPrograms absent if the class would ignore a {@link SharedProgram}
- * @param handIns by exercise, the {@link #digest} of the work that the class has from this workbook; absent if it runs an earlier release
+ * @param dueDates absent if the server is of an earlier release
+ * @param showsPrograms absent if the server would ignore a {@link SharedProgram}
+ * @param handIns by exercise, the {@link #digest} of the work that the server has from this workbook; absent in an earlier release
  */
 public record Welcome(
         String name,
@@ -29,7 +29,7 @@ public record Welcome(
         knownMistakes = Set.copyOf(knownMistakes);
     }
 
-    /** The same for texts that differ only in their notes. */
+    /** The SHA-256 of a submission without its notes, so texts that differ only in their notes have the same digest. */
     public static String digest(String submission) {
         return Sha256.of(Submission.withoutNotes(submission));
     }
