@@ -9,14 +9,14 @@ import quorumbook.labs.Attempt;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Ensemble;
 
-/** A prepared lab for a program that the learner runs from the IDE. */
+/** Prepares an exercise's cluster for a program that the learner runs or debugs in the IDE. */
 public final class DebugLab {
-    /** The server raises every client's timeout to this, also that of a client which the learner has opened with 10 s. */
+    /** The server raises every client's session timeout to this value, even if the learner's code asks for 10 s. */
     public static final Duration SESSION_TIMEOUT = Duration.ofMinutes(5);
 
     private DebugLab() {}
 
-    /** The same cluster, on which a ZooKeeper session outlasts a breakpoint. */
+    /** The same cluster, with a session timeout that is long enough for a ZooKeeper session to survive a stop at a breakpoint. */
     public static ClusterSpec withLongSessions(ClusterSpec spec) {
         long millis = SESSION_TIMEOUT.toMillis();
         return spec instanceof Ensemble ensemble

@@ -48,12 +48,12 @@ public record IdeProject(Path folder) {
         return Files.exists(folder.resolve("pom.xml")) && !exists() && !Files.exists(folder.resolve(WORKBOOK));
     }
 
-    /** Only the files in this folder are ever replaced whole. They hold paths and addresses of this machine. */
+    /** A file in {@code .quorumbook}, the only folder whose files are overwritten. They hold paths and addresses of this machine. */
     Path ours(String name) {
         return folder.resolve(".quorumbook").resolve(name);
     }
 
-    /** Adds the files that are missing, in the book's language, and renews the libraries in {@code pom.xml}. */
+    /** Adds the files that are missing, in the course's language, and updates the libraries in {@code pom.xml}. */
     public Written write(Book book, Path home) throws IOException {
         try (Translator.Scope ignored = book.translator().selectForThread()) {
             return writeFiles(book, home);
@@ -95,7 +95,10 @@ public record IdeProject(Path folder) {
         return new Written(created, (int) classes - created, pom);
     }
 
-    /** Returns whether the class is new. Its other types come only with it, because the learner may have deleted them. */
+    /**
+     * Returns whether the solution class is new. The other types are created only with a new class, because the learner may have deleted
+     * them on purpose.
+     */
     private boolean createClasses(SolutionClass solution) throws IOException {
         Map<String, String> values = new HashMap<>(solution.values());
         create("src/test/java/" + solution.folder() + solution.testName() + JavaFile.SUFFIX, "Test", values);

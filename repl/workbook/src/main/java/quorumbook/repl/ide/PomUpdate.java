@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import quorumbook.labs.io.AtomicFiles;
 
 /**
- * Renews what a project's {@code pom.xml} says about the installed libraries. It edits the text, because an XML library would not
- * keep the learner's layout.
+ * Updates the installed libraries in a project's {@code pom.xml}. It edits the text, because an XML library would not preserve the
+ * learner's formatting.
  */
 public enum PomUpdate {
     UNCHANGED,
@@ -22,7 +22,7 @@ public enum PomUpdate {
 
     private static final List<String> PROFILES = List.of("installed", "downloaded");
 
-    /** A comment matches too, so that a dependency inside one is passed over. */
+    /** Also matches comments, so that a dependency inside a comment is skipped. */
     private static final Pattern DEPENDENCY = Pattern.compile("(?s)<!--.*?-->|\\s*+<dependency>.*?</dependency>");
 
     /** @param fresh the text that a new project would get */
@@ -45,7 +45,8 @@ public enum PomUpdate {
     }
 
     private static String renewed(String before, String fresh) {
-        // Only the release that had no H2 wrote "true". In a later project, it is the learner's choice.
+        // Only the release without H2 wrote trimStackTrace=true. In a project of a later release, that value is the
+        // learner's choice.
         String text = before.contains("com.h2database") ? before : withValue(before, "trimStackTrace", fresh);
         text = withValue(text, "quorumbook.lib", fresh);
         for (String id : PROFILES) {
@@ -59,7 +60,7 @@ public enum PomUpdate {
         return text;
     }
 
-    /** Ours come first, and whatever else the learner has put there stays. */
+    /** Quorumbook's dependencies come first, followed by any that the learner has added. */
     private static String renewedDependencies(String old, String wanted) {
         List<String> ours = DEPENDENCY
                 .matcher(wanted)
@@ -74,7 +75,7 @@ public enum PomUpdate {
                 });
     }
 
-    /** Group 1 is the profile up to its dependencies, and group 2 has those. */
+    /** Matches a profile. Group 1 is its text before the dependencies, and group 2 is the dependencies. */
     private static Matcher profile(String id, String pom) {
         return Pattern.compile("(?s)(<id>\\s*" + id + "\\s*</id>.*?<dependencies>)(.*?)(?=</dependencies>)")
                 .matcher(pom);

@@ -10,11 +10,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.repl.engine.launch.JvmSpec;
 
-/** The installed client jars, as Maven and javac are told of them. They are not copied, so a zip of the project stays small. */
+/** Describes the installed client jars for Maven and javac. The jars are not copied, so a zip of the project stays small. */
 record ProjectLibraries(List<Path> jars) {
     private static final Pattern JAR = Pattern.compile("(.+?)-(\\d.*)\\.jar");
 
-    /** What the project declares where the installation is missing. Maven adds their dependencies. */
+    /** The group ids of the libraries that Maven downloads, with their dependencies, on a machine without Quorumbook. */
     private static final Map<String, String> GROUPS = Map.of(
             "zookeeper",
             "org.apache.zookeeper",

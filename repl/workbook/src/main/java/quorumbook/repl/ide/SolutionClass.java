@@ -26,7 +26,7 @@ import quorumbook.repl.input.SolutionFiles;
 import quorumbook.repl.workbook.TaskText;
 
 /**
- * An exercise's starter as a class. Its methods and variables become instance members. The stages of a project share one
+ * Converts an exercise's starter code to a class. Its methods and variables become instance members. The stages of a project share one
  * class, in a package of its own.
  *
  * @param lesson in the current language
@@ -63,7 +63,7 @@ record SolutionClass(Lab lab, String title, Lesson lesson, String starter) {
         return starter.lines().filter(line -> !isImport(line)).collect(Collectors.joining("\n"));
     }
 
-    /** Without a suffix. A grader finds the exercise by this name. */
+    /** The class name without its suffix. The grader finds the exercise by this name. */
     String name() {
         return camelCase("-" + project().orElse(lab.id().name()));
     }
@@ -99,7 +99,7 @@ record SolutionClass(Lab lab, String title, Lesson lesson, String starter) {
         return SourceVersion.isName(name) ? name : "_" + name;
     }
 
-    /** For the templates of the class and its test. */
+    /** The placeholder values for the templates of the class and its test. */
     Map<String, String> values() {
         return Map.ofEntries(
                 Map.entry("exercise", lab.id().toString()),
@@ -150,7 +150,7 @@ record SolutionClass(Lab lab, String title, Lesson lesson, String starter) {
         return new TaskText(lesson, name() + "Solution", testName(), methodsToWrite());
     }
 
-    /** Those with a TODO, or all if the starter is a program to repair. */
+    /** The methods that have a TODO, or all methods if the starter is a program to repair. */
     private List<String> methodsToWrite() {
         List<MatchResult> methods = METHOD.matcher(starter).results().toList();
         List<MatchResult> unfinished = methods.stream()
@@ -204,7 +204,7 @@ record SolutionClass(Lab lab, String title, Lesson lesson, String starter) {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** As comments, since only the learner knows which method is to be debugged. */
+    /** Sample calls of the methods. They are commented out, because only the learner knows which method is to be debugged. */
     private String sampleCalls() {
         return METHOD.matcher(starter)
                 .results()
