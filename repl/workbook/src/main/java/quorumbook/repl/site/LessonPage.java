@@ -16,9 +16,7 @@ import quorumbook.repl.page.figure.FigureView;
 import quorumbook.repl.site.data.ExampleOutputs;
 import quorumbook.repl.workbook.html.Markdown;
 
-/**
- * What the template needs for one lesson in one language. Fields that end in {@code html} are already escaped.
- */
+/** The template's data for one lesson in one language. Fields that end in {@code html} are already escaped. */
 public record LessonPage(Location location, LessonId id, String title, List<Part> parts, List<Quiz> questions) {
 
     /** A piece of the lesson, in reading order. */
@@ -31,15 +29,17 @@ public record LessonPage(Location location, LessonId id, String title, List<Part
     public record Drawing(FigureView view) implements Part {}
 
     /**
+     * An example with its stored output.
+     *
      * @param output empty if none is stored, and blank if the example printed nothing
-     * @param followsPrediction whether the output may show what the reader has just been asked
+     * @param followsPrediction whether the output may reveal the answer to the preceding question
      */
     public record Example(String html, Optional<String> output, boolean followsPrediction) implements Part {}
 
     /** @param run the address of the page with the recorded run */
     public record Demo(String run) implements Part {}
 
-    /** Of consecutive checks. */
+    /** The hints of consecutive checks, shown as one group. */
     public record Hints(List<CheckHints> checks) implements Part {}
 
     public record CheckHints(String claim, List<String> html) {}
@@ -49,8 +49,8 @@ public record LessonPage(Location location, LessonId id, String title, List<Part
     public record Option(String html, boolean isRight, String explanationHtml) {}
 
     /**
-     * @param lesson translated, and with its values
-     * @param run the address of the page with the recorded run, which stands at the end unless the lesson gives it a place
+     * @param lesson translated, and with the given values filled in
+     * @param run the address of the page with the recorded run; it is shown at the end, unless the lesson has a demo block
      */
     static LessonPage of(Location location, Lesson lesson, List<ExampleOutputs.Example> outputs, Optional<String> run) {
         Markdown markdown = new Markdown(location.links(), lesson.id().track());

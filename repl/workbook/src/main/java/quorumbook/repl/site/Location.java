@@ -5,17 +5,17 @@ import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.workbook.html.LessonLinks;
 
 /**
- * Where a page is. All addresses are relative and name a file, so the site works in any folder and from {@code file://}.
- * English is at the root, and each other language in a folder of its tag.
+ * The location of a page in the site. All addresses are relative and name a file, so the site works in any folder and from {@code file://}.
+ * English is at the root, and each other language is in a folder named after its tag.
  *
- * @param path below the language's folder
+ * @param path relative to the language's folder
  */
 public record Location(Site site, String language, String path) {
     static String pathOf(LessonId lesson) {
         return "lessons/" + lesson + ".html";
     }
 
-    /** Below the site's root. */
+    /** The page's path relative to the site's root. */
     String file() {
         return folder(language) + path;
     }
