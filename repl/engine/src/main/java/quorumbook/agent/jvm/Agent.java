@@ -28,7 +28,7 @@ public final class Agent {
     /** The exit status of a JVM in which the agent itself ran out of memory. */
     public static final int OUT_OF_MEMORY = 77;
 
-    /** System property of a JVM that is started to write a class-data archive when it ends. */
+    /** The system property that marks a training run, in which the JVM writes a CDS archive when it exits. */
     public static final String TRAINING = "quorumbook.agent.training";
 
     private static final long FINAL_OUTPUT_MILLIS = 1000;
@@ -50,7 +50,8 @@ public final class Agent {
     }
 
     private void serve() throws IOException {
-        // This comes before any of the learner's code, whose output must travel in frames.
+        // Replace the standard streams before any of the learner's code runs, because its output must be sent as
+        // frames.
         System.setOut(stdout.stream(Channel.OUT));
         System.setErr(stdout.stream(Channel.ERR));
         System.setIn(stdin);
@@ -58,7 +59,7 @@ public final class Agent {
         Notice.sendTo(notice -> send(Channel.EVENT, notice.getBytes(StandardCharsets.UTF_8)));
         WorkerLogs.sendTo(batch -> send(Channel.LOG, batch));
         ReportSender.sendTo(report -> {
-            // A trial may kill the JVM inside this report.
+            // Send the log first, because a trial may kill the JVM while it handles this report.
             WorkerLogs.push();
             send(Channel.REPORT, report);
         });
@@ -72,10 +73,11 @@ public final class Agent {
             Runtime.getRuntime().halt(OUT_OF_MEMORY);
         } finally {
             if (Boolean.getBoolean(TRAINING)) {
-                // A JVM that is halted writes no archive.
+                // Exit normally, because a halted JVM writes no CDS archive.
                 Runtime.getRuntime().exit(0);
             }
-            // The workbook is gone; the learner's threads and hooks must not keep this JVM.
+            // The workbook has exited. Halt, so that the learner's threads and shutdown hooks cannot keep this JVM
+            // alive.
             Runtime.getRuntime().halt(0);
         }
     }
@@ -133,7 +135,7 @@ public final class Agent {
         }
     }
 
-    /** What was printed before a reply is sent before it. */
+    /** Sends all pending output, so that it arrives before the command's reply. */
     private void drain() {
         try {
             System.out.flush();
@@ -146,7 +148,7 @@ public final class Agent {
     }
 
     private void onShutdown() {
-        // A hook of the learner's may wait for the main thread to end.
+        // End the main thread, because a shutdown hook of the learner's may wait for it.
         TaskThread.SHARED.end();
         try {
             stdout.drain(FINAL_OUTPUT_MILLIS);
@@ -157,17 +159,17 @@ public final class Agent {
         }
     }
 
-    /** Ctrl-C in a terminal signals the whole process group. The workbook decides what it stops here. */
+    /** Ignores SIGINT, because Ctrl-C in a terminal signals the whole process group. The workbook decides what to stop in this JVM. */
     private static void ignoreTerminalInterrupts() {
         try {
-            // By reflection: javac's warning about sun.misc cannot be suppressed.
+            // Uses reflection, because javac's warning about sun.misc cannot be suppressed.
             Class<?> signal = Class.forName("sun.misc.Signal");
             Class<?> handler = Class.forName("sun.misc.SignalHandler");
             Object ignore = handler.getField("SIG_IGN").get(null);
             signal.getMethod("handle", signal, handler)
                     .invoke(null, signal.getConstructor(String.class).newInstance("INT"), ignore);
         } catch (ReflectiveOperationException | IllegalArgumentException e) {
-            // A JVM without signals of that name gets none.
+            // A JVM that does not know this signal will not receive it either.
             return;
         }
     }

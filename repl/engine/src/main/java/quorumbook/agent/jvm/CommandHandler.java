@@ -40,7 +40,7 @@ final class CommandHandler {
         this.onTaskEnded = onTaskEnded;
     }
 
-    /** Stops the command with that number, now or when it starts: it may still be in the queue. */
+    /** Stops the command with that number. If the command is still queued, it is stopped when it starts. */
     void stop(int latest) {
         stopped = latest;
         if (number.get() == latest) {
@@ -100,7 +100,7 @@ final class CommandHandler {
         }
     }
 
-    /** A check makes each call on a new thread, and verdicts may depend on that. */
+    /** In a worker, each call runs on a new thread, and verdicts may depend on that. Other snippets share one thread. */
     private byte[] perform(StoppableTask snippet) throws InterruptedException {
         return perform(snippet, isWorker ? new TaskThread() : TaskThread.SHARED);
     }

@@ -9,14 +9,14 @@ import quorumbook.agent.protocol.CommandType;
 import quorumbook.agent.thread.Daemons;
 
 /**
- * Counts the threads that this JVM needs in a sandbox, also when it runs outside one, and tells each time that they become too
- * many. It counts only while the learner's code runs.
+ * Counts the threads that this JVM would need in a sandbox, even if it runs outside one, and notifies a listener each time the count rises
+ * above the limit. It counts only while the learner's code runs.
  */
 final class ThreadUsage {
-    /** A sandbox allows 200, which include the JVM's internal threads. */
+    /** A sandbox allows 200 threads, including the JVM's internal ones. */
     private static final int MAX_THREADS = 180;
 
-    /** In a sandbox, a {@code TunnelStream} has one for each direction. */
+    /** In a sandbox, a {@code TunnelStream} has one thread for each direction. */
     private static final int THREADS_PER_CONNECTION = 2;
 
     private static final int SAMPLE_MILLIS = 200;
@@ -37,12 +37,15 @@ final class ThreadUsage {
         this.onExceeded = onExceeded;
     }
 
-    /** Call it on a thread of the agent's, whose group contains those of the learner's code. */
+    /** The current count. Call it on one of the agent's threads, whose thread group includes the groups of the learner's code. */
     static long now() {
         return Thread.activeCount() + (IS_SANDBOXED ? 0 : THREADS_PER_CONNECTION * sockets());
     }
 
-    /** Workers also run between commands, and their JVM ends with them. A sandbox enforces the limit, so it needs no polling. */
+    /**
+     * Starts polling if the learner's code may run. Workers also run between commands, until their JVM exits. A sandbox enforces the limit
+     * itself, so it needs no polling.
+     */
     synchronized void beforeCommand(CommandType type) {
         hostsInstances |= type == CommandType.OPEN_INSTANCE;
         hasWorkers |= type == CommandType.OPEN_LOG || hostsInstances;
@@ -53,7 +56,10 @@ final class ThreadUsage {
         }
     }
 
-    /** A search sends hundreds of commands, none of which waits for the learner's code, and counting sockets is slow. */
+    /**
+     * Takes a sample, unless a fault search is being polled: its hundreds of commands never wait for the learner's code, and counting
+     * sockets is slow.
+     */
     synchronized void afterCommand() {
         if (!(hostsInstances && isPolling)) {
             sample();
@@ -70,7 +76,7 @@ final class ThreadUsage {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (OutOfMemoryError e) {
-            // The learner's code has filled the heap, and gets its own error.
+            // The learner's code has filled the heap, and gets an OutOfMemoryError of its own.
             return;
         } finally {
             isPolling = false;
@@ -87,7 +93,7 @@ final class ThreadUsage {
         }
     }
 
-    /** Takes every open file for a socket, which saves two system calls for each. */
+    /** A cheap estimate that counts every open file as a socket, which saves two system calls per file. */
     private static long upperBound() {
         String[] open = IS_SANDBOXED ? null : new File("/dev/fd").list();
         return Thread.activeCount() + (open == null ? 0L : (long) THREADS_PER_CONNECTION * open.length);
@@ -104,7 +110,7 @@ final class ThreadUsage {
             return !descriptor.isFile()
                     && ((int) Files.getAttribute(descriptor.toPath(), "unix:mode") & FILE_TYPE) == SOCKET;
         } catch (IOException | UnsupportedOperationException e) {
-            // It was closed meanwhile.
+            // The descriptor was closed meanwhile.
             return false;
         }
     }
