@@ -1,12 +1,12 @@
 package quorumbook.agent.protocol;
 
-/** What a frame carries; the first byte of each frame is the ordinal. */
+/** The type of a frame's content. Its ordinal is the first byte of the frame. */
 public enum Channel {
     /** To the agent: a {@link CommandType} with its operands. One at a time, each answered by one {@link #REPLY}. */
     COMMAND,
     /** To the agent: a line of standard input. An empty payload is the end of input. */
     INPUT,
-    /** To the agent: stop what runs now. */
+    /** To the agent: stop the current command. */
     STOP,
     /** To the agent: the report with that number has been handled. */
     REPORT_ACK,
@@ -18,7 +18,7 @@ public enum Channel {
     ERR,
     /** From the agent: a read of standard input is waiting for a line. */
     INPUT_REQUEST,
-    /** From the agent: a {@link Notice} of something that happened by itself. */
+    /** From the agent: a {@link Notice} for the learner, which may come at any time. */
     EVENT,
     /** From the agent: a {@link ReportMessage}, whose sender waits for {@link #REPORT_ACK}. */
     REPORT,

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What a worker has done with its Kafka clients since its last batch, and where its threads are. The limits apply on both sides,
- * since the sender may be untrusted.
+ * A worker's use of its Kafka clients since its last {@link LogBatch}, and the stacks of its threads. Both the sender and the receiver
+ * enforce the limits, since the sender may be untrusted.
  *
- * @param calls those that have begun or changed
- * @param threads empty unless the batch was fetched
+ * @param calls the calls that have begun or changed
+ * @param threads empty unless the workbook requested the batch
  */
 public record ClientActivity(List<Config> configs, List<Call> calls, List<ThreadSample> threads) {
     public static final int MAX_CONFIGS = 32;
@@ -23,7 +23,7 @@ public record ClientActivity(List<Config> configs, List<Call> calls, List<Thread
     private static final int MAX_SETTINGS = 120;
     private static final int MAX_TEXT = 200;
 
-    /** As in {@code ClientSettings.Type}, which the agent's class path lacks. */
+    /** Mirrors {@code ClientSettings.Type}, which is not on the agent's class path. */
     public enum ClientType {
         PRODUCER,
         CONSUMER,
@@ -31,14 +31,14 @@ public record ClientActivity(List<Config> configs, List<Call> calls, List<Thread
         ADMIN
     }
 
-    /** As in {@code ClientSettings.Origin}. */
+    /** Mirrors {@code ClientSettings.Origin}. */
     public enum Origin {
         DEFAULT,
         PROGRAM,
         LAB
     }
 
-    /** As in {@code ClientCall.State}. */
+    /** Mirrors {@code ClientCall.State}. */
     public enum State {
         PENDING,
         OK,
@@ -52,7 +52,7 @@ public record ClientActivity(List<Config> configs, List<Call> calls, List<Thread
     /** A record that was sent or received. The partition and the offset are -1 while they are not known. */
     public record Item(String topic, int partition, long offset, String value) {}
 
-    /** @param times how often it was made in a row; {@code ended} belongs to the last of them */
+    /** @param times how often the call was made in a row; {@code ended} is the end of the last repetition */
     public record Call(
             int id,
             long began,

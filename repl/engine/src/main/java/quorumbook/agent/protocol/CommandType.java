@@ -1,50 +1,52 @@
 package quorumbook.agent.protocol;
 
-/** The first byte of a command. */
+/** The commands that the workbook sends to an agent. The ordinal is a command's first byte, and its operands follow. */
 public enum CommandType {
-    /** Define classes: a count, then name and bytes of each. */
+    /** Defines classes. Operands: a count, then the name and bytes of each class. */
     LOAD,
-    /** Call a static method without parameters: class, method. */
+    /** Calls a static method without parameters. Operands: class, method. */
     INVOKE,
-    /** Read a static field: class, field. */
+    /** Reads a static field. Operands: class, field. */
     VALUE,
-    /** Run a main class: its name, a count, the arguments. */
+    /** Runs a tool's main class. Operands: its name, a count, the arguments. */
     RUN,
-    /** Take the addresses of the cluster: connect string, bootstrap servers, a count, names and values given. */
+    /** Sets the cluster's addresses and the given values. Operand: an {@link Environment}. */
     CONNECT,
-    /** Tell the id of the session that {@code zk} has. */
+    /** Returns the session id of {@code zk}. */
     SESSION,
-    /** Close the predefined clients, before the JVM is ended. */
+    /** Closes the predefined clients, before the JVM is terminated. */
     CLOSE,
-    /** Make this JVM one worker, whose output goes to a log; see {@link Channel#LOG}. */
+    /** Makes this JVM one worker, whose output goes to a log; see {@link Channel#LOG}. */
     OPEN_LOG,
-    /** Create a {@code WorkerInstance}: its id, then the operands of {@link #CONNECT}. */
+    /** Creates a {@code WorkerInstance}. Operands: its id, an {@link Environment}. */
     OPEN_INSTANCE,
-    /** Begin an {@link InstanceCall}. Its result arrives on {@link Channel#RESULT}. */
+    /** Starts an {@link InstanceCall}. Its result arrives on {@link Channel#RESULT}. */
     CALL_INSTANCE,
-    /** As {@link #INVOKE}, but a stop also ends the snippet's threads and clients. */
+    /** Like {@link #INVOKE}, but stopping the snippet also stops its threads and closes its clients. */
     INVOKE_PROGRAM,
-    /** Stop an instance: its id. */
+    /** Stops an instance. Operand: its id. */
     STOP_INSTANCE,
-    /** Replace all classes that javac compiled from source files: the operands of {@link #LOAD}. */
+    /** Replaces all classes that javac compiled from source files. Operands: as for {@link #LOAD}. */
     LOAD_SOURCES,
-    /** Delay the ZooKeeper call that gets an instance's next reply, until its watchers have run: its id. */
+    /**
+     * Delays the return of the ZooKeeper call that gets an instance's next reply, until its watchers have run. Operand: the instance's id.
+     */
     DELAY_RETURN,
-    /** Make an instance's current report fail: its id. */
+    /** Makes an instance's current report fail. Operand: the instance's id. */
     FAIL_REPORT,
     /**
-     * End the code of all snippets and programs but the current ones: their classes, then all classes that must stay defined. The reply names the
-     * variables that hold an object of the ended code.
+     * Stops the code of all snippets and programs except the current ones. Operands: the current classes, then all classes that must stay
+     * defined. The reply names the variables that hold an object of the stopped code.
      */
     END_VERSION,
-    /** End the code of source files: their top-level classes. */
+    /** Stops the code of source files. Operand: their top-level classes. */
     END_SOURCES,
-    /** Tell whether threads of earlier snippets still run. */
+    /** Returns whether threads of earlier snippets are still running. */
     HAS_THREADS,
-    /** End those threads, and the clients of their snippets. */
+    /** Stops the threads of earlier snippets, and closes the clients of those snippets. */
     STOP_THREADS,
-    /** Tell whether the last {@link #INVOKE_PROGRAM} has left a ZooKeeper client open. */
+    /** Returns whether the last {@link #INVOKE_PROGRAM} has left a ZooKeeper client open. */
     LEFT_SESSION,
-    /** Serialize the value of a static field: class, field. The reply is empty if that is not possible. */
+    /** Serializes the value of a static field. Operands: class, field. The reply is empty if the value cannot be serialized. */
     COPY
 }

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
 
-/** Reads frames: channel (one byte), length (four), payload. For one thread. */
+/** Reads frames, each with a channel (one byte), a length (four bytes) and a payload. Not thread-safe. */
 public final class FrameInput {
     /** The workbook never sends a longer payload. */
     private static final int MAX_PAYLOAD = 64 << 20;
@@ -41,7 +41,7 @@ public final class FrameInput {
         }
     }
 
-    /** The next frame, or nothing at the end of the stream. */
+    /** The next frame, or empty at the end of the stream. */
     public Optional<Frame> read() throws IOException {
         int channel = in.read();
         if (channel < 0) {

@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 /** The names of the classes that hold snippets and programs. The learner has not written them, so no message shows them. */
 public final class GeneratedNames {
     /**
-     * A number follows it in the name of a program's class. JShell takes such a name for one of its own and hides it in types and
-     * values, but never begins its own numbers with a zero.
+     * The name of a program's class is this prefix and a number. JShell treats such a name as one of its own and hides it in types and
+     * values. The names cannot collide, because JShell's own numbers never begin with a zero.
      */
     public static final String PROGRAM_PREFIX = "REPL.$JShell$0";
 
@@ -24,14 +24,16 @@ public final class GeneratedNames {
             Pattern.compile("(?:" + CLASS + "[.$]|quorumbook\\.Workbook\\.)(?=\\p{javaJavaIdentifierStart})");
     private static final Pattern ALONE = Pattern.compile(CLASS);
 
-    /** A snippet's number is followed by its version. The letter after a program's number is that of its facade. */
+    /**
+     * Matches a generated class's name. It includes the version after a snippet's number, but not the letter that marks a program's facade.
+     */
     private static final Pattern MENTION = Pattern.compile("REPL[./]\\$JShell\\$(?:0\\d+|[1-9]\\w*)");
 
     private static final Pattern OWNER = Pattern.compile("REPL\\.\\$JShell\\$\\d+|[^$]+");
 
     private GeneratedNames() {}
 
-    /** Members keep their plain names, and the class itself is called {@code Program}. */
+    /** Removes generated class names from the text. Members keep their simple names, and the class itself becomes {@code Program}. */
     public static String removedFrom(String text) {
         return ALONE.matcher(BEFORE_A_MEMBER.matcher(text).replaceAll("")).replaceAll("Program");
     }
@@ -48,13 +50,16 @@ public final class GeneratedNames {
                 && List.of("<init>", STATIC_INITIALIZER).contains(frame.getMethodName());
     }
 
-    /** Names the program, the snippet or the top-level class of a source file that a class is part of. All versions of a snippet have one name. */
+    /**
+     * The class's owner: the name of the program, snippet or top-level class that it is part of. All versions of a snippet have the same
+     * owner.
+     */
     public static String ownerOf(String className) {
         Matcher owner = OWNER.matcher(className);
         return owner.lookingAt() ? owner.group() : className;
     }
 
-    /** Changes the name of each outermost class of a snippet, which the function gets with a dot after its package. */
+    /** Appends a suffix to each name of a snippet's outermost class in the text. The function receives the name with dots, not slashes. */
     public static String withSuffixes(String text, UnaryOperator<String> suffix) {
         return MENTION.matcher(text)
                 .replaceAll(name -> "$0" + suffix.apply(name.group().replace('/', '.')));

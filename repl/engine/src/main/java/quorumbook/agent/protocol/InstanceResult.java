@@ -4,7 +4,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** How an {@link InstanceCall} ended: the reply to its last required step. */
+/** The result of an {@link InstanceCall}: the reply to its last required step. */
 public record InstanceResult(int instance, byte[] reply) {
     public byte[] bytes() {
         return ByteBuffer.allocate(Integer.BYTES + reply.length)

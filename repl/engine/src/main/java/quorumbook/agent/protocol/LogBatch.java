@@ -7,10 +7,10 @@ import java.util.List;
 /**
  * The entries of a worker's log since its last batch.
  *
- * @param instance 0 for a program that has the JVM to itself
- * @param nanos when it was sent, on the clock of the entries
- * @param fetched whether it answers a request on {@link Channel#LOG}
- * @param requests all so far, or none
+ * @param instance the id of the {@code WorkerInstance}, or 0 for a program that has its own JVM
+ * @param nanos when the batch was sent, on the clock of the entries
+ * @param fetched whether the batch answers a request on {@link Channel#LOG}
+ * @param requests all ZooKeeper requests so far, or none
  */
 public record LogBatch(
         int instance,

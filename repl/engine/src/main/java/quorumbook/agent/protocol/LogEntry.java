@@ -15,7 +15,7 @@ public record LogEntry(long nanos, Kind kind, String text, Optional<RemoteThrowa
     public static final int MAX_TEXT = 1_000;
     private static final int MAX_FRAMES = 8;
 
-    /** As in {@code OutputEntry.Kind}, which the agent's class path lacks. */
+    /** Mirrors {@code OutputEntry.Kind}, which is not on the agent's class path. */
     public enum Kind {
         LINE,
         CALL,
@@ -25,7 +25,7 @@ public record LogEntry(long nanos, Kind kind, String text, Optional<RemoteThrowa
         CAUGHT
     }
 
-    /** The limits apply on both sides, since the sender may be untrusted. */
+    /** Both the sender and the receiver enforce the limits, since the sender may be untrusted. */
     public LogEntry {
         text = cut(text);
         thrown = thrown.map(LogEntry::limited);

@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the agent tells the learner. It sends the name and the arguments, so that the workbook can translate the template. */
+/** A message from the agent to the learner. The agent sends its name and arguments, so that the workbook can translate the template. */
 public enum Notice {
     WATCH_FIRED("watch fired: {0} {1}"),
     NOT_CONNECTED(

@@ -39,7 +39,7 @@ public final class Payload {
         return bytes(type.ordinal(), out -> Wire.writeText(out, text));
     }
 
-    /** The stack trace follows the description, for the log. */
+    /** The reply for a failure of the agent itself: the exception's description, then its stack trace for the log. */
     public static byte[] broken(Throwable failure) {
         return of(ReplyType.BROKEN, out -> {
             Wire.writeText(out, failure.toString());
@@ -64,7 +64,7 @@ public final class Payload {
         });
     }
 
-    /** Only the fields, without a type. */
+    /** Encodes only the fields, without a type byte. */
     public static byte[] encode(Fields fields) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
         try (DataOutputStream out = new DataOutputStream(bytes)) {

@@ -3,21 +3,21 @@ package quorumbook.agent.protocol;
 import java.io.DataInput;
 import java.io.IOException;
 
-/** How a command ended; the first byte of a reply is the ordinal. */
+/** The outcome of a command. The ordinal is a reply's first byte, and the details follow. */
 public enum ReplyType {
     DONE,
-    /** With a text. */
+    /** The command succeeded. A text follows. */
     VALUE,
-    /** With the exception and its causes, see {@link RemoteThrowable}. */
+    /** The learner's code threw an exception. A {@link RemoteThrowable} follows. */
     THROWN,
-    /** A call of something that is declared but cannot run yet: with its id, then the stack. */
+    /** The code called a declaration that has unresolved references. That snippet's id and the stack trace follow. */
     UNRESOLVED,
     STOPPED,
-    /** Some classes could not be defined: with the reason, a count, and a flag for each class. */
+    /** Some classes could not be defined. The reason, a count and a flag for each class follow. */
     NOT_INSTALLED,
-    /** A tool ended: with its exit status. */
+    /** A tool has exited. Its exit status follows. */
     EXIT,
-    /** The agent itself failed: with the exception and its stack trace. */
+    /** The agent itself failed. The exception and its stack trace follow. */
     BROKEN;
 
     /** Reads the first byte of a reply, which may be untrusted. */

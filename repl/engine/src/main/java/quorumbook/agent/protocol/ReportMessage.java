@@ -7,9 +7,9 @@ import java.nio.ByteBuffer;
 /**
  * One call of the predefined {@code report}.
  *
- * @param number identifies it in its acknowledgement
- * @param overlaps how many of the reports before it had not returned when it was called
- * @param instance the id of the {@code WorkerInstance} that reports, or 0 for a program that has the JVM to itself
+ * @param number identifies the report in its acknowledgement
+ * @param overlaps how many earlier reports had not returned when this one was called
+ * @param instance the id of the {@code WorkerInstance} that reports, or 0 for a program that has its own JVM
  */
 public record ReportMessage(int number, String what, String value, int overlaps, int instance) {
     public byte[] bytes() {

@@ -38,9 +38,7 @@ public final class Wire {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    /**
-     * Reads a number of elements. It may be untrusted, so it must not exceed the bytes that are left of the message.
-     */
+    /** Reads an element count. The sender may be untrusted, so the count must not exceed the message's remaining bytes. */
     static int count(DataInput in) throws IOException {
         int count = in.readInt();
         if (count < 0 || in instanceof DataInputStream message && count > message.available()) {
@@ -54,7 +52,7 @@ public final class Wire {
         out.write(bytes);
     }
 
-    /** Unlike the other methods, it also reads from a pipe, where the bytes may not have arrived yet. */
+    /** Unlike the other methods, this one can read from a pipe, where the bytes may not have arrived yet. */
     public static byte[] readBytes(DataInput in) throws IOException {
         int length = in.readInt();
         if (length < 0 || length > MAX_BYTES) {
