@@ -7,9 +7,9 @@ import org.apache.zookeeper.ZooKeeper;
 import quorumbook.agent.instrument.ProgramResources;
 import quorumbook.agent.protocol.Notice;
 
-/** A snippet whose stop also ends the threads and clients that it has created. What earlier snippets have created stays. */
+/** A snippet task that, when stopped, also stops the threads and closes the clients that it created. Those of earlier snippets remain. */
 final class ProgramTask extends SnippetTask {
-    /** An interrupted Curator recipe first deletes its znode. */
+    /** Gives an interrupted Curator recipe time to delete its znode. */
     private static final Duration AFTER_INTERRUPT = Duration.ofMillis(500);
 
     private final Shutdown shutdown = Shutdown.ofSnippet(this);
@@ -24,7 +24,7 @@ final class ProgramTask extends SnippetTask {
         return super.work();
     }
 
-    /** The thread may hold a lock that an earlier snippet has taken, so it is kept if one interrupt is enough. */
+    /** Tries a single interrupt first, which lets the thread survive. The thread may hold a lock that an earlier snippet acquired. */
     @Override
     protected Optional<Duration> requestEnd(Thread running) throws InterruptedException {
         shutdown.askToEnd();

@@ -21,7 +21,7 @@ import quorumbook.agent.thread.Daemons;
 import quorumbook.agent.thread.StoppableTask;
 import quorumbook.agent.thread.TaskThread;
 
-/** Ends some of the learner's code as Ctrl-C ends a program: its shutdown hooks run, then its threads end and its clients are closed. */
+/** Shuts down part of the learner's code as Ctrl-C would a program: runs its shutdown hooks, stops its threads, and closes its clients. */
 final class Shutdown {
     private static final Duration FOR_HOOKS = Duration.ofSeconds(2);
     private static final Duration AFTER_WAKEUP = Duration.ofSeconds(1);
@@ -35,13 +35,16 @@ final class Shutdown {
     private final Predicate<Thread> ownsThread;
     private boolean hasAsked;
 
-    /** @param ownsThread selects the threads to end besides those among the resources */
+    /** @param ownsThread selects threads to stop in addition to those among the resources */
     Shutdown(Predicate<Resource> ownsResource, Predicate<Thread> ownsThread) {
         this.ownsResource = ownsResource;
         this.ownsThread = ownsThread;
     }
 
-    /** Not every thread that it has created ends: an earlier consumer starts its heartbeat thread in the snippet that first polls it. */
+    /**
+     * Shuts down the snippet's resources, and those of its other threads that run the learner's code. Library threads are spared, because a
+     * consumer from an earlier snippet starts its heartbeat thread in the snippet that first polls it.
+     */
     static Shutdown ofSnippet(StoppableTask snippet) {
         return new Shutdown(
                 each -> snippet.equals(each.snippet()),
@@ -57,7 +60,10 @@ final class Shutdown {
                 || !threads().isEmpty();
     }
 
-    /** Comes before any interrupt, since a consumer that is closed on an interrupted thread may not leave its group. */
+    /**
+     * Runs the shutdown hooks, or wakes up the consumers if there are no hooks. This must precede any interrupt, because a consumer that is
+     * closed on an interrupted thread may not leave its group.
+     */
     synchronized void askToEnd() throws InterruptedException {
         if (hasAsked) {
             return;
@@ -83,7 +89,9 @@ final class Shutdown {
         }
     }
 
-    /** The shared thread does not end, but only leaves the learner's code. */
+    /**
+     * Polls until no thread runs this code. A join is not enough, because the shared thread leaves the learner's code but does not exit.
+     */
     private void awaitReturn(Duration limit) throws InterruptedException {
         long end = System.nanoTime() + limit.toNanos();
         for (List<Thread> left = threads(); !left.isEmpty() && System.nanoTime() < end; left = threads()) {
@@ -91,7 +99,7 @@ final class Shutdown {
         }
     }
 
-    /** By reflection, because Kafka's two kinds of consumer share no interface. */
+    /** Uses reflection, because Kafka's two kinds of consumer share no interface. */
     private static boolean wakeUp(AutoCloseable client) {
         try {
             client.getClass().getMethod("wakeup").invoke(client);
@@ -101,12 +109,13 @@ final class Shutdown {
         }
     }
 
-    /** Returns what the learner may need to be told. */
+    /** Completes the shutdown, and returns the notices that the caller may show to the learner. */
     List<Notice> finish() throws InterruptedException {
         askToEnd();
         List<Notice> notices = new ArrayList<>();
         List<ProgramInstances.Reference> programs = all(ProgramInstances.Reference.class);
-        // The fields of a program that this code has initialized may hold the clients and executors that end now.
+        // If this code has initialized a program, the program's fields may hold the clients and executors that are
+        // closed below.
         boolean mayBreakProgram = !programs.isEmpty() && isAnythingRunning();
         all(ExecutorService.class).forEach(ExecutorService::shutdownNow);
         all(Timer.class).forEach(Timer::cancel);
@@ -134,19 +143,25 @@ final class Shutdown {
         return notices;
     }
 
-    /** No JDK can stop a thread that waits for a monitor, and from JDK 20 on, none that ignores interrupts inside a library. */
+    /**
+     * The threads that could not be stopped. No JDK can stop a thread that waits for a monitor. JDK 20 and later also cannot stop one that
+     * ignores interrupts inside a library.
+     */
     private List<Thread> threadsLeft() throws InterruptedException {
         join(threads(), FOR_STOPPED_THREADS);
         return threads();
     }
 
-    /** For code that will never run again. */
+    /** Drops the program instances and forgets the resources. Call it only for code that will never run again. */
     void releaseInstances() {
         all(ProgramInstances.Reference.class).forEach(ProgramInstances.Reference::clear);
         ProgramResources.forget(ownsResource);
     }
 
-    /** Interrupts each, and then stops it by force. A virtual thread may begin only when another has freed its carrier. */
+    /**
+     * Interrupts each thread, and then stops it by force. It takes several rounds, because a virtual thread may start only after another
+     * has freed its carrier.
+     */
     private Set<Thread> stopThreads() throws InterruptedException {
         Map<Thread, Integer> requests = new HashMap<>();
         for (int round = 0; round < MAX_ROUNDS; round++) {
@@ -158,8 +173,8 @@ final class Shutdown {
             }
             for (Thread thread : threads) {
                 thread.setUncaughtExceptionHandler((ended, causedByTheStop) -> {});
-                // An interrupt that comes just after a callback has returned would end a client's event thread for
-                // good.
+                // Skip client threads in the first round. An interrupt just after a callback has returned would kill a
+                // client's event thread.
                 boolean isClientThread = thread.getClass().getName().startsWith("org.apache.");
                 if (!isClientThread || round > 0) {
                     SnippetTask.stop(thread, requests.merge(thread, 1, Integer::sum) - 1);

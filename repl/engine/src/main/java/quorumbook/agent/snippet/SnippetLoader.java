@@ -24,11 +24,11 @@ import quorumbook.agent.protocol.GeneratedNames;
 import quorumbook.agent.protocol.Notice;
 import quorumbook.agent.worker.WorkerInstance;
 
-/** Defines the learner's classes: the snippets that JShell compiled, and the source files that javac did. */
+/** Defines the learner's classes: the snippets that JShell compiled, and the source files that javac compiled. */
 final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
     private static final String WORKBOOK = "quorumbook.Workbook";
 
-    /** Group 1 is the written name of a class that the snippet declares. */
+    /** Group 1 is the name of a class that the snippet declares, as the learner wrote it. */
     private static final Pattern SNIPPET = Pattern.compile("REPL\\.\\$JShell\\$\\w+(?:\\$(.+))?");
 
     private final Map<String, byte[]> snippets = new ConcurrentHashMap<>();
@@ -60,7 +60,10 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
         return !sources.isEmpty();
     }
 
-    /** A loader cannot define a name twice. So unless classes are only added, a new loader takes over the snippets. */
+    /**
+     * Returns the loader for these source classes. A loader cannot redefine a class, so unless classes are only added, this is a new loader
+     * that takes over the snippets.
+     */
     SnippetLoader withSources(Map<String, byte[]> classes) {
         boolean onlyAdds = classes.size() > sources.size()
                 && sources.entrySet().stream()
@@ -77,7 +80,10 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
         return successor(classes, any -> true);
     }
 
-    /** The JVM unloads classes only with their loader. A new one can take over unless an object may still run the code of this one. */
+    /**
+     * Returns a new loader with only these snippet classes, because the JVM unloads classes only together with their loader. Returns this
+     * loader if an object may still run its code.
+     */
     SnippetLoader withOnly(Set<String> keptClasses) {
         boolean isInUse = Stream.of(snippets, sources)
                 .flatMap(each -> each.entrySet().stream())
@@ -92,13 +98,16 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
                 : !className.equals(WORKBOOK);
     }
 
-    /** Not one that the snippet declares. */
+    /** Whether this is the wrapper class that JShell generates for a snippet, as opposed to a class that the snippet declares. */
     private static boolean isClassOfSnippet(String className) {
         Matcher snippet = SNIPPET.matcher(className);
         return snippet.matches() && snippet.group(1) == null && !className.startsWith(GeneratedNames.PROGRAM_PREFIX);
     }
 
-    /** An object of one of the learner's classes is not copied, since it would run the earlier code. A program's fields are initialized again. */
+    /**
+     * Creates the next loader, and copies the variables to it. Objects of the learner's classes are not copied, since they would run the
+     * old code. A program's fields are initialized again.
+     */
     private SnippetLoader successor(Map<String, byte[]> nextSources, Predicate<String> isKept) {
         SnippetLoader next = new SnippetLoader(instance);
         next.sources.putAll(nextSources);
@@ -119,7 +128,7 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
         return equals(value.getClass().getClassLoader());
     }
 
-    /** Without the results of expressions, such as {@code $1}. */
+    /** The sorted names of the variables whose values match, without JShell's temporary variables such as {@code $1}. */
     static List<String> namesOfVariables(Map<Field, Object> variables, Predicate<Object> hasValue) {
         return variables.entrySet().stream()
                 .filter(each -> hasValue.test(each.getValue()))
@@ -149,7 +158,7 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
                 Optional.ofNullable(variable.get(null)).ifPresent(value -> values.put(variable, value));
             }
         } catch (ReflectiveOperationException | LinkageError e) {
-            // Its declaration uses a class that no longer exists.
+            // The variable's declaration uses a class that no longer exists.
             return;
         }
     }
@@ -166,7 +175,7 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
             variable.setAccessible(true);
             variable.set(null, value);
         } catch (ReflectiveOperationException | LinkageError e) {
-            // Its declaration uses a class that no longer exists.
+            // The variable's declaration uses a class that no longer exists.
             return;
         }
     }
@@ -182,7 +191,10 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
         }
     }
 
-    /** Snippets, and files without a package, are compiled into JShell's package. A Kafka setting names them without it. */
+    /**
+     * Finds a class by the name that the learner wrote, as in a Kafka setting. Snippets, and files without a package, are compiled into
+     * JShell's package, so their real names differ.
+     */
     private Class<?> findByWrittenName(String name) throws ClassNotFoundException {
         String actual = sources.containsKey("REPL." + name)
                 ? "REPL." + name
@@ -207,13 +219,16 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
         return defineClass(name, bytes, 0, bytes.length);
     }
 
-    /** A class without a package asks for its resources in JShell's package. */
+    /** A class without a package is compiled into JShell's package, so that prefix is removed from the names of its resources. */
     @Override
     protected @Nullable URL findResource(String name) {
         return name.startsWith("REPL/") ? getParent().getResource(name.substring("REPL/".length())) : null;
     }
 
-    /** javac cannot compile a class into a package of the JDK, so the name is replaced in the class file's constant pool. */
+    /**
+     * The class file of {@link UnresolvedReference} under another name. javac cannot compile a class into a package of the JDK, so the name
+     * is replaced in the constant pool.
+     */
     private static byte[] unresolvedReferenceAs(String name) throws ClassNotFoundException {
         Class<?> type = UnresolvedReference.class;
         try (InputStream in = Objects.requireNonNull(type.getResourceAsStream(type.getSimpleName() + ".class"))) {
@@ -225,7 +240,7 @@ final class SnippetLoader extends ClassLoader implements WorkerInstance.Loader {
         }
     }
 
-    /** Two bytes of length, then the name with slashes (JVMS 4.4.7). */
+    /** A class name as the constant pool stores it: two bytes of length, then the name with slashes (JVMS 4.4.7). */
     private static String constant(String className) {
         return "\0" + (char) className.length() + className.replace('.', '/');
     }

@@ -26,7 +26,7 @@ public final class SnippetRunner {
     private volatile SnippetLoader loader;
     private Optional<ProgramTask> lastProgram = Optional.empty();
 
-    /** @param instance empty for code that has the JVM to itself */
+    /** @param instance empty for code that has its own JVM */
     public SnippetRunner(Optional<WorkerInstance> instance) {
         this.loader = new SnippetLoader(instance);
     }
@@ -46,7 +46,8 @@ public final class SnippetRunner {
     /** Returns the reply to {@code CommandType.LOAD}. */
     public byte[] load(Map<String, byte[]> classes) {
         classes.forEach(loader::declare);
-        // An outdated snippet may name a class of a source file that has since been replaced.
+        // Do not link if there are source files, because an outdated snippet may refer to a source class that has since
+        // been replaced.
         Set<String> names = loader.hasSources() ? Set.of() : classes.keySet();
         int installed = 0;
         try {
@@ -91,7 +92,9 @@ public final class SnippetRunner {
         return Payload.done();
     }
 
-    /** A client or an executor that a variable of the prompt holds stays open, such as a new {@code zk}. */
+    /**
+     * Shuts down the code of these owners. A client or executor that a variable of the prompt holds, such as a new {@code zk}, stays open.
+     */
     private static void end(Set<String> owners, Map<Field, Object> variables) throws InterruptedException {
         Predicate<Object> staysOpen = resource -> !(resource instanceof Thread)
                 && !SnippetLoader.namesOfVariables(variables, resource::equals).isEmpty();
@@ -136,7 +139,8 @@ public final class SnippetRunner {
 
     public byte[] stopThreads() throws InterruptedException {
         List<StoppableTask> snippets = snippetsWithThreads();
-        // An executor's thread may descend from any snippet that has submitted a task.
+        // Stop all threads that run the learner's code, because any snippet that submitted a task may have created an
+        // executor's thread.
         new Shutdown(each -> snippets.contains(each.snippet()), Shutdown::runsLearnerCode)
                 .finish()
                 .forEach(Notice::send);
@@ -147,7 +151,7 @@ public final class SnippetRunner {
         return new SnippetTask(call(className, method));
     }
 
-    /** Stopping this task also ends the threads and clients that it has created. */
+    /** Stopping this task also stops the threads and closes the clients that it has created. */
     public StoppableTask program(String className, String method) throws ReflectiveOperationException {
         lastProgram = Optional.of(new ProgramTask(call(className, method)));
         return lastProgram.get();

@@ -15,7 +15,7 @@ import quorumbook.agent.worker.WorkerLogs;
 
 /** Runs one snippet, and replies with its value or its exception. */
 class SnippetTask extends StoppableTask {
-    /** By name: the class is in jdk.jshell, which a JRE does not have. */
+    /** The class is referred to by name, because it is in jdk.jshell, which a JRE does not have. */
     static final String UNRESOLVED = "jdk.jshell.spi.SPIResolutionException";
 
     private static final int ATTEMPTS_BETWEEN_STOPS = 10;
@@ -45,7 +45,7 @@ class SnippetTask extends StoppableTask {
         return Payload.of(ReplyType.THROWN, RemoteThrowable.of(cause)::write);
     }
 
-    /** What the learner's code has thrown, also in a static initializer. */
+    /** The exception that the learner's code has thrown, without the wrappers of reflection and static initializers. */
     private static Throwable unwrapped(Throwable thrown) {
         Throwable cause = thrown.getCause();
         boolean isWrapper =
@@ -69,12 +69,13 @@ class SnippetTask extends StoppableTask {
 
     /** Interrupts the thread first, and stops it by force if that was not enough. */
     static void stop(Thread running, int times) {
-        // More than once, since the learner's code may catch everything.
+        // Repeat the forced stop periodically, since the learner's code may catch Throwable.
         if (times % ATTEMPTS_BETWEEN_STOPS == 1) {
             $Cancel$.stop(running);
             forceToStop(running);
         }
-        // This comes last, or the thread could pass its stop check too early and go back to sleep.
+        // Interrupt last. Otherwise the thread could wake up, pass its stop check before the flag is set, and sleep
+        // again.
         running.interrupt();
     }
 

@@ -9,7 +9,7 @@ public final class UnresolvedReference extends RuntimeException {
 
     private final int id;
 
-    /** @param id of the snippet that cannot run yet */
+    /** @param id the id of the snippet that cannot run yet */
     public UnresolvedReference(int id) {
         this.id = id;
     }

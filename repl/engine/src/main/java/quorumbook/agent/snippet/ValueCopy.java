@@ -9,9 +9,9 @@ import java.io.ObjectOutputStream;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/** Takes a variable's value from the prompt's JVM to a job's, as a string literal. */
+/** Copies a variable's value from the prompt's JVM to a background job's JVM, serialized into a string literal. */
 public final class ValueCopy {
-    /** Of a string literal (JVMS 4.4.7). */
+    /** The maximum length of a string literal (JVMS 4.4.7). */
     private static final int MAX_LENGTH = 65_534;
 
     private ValueCopy() {}

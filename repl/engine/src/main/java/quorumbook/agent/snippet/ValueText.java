@@ -3,7 +3,7 @@ package quorumbook.agent.snippet;
 import java.lang.reflect.Array;
 import org.jspecify.annotations.Nullable;
 
-/** A value as {@code jshell} shows it: strings and characters as one would write them, arrays with their elements. */
+/** Formats a value as {@code jshell} does: strings and characters as Java literals, and arrays with their elements. */
 final class ValueText {
     /** Longer values are truncated before they are sent. */
     private static final int MAX_LENGTH = 20_000;

@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Takes watchers out of a ZooKeeper client that stays open. Its API could do that only with their paths, and would notify them. */
+/** Removes watchers from an open ZooKeeper client by reflection. The client's API would need their paths, and would notify the watchers. */
 final class Watchers {
     private Watchers() {}
 
-    /** Tells whether it had any of them. Any other object has none. */
+    /** Removes the selected watchers, and returns whether there were any. Returns false if {@code client} is not a ZooKeeper client. */
     static boolean remove(Object client, Predicate<Object> selected) {
-        // By name, because the learner's class path may lack ZooKeeper.
+        // Compare the class's name, because the learner's class path may lack ZooKeeper.
         if (!client.getClass().getName().equals("org.apache.zookeeper.ZooKeeper")) {
             return false;
         }
@@ -29,7 +29,7 @@ final class Watchers {
             }
             return hadAny;
         } catch (ReflectiveOperationException e) {
-            // With another version of the client they stay registered, but their code no longer runs.
+            // With another version of the client the watchers stay registered, but their code no longer runs.
             return false;
         }
     }
