@@ -8,7 +8,7 @@ import java.util.Deque;
 import quorumbook.agent.protocol.Channel;
 import quorumbook.agent.protocol.FrameOutput;
 
-/** Standard input. It requests a line from the workbook whenever a read finds none. */
+/** The agent's {@code System.in}. It requests a line from the workbook whenever a read finds no buffered input. */
 public final class StandardInput extends InputStream {
     private final FrameOutput frames;
 
@@ -23,13 +23,13 @@ public final class StandardInput extends InputStream {
         this.frames = frames;
     }
 
-    /** Adds a line with its terminator. No bytes mean the end of input. */
+    /** Adds a line, including its line break. An empty array means the end of input. */
     public synchronized void arrived(byte[] typed) {
         lines.add(typed);
         notifyAll();
     }
 
-    /** Ends the input until {@link #clear}, also for a read that is waiting. */
+    /** Signals the end of input until {@link #clear} is called, even to a read that is already waiting. */
     public synchronized void end() {
         ended = true;
         notifyAll();

@@ -9,9 +9,8 @@ import quorumbook.agent.protocol.FrameOutput;
 import quorumbook.agent.thread.Daemons;
 
 /**
- * Sends standard output and error as frames. A printing thread only fills a small buffer, and another thread sends it.
- * So a thread that is stopped while it prints cannot truncate a frame, small prints share a frame, and a flood blocks
- * instead of filling the heap.
+ * Sends standard output and error as frames. A printing thread only fills a small buffer, and another thread sends it. So a thread that is
+ * stopped while it prints cannot truncate a frame, small prints share a frame, and excessive output blocks instead of filling the heap.
  */
 public final class StandardOutput {
     private final FrameOutput frames;
@@ -66,7 +65,7 @@ public final class StandardOutput {
                 frames.write(to, chunk, length);
             }
         } catch (IOException | InterruptedException e) {
-            // The workbook is gone.
+            // The workbook has exited.
             Runtime.getRuntime().halt(0);
         }
     }
@@ -96,7 +95,7 @@ public final class StandardOutput {
         }
     }
 
-    /** Writes to one channel of the buffer. */
+    /** Writes into the shared buffer on behalf of one channel. */
     private final class ChannelStream extends OutputStream {
         private final Channel to;
 
