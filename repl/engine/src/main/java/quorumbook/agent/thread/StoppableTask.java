@@ -16,12 +16,14 @@ public abstract class StoppableTask {
 
     private volatile byte[] reply = new byte[0];
     private final CompletableFuture<Thread> thread = new CompletableFuture<>();
-    /** False if a stop came first. A later stop is ignored, because the thread may already run the next task. */
+    /**
+     * Completes with false if the task was stopped before it returned. A later stop is ignored, as the thread may be running the next task.
+     */
     private final CompletableFuture<Boolean> hasReturned = new CompletableFuture<>();
 
     private final CountDownLatch bodyEnded = new CountDownLatch(1);
 
-    /** Whether a stopped task has ended without force. Once it is true, nothing interrupts the thread any more. */
+    /** Whether a stopped task has ended without a forced stop. Once this is true, nothing interrupts the thread any more. */
     private final CompletableFuture<Boolean> hasEndedOnRequest = new CompletableFuture<>();
 
     /** Computes the reply on the task's thread. */
@@ -40,13 +42,13 @@ public abstract class StoppableTask {
         return Optional.empty();
     }
 
-    /** Asks the thread to end. It is called every 50 ms while the thread lives. */
+    /** Tries to terminate the thread. Called every 50 ms while the thread is alive; {@code times} counts the earlier calls. */
     protected abstract void requestStop(Thread running, int times);
 
     /** Called when the thread has ended after a stop, before the reply is sent. */
     protected void afterStop() throws InterruptedException {}
 
-    /** Runs to its end and returns the reply. Only the shared thread outlives the task, and only if it was not stopped by force. */
+    /** Runs the task and returns the reply. Only the shared thread outlives the task, and only if it was not stopped by force. */
     public final byte[] run(ClassLoader loader, TaskThread runner) throws InterruptedException {
         Thread running = runner.execute(() -> body(loader));
         thread.complete(running);

@@ -6,7 +6,7 @@ import java.util.concurrent.LinkedTransferQueue;
 
 /** Runs tasks one after the other on a thread named {@code main}. After {@link #end}, the next task gets a new thread. */
 public final class TaskThread {
-    /** For the statements of a prompt or a submission, so that one can release the lock that another has taken. */
+    /** Runs all statements of a prompt or a submission, so that one statement can release a lock that another has acquired. */
     public static final TaskThread SHARED = new TaskThread();
 
     private static final Runnable END = () -> {};
@@ -30,9 +30,9 @@ public final class TaskThread {
     }
 
     private static Loop start() {
-        // This queue has no lock that a thread could keep when it is stopped by force.
+        // This queue is lock-free, so a thread that is stopped by force cannot leave it locked.
         BlockingQueue<Runnable> tasks = new LinkedTransferQueue<>();
-        // The group keeps the threads that the learner's code starts apart from ours.
+        // The group separates the threads that the learner's code starts from the agent's.
         Thread thread = new Thread(new ThreadGroup("learner"), () -> runAll(tasks), "main");
         thread.start();
         return new Loop(thread, tasks);
@@ -45,7 +45,8 @@ public final class TaskThread {
                 if (task.equals(END)) {
                     return;
                 }
-                // An interrupt that one statement or its stop leaves behind must not fail the next.
+                // Clear the interrupt flag, so that an interrupt left by one statement or its stop does not fail the
+                // next.
                 var unused = Thread.interrupted();
                 task.run();
             } catch (InterruptedException ignored) {
