@@ -24,7 +24,7 @@ final class ToolArguments implements AutoCloseable {
         String[] arguments = typed.stream().map(FileNames::expand).toArray(String[]::new);
         for (int at = 0; at < arguments.length; at++) {
             if (arguments[at].equals(STANDARD_INPUT)) {
-                // The real standard input of this JVM carries our protocol.
+                // The real standard input of this JVM carries the agent protocol.
                 arguments[at] =
                         Files.write(newCopy(".json"), System.in.readAllBytes()).toString();
             }
@@ -40,13 +40,16 @@ final class ToolArguments implements AutoCloseable {
         return arguments;
     }
 
-    /** The command line always has the addresses, but some tools would prefer a {@code localhost:9092} in the file. */
+    /**
+     * Returns a copy of the settings file without bootstrap addresses, if it has any. The command line always has the right addresses, but
+     * some tools would prefer a {@code localhost:9092} in the file.
+     */
     private String withoutAddresses(String file) throws IOException {
         Properties settings = new Properties();
         try (InputStream in = Files.newInputStream(Path.of(file))) {
             settings.load(in);
         } catch (IOException | IllegalArgumentException e) {
-            // The tool will say what is wrong with it.
+            // The tool will report what is wrong with the file.
             return file;
         }
         if (!settings.keySet().removeAll(List.of("bootstrap.servers", "bootstrap.controllers"))) {

@@ -21,14 +21,14 @@ final class ToolExit {
     private Optional<Thread> main = Optional.empty();
     private Optional<Runnable> unmute = Optional.empty();
 
-    /** From now on, exits of Kafka's tools come here. */
+    /** Redirects the exits and shutdown hooks of Kafka's tools to this object. */
     void install() {
         Exit.setExitProcedure(this::exit);
         Exit.setHaltProcedure(this::exit);
         Exit.setShutdownHookAdder(this::addHook);
     }
 
-    /** Begins a run on this thread and forgets the one before. */
+    /** Begins a run on this thread, and clears the state of the previous run. */
     synchronized void begin() {
         hooks.clear();
         status = OptionalInt.empty();
@@ -46,7 +46,7 @@ final class ToolExit {
         return status;
     }
 
-    /** Runs the hooks added since the run began, each once, and tells whether there were any. */
+    /** Runs the hooks added since the run began, each once, and returns whether there were any. */
     boolean runHooks() {
         List<Runnable> due;
         synchronized (this) {
@@ -70,7 +70,7 @@ final class ToolExit {
     }
 
     private synchronized void exit(int code, @Nullable String message) {
-        // The first exit counts: a tool may catch the unwinding below and exit once more.
+        // Only the first exit status counts, because a tool may catch the error that is thrown below and exit again.
         if (status.isEmpty()) {
             status = OptionalInt.of(code);
         }
@@ -82,7 +82,9 @@ final class ToolExit {
         throw new Unwound(code);
     }
 
-    /** A real exit prints nothing more, but a tool that catches {@link Unwound} would print its stack trace. */
+    /**
+     * Discards further output. After a real exit nothing is printed, but a tool that catches {@link Unwound} would print its stack trace.
+     */
     private void mute() {
         if (unmute.isPresent()) {
             return;
@@ -98,7 +100,7 @@ final class ToolExit {
         System.setErr(nowhere);
     }
 
-    /** Unwinds the tool's main method. */
+    /** Thrown in place of an exit, to unwind the stack of the tool's main method. */
     @SuppressWarnings("serial")
     private static final class Unwound extends Error {
         Unwound(int code) {

@@ -70,9 +70,10 @@ final class ToolTask extends StoppableTask {
     /** Runs the shutdown hooks first, as Ctrl-C does in a shell. A tool without hooks is interrupted. */
     @Override
     protected void requestStop(Thread running, int times) {
-        // The console producer would print the exception of an interrupted read.
+        // End the input first, because the console producer would print the exception of an interrupted read.
         stdin.end();
-        // At the end of its input it ends by itself. Its hook would close the producer before the last record is sent.
+        // A tool that reads input gets time to exit by itself. Its hook would close the producer before the last record
+        // is sent.
         int first = stdin.wasRead() ? ATTEMPTS_AFTER_END_OF_INPUT : 0;
         if (times == first && !exit.runHooks()) {
             running.interrupt();
