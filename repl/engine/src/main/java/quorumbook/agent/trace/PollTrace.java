@@ -6,7 +6,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import quorumbook.agent.protocol.ClientActivity;
 import quorumbook.agent.worker.ClientTrace;
 
-/** Notes the polls of one consumer when they end. Consecutive empty polls share one entry, so that they do not fill the trace. */
+/** Records the polls of one consumer when they return. Consecutive empty polls share one entry, so that they do not fill the trace. */
 final class PollTrace {
     private final ClientTrace trace;
     private int emptyPoll = ClientTrace.NOT_TRACED;

@@ -41,7 +41,8 @@ public final class ProducerLimits {
                 imposed.add(name);
             }
         });
-        // Kafka refuses a delivery timeout that is shorter than one attempt. The program's settings win then.
+        // Kafka refuses a delivery timeout that is shorter than one attempt. In that case, use the program's settings
+        // unchanged.
         long attempt = number(capped, LINGER_MS_CONFIG) + number(capped, REQUEST_TIMEOUT_MS_CONFIG);
         if (number(capped, DELIVERY_TIMEOUT_MS_CONFIG) < attempt) {
             return requested;
@@ -50,7 +51,7 @@ public final class ProducerLimits {
         return capped;
     }
 
-    /** A value that is not a number counts as 0, so it stays for the producer to refuse. */
+    /** A value that is not a number counts as 0, so it is left unchanged and the producer rejects it. */
     private static long number(Map<String, Object> settings, String name) {
         Object value = settings.getOrDefault(name, DEFAULTS.get(name));
         String text = String.valueOf(value).strip();

@@ -8,7 +8,7 @@ import java.util.Optional;
 import quorumbook.agent.protocol.ClientActivity;
 import quorumbook.agent.worker.ClientTrace;
 
-/** Follows the calls of one JDBC statement, to show its SQL with the values of its parameters. */
+/** Tracks the calls of one JDBC statement, to show its SQL with the values of its parameters. */
 final class SqlText {
     private static final int MAX_LENGTH = 300;
 
@@ -20,7 +20,7 @@ final class SqlText {
         this.prepared = prepared;
     }
 
-    /** What this call of the statement runs, on one line; empty if it runs nothing. */
+    /** The SQL that this method call executes, on one line. Empty if it executes none. */
     synchronized Optional<String> executedBy(String method, Object[] arguments) {
         switch (method) {
             case "addBatch" -> batch.add(sql(arguments));

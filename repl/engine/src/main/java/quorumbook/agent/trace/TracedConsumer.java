@@ -21,7 +21,7 @@ import org.apache.kafka.common.serialization.Deserializer;
 import org.jspecify.annotations.Nullable;
 import quorumbook.agent.worker.ClientTrace;
 
-/** Takes the place of {@link KafkaConsumer} in a worker, and notes its calls in the {@link ClientTrace}. */
+/** Replaces {@link KafkaConsumer} in a worker, and records its calls in the {@link ClientTrace}. */
 public class TracedConsumer<K, V> extends KafkaConsumer<K, V> {
     private final ClientTrace trace = ClientTrace.current();
     private final PollTrace polls = new PollTrace(trace);
@@ -93,7 +93,7 @@ public class TracedConsumer<K, V> extends KafkaConsumer<K, V> {
         return ends;
     }
 
-    /** A program without a listener gets none, since the client would then wait for it in a rebalance. */
+    /** A null listener is not wrapped, because the client would then wait for the wrapper in a rebalance. */
     @Override
     public void subscribe(Collection<String> topics, ConsumerRebalanceListener listener) {
         super.subscribe(topics, listener == null ? listener : new Listener(listener));

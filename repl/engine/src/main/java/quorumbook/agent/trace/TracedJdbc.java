@@ -18,8 +18,8 @@ import quorumbook.agent.worker.ClientTrace;
 import quorumbook.agent.worker.WorkerInstance;
 
 /**
- * Wraps a data source, its connections and their statements. It reports each statement and each end of a transaction before and
- * after it runs, so that the lab can stop the program there. The kit's {@code Database} reads these reports.
+ * Wraps a data source, its connections and their statements. Each statement and each end of a transaction is a step, which is reported
+ * before and after it runs, so that the trial can stop the program there. The kit's {@code Database} reads these reports.
  */
 public final class TracedJdbc implements InvocationHandler {
     private static final String GENERAL_ERROR = "HY000";
@@ -29,7 +29,7 @@ public final class TracedJdbc implements InvocationHandler {
     private final WorkerInstance instance;
     private final SqlText text;
 
-    /** Shared by a connection and its statements. A program may commit after every empty poll, which is no step. */
+    /** Shared by a connection and its statements. A commit outside a transaction, as after an empty poll, is not reported as a step. */
     private final AtomicBoolean inTransaction;
 
     private TracedJdbc(Object target, WorkerInstance instance, String sql, AtomicBoolean inTransaction) {
@@ -43,7 +43,7 @@ public final class TracedJdbc implements InvocationHandler {
         return new TracedJdbc(source, instance, "", new AtomicBoolean()).as(DataSource.class);
     }
 
-    /** That rolls its transaction back, as a database server does when a client's process dies. */
+    /** Closing the connection rolls back its transaction, as a database server does when a client's process dies. */
     public static void closeOnStop(WorkerInstance instance, Connection connection) {
         instance.onStop(() -> {
             try {
@@ -128,7 +128,7 @@ public final class TracedJdbc implements InvocationHandler {
         return result instanceof Number count ? "rows=" + count : "ok";
     }
 
-    /** The finally blocks of a killed instance still run, and must not commit. */
+    /** Fails if the instance was killed, because its finally blocks still run and must not commit. */
     private @Nullable Object call(Method method, Object[] arguments) throws Throwable {
         instance.throwIfStopped();
         try {

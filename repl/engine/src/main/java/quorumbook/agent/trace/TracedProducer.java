@@ -17,11 +17,11 @@ import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 import quorumbook.agent.worker.ClientTrace;
 
-/** Takes the place of {@link KafkaProducer} in a worker, and notes its calls in the {@link ClientTrace}. */
+/** Replaces {@link KafkaProducer} in a worker, and records its calls in the {@link ClientTrace}. */
 public class TracedProducer<K, V> extends KafkaProducer<K, V> {
     private final ClientTrace trace = ClientTrace.current();
 
-    /** All records of a transaction have the same outcome, which no callback reports. */
+    /** Transactional sends are not tracked, because all records of a transaction share one outcome, which no callback reports. */
     private volatile boolean transactional;
 
     {
@@ -51,7 +51,8 @@ public class TracedProducer<K, V> extends KafkaProducer<K, V> {
         boolean tracked = !transactional && SendOutcomes.begin(sent.value());
         try {
             return super.send(sent, (metadata, failure) -> {
-                // This comes first, because the program may end as soon as its last callback has run.
+                // Record the outcome before the program's callback, because the program may exit as soon as its last
+                // callback has run.
                 if (tracked) {
                     SendOutcomes.end(sent.value(), failure == null);
                 }

@@ -10,7 +10,7 @@ import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.serialization.Deserializer;
 import quorumbook.agent.worker.ClientTrace;
 
-/** Takes the place of {@link KafkaShareConsumer} in a worker, and notes its calls in the {@link ClientTrace}. */
+/** Replaces {@link KafkaShareConsumer} in a worker, and records its calls in the {@link ClientTrace}. */
 public class TracedShareConsumer<K, V> extends KafkaShareConsumer<K, V> {
     private final ClientTrace trace = ClientTrace.current();
     private final PollTrace polls = new PollTrace(trace);
