@@ -17,8 +17,8 @@ import quorumbook.agent.thread.Daemons;
 import quorumbook.agent.tunnel.TunnelPacket.Kind;
 
 /**
- * Listens at the servers' addresses in a JVM that has no network, and has the workbook open each accepted connection to
- * the real server. So a client gets the same addresses wherever it runs.
+ * Listens at the servers' addresses in a JVM that has no network. For each accepted connection, the workbook connects to the real server.
+ * So a client uses the same addresses wherever it runs.
  */
 public final class TunnelListener {
     private final FrameOutput frames;
@@ -80,7 +80,7 @@ public final class TunnelListener {
                 connect(server.accept(), address);
             }
         } catch (IOException e) {
-            // The address was withdrawn, and its socket closed.
+            // The address is no longer wanted, so its socket was closed.
             return;
         }
     }

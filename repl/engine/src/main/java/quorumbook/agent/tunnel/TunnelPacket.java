@@ -18,7 +18,7 @@ public record TunnelPacket(Kind kind, int tunnel, byte[] content) {
         LISTEN,
         /** From the agent: a client has connected to that address. */
         CONNECT,
-        /** Bytes. */
+        /** The next bytes of the connection. */
         DATA,
         /** The receiver has consumed a number of bytes, given as an int, which frees that much of the window. */
         ACK,

@@ -45,7 +45,7 @@ public final class TunnelStream {
         begin(connected, connected.getInputStream(), connected.getOutputStream());
     }
 
-    /** The same, through streams that wrap those of the socket. */
+    /** Starts copying through the given streams, which wrap those of the socket. */
     public void begin(Socket connected, InputStream from, OutputStream to) {
         synchronized (this) {
             if (closed) {
@@ -132,7 +132,7 @@ public final class TunnelStream {
         }
     }
 
-    /** How much may be sent now; 0 when the connection is over. */
+    /** Waits until bytes may be sent, and returns how many. Returns 0 if the connection is closed. */
     private synchronized int awaitCredit() throws InterruptedException {
         while (credit == 0 && !closed) {
             wait();
@@ -206,7 +206,7 @@ public final class TunnelStream {
         try {
             socket.setSoLinger(true, 0);
         } catch (IOException e) {
-            // Closed already.
+            // The socket is already closed.
         }
         close(socket);
     }
@@ -215,7 +215,7 @@ public final class TunnelStream {
         try {
             socket.close();
         } catch (IOException e) {
-            // It is closed all the same.
+            // The socket is closed despite the exception.
         }
     }
 }
