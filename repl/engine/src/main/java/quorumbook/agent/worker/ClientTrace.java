@@ -19,10 +19,10 @@ import quorumbook.agent.protocol.ClientActivity.State;
  * not slow a program whose throughput is measured.
  */
 public final class ClientTrace {
-    /** Shorter pauses are the usual ones of a retry loop. */
+    /** Shorter sleeps are not recorded, because they are normal in a retry loop. */
     private static final long MIN_SLEEP_MILLIS = 1_000;
 
-    /** A fetched log is one frame, whose size the sandbox limits. */
+    /** Limits the records in all calls, because a fetched log must fit into one frame, whose size the sandbox limits. */
     private static final int MAX_ITEMS = 2_500;
 
     public static final int NOT_TRACED = -1;
@@ -69,7 +69,7 @@ public final class ClientTrace {
         end(id, null);
     }
 
-    /** Runs the first part of a call, which a callback ends unless this part throws. */
+    /** Starts an asynchronous call, and records its failure if it throws. Otherwise the call's callback must call {@link #end}. */
     public void attempt(int id, Runnable call) {
         try {
             call.run();
@@ -163,7 +163,7 @@ public final class ClientTrace {
         }
     }
 
-    /** Kafka wraps the error of a transaction in a KafkaException that says only that there was one. */
+    /** Unwraps a plain KafkaException, because Kafka wraps the error of a transaction in one that gives no details. */
     private static String describe(Throwable failure) {
         Throwable cause = failure.getCause();
         Throwable shown =
@@ -175,7 +175,7 @@ public final class ClientTrace {
         return new Item(topic, partition, offset, text(value));
     }
 
-    /** The learner's own {@code toString} could throw, or be slow. */
+    /** A short text for a value. It avoids the learner's own {@code toString}, which could throw or be slow. */
     public static String text(@Nullable Object value) {
         if (value instanceof byte[] bytes) {
             return text(decoded(bytes));
@@ -185,7 +185,10 @@ public final class ClientTrace {
                 : value.getClass().getSimpleName();
     }
 
-    /** By the rule of the labs' {@code Bytes}, which the agent's class path lacks. A character has up to four bytes. */
+    /**
+     * Decodes text, or shows binary data in hex, by the same rule as {@code Bytes}, which is not on the agent's class path. A character has
+     * up to four bytes.
+     */
     private static String decoded(byte[] bytes) {
         int length = Math.min(bytes.length, 4 * (ClientActivity.MAX_VALUE + 1));
         String text = new String(bytes, 0, length, StandardCharsets.UTF_8);

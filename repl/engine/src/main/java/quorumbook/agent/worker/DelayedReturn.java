@@ -32,7 +32,7 @@ final class DelayedReturn {
     private static final Pattern WAITING_CODE =
             Pattern.compile("java\\.lang\\.(Object|Thread)|(java\\.util\\.concurrent|jdk\\.internal\\.misc)\\..*");
 
-    /** These wait for a class, a reply or the lab, and never for the delayed thread. */
+    /** A thread that is blocked in these classes waits for a class, a reply or the trial, and never for the delayed thread. */
     private static final Pattern PLATFORM_CODE =
             Pattern.compile("(java\\.|jdk\\.|org\\.apache\\.zookeeper\\.ClientCnxn|quorumbook\\.agent\\.).*");
 
@@ -72,7 +72,10 @@ final class DelayedReturn {
         }
     }
 
-    /** No watcher can overtake an asynchronous call's callback, or a call of the event thread. */
+    /**
+     * Returns a copy of the packet, or the packet itself for an asynchronous call or a call of the event thread, which no watcher can
+     * overtake.
+     */
     private Object substitute(Object packet) {
         Object last = lastPacketOfEventThread;
         try {
@@ -150,7 +153,7 @@ final class DelayedReturn {
         return false;
     }
 
-    /** A right program may make its watcher wait for the delayed thread, for example with a lock. */
+    /** A correct program may make its watcher wait for the delayed thread, for example with a lock. */
     private boolean isWatcherBlocked() {
         return eventThread.getState() != Thread.State.RUNNABLE
                 && Stream.of(eventThread.getStackTrace())

@@ -6,11 +6,11 @@ import java.util.stream.Stream;
 import quorumbook.agent.protocol.ClientActivity;
 import quorumbook.agent.protocol.RemoteThrowable;
 
-/** Tells the stack frames of the learner's code from those of libraries, by the name of their class loader. */
+/** Distinguishes the stack frames of the learner's code from those of libraries, by the name of their class loader. */
 public final class LearnerFrames {
     private static final StackWalker STACK = StackWalker.getInstance();
 
-    /** The threads of a pool differ at the end of their names. */
+    /** Longer names are cut at the start, because the threads of a pool differ at the end of their names. */
     private static final int MAX_THREAD_NAME = 19;
 
     private LearnerFrames() {}
@@ -20,7 +20,7 @@ public final class LearnerFrames {
                 && !frame.getClassName().equals("quorumbook.Workbook");
     }
 
-    /** The current thread's name as it would be in a program of its own, and short enough for a column. */
+    /** The current thread's name as it would be in a standalone program, and short enough for a column. */
     static String threadName() {
         return nameOf(Thread.currentThread());
     }
@@ -51,7 +51,10 @@ public final class LearnerFrames {
                 : Stream.of(thread.getStackTrace()).filter(LearnerFrames::isOwn).findFirst();
     }
 
-    /** Several, since the innermost may belong to a predefined method, which only the workbook can tell. */
+    /**
+     * The innermost frames of the learner's code. One is not enough: it may be in a predefined method, which only the workbook can
+     * recognize.
+     */
     public static List<StackTraceElement> callers() {
         return STACK.walk(frames -> frames.map(StackWalker.StackFrame::toStackTraceElement)
                 .filter(LearnerFrames::isOwn)

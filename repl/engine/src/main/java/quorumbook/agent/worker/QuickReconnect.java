@@ -17,7 +17,10 @@ import org.apache.zookeeper.client.StaticHostProvider;
 final class QuickReconnect implements HostProvider {
     private static final long DELAY_MILLIS = 100;
 
-    /** Each failed attempt fails the pending requests, so a longer outage must not use up a program's retries faster than usual. */
+    /**
+     * Later attempts use the normal delay. Each failed attempt fails the pending requests, so quick ones would use up a program's retries
+     * in a long outage.
+     */
     private static final int QUICK_ATTEMPTS = 2;
 
     private final HostProvider proxies;
@@ -30,7 +33,7 @@ final class QuickReconnect implements HostProvider {
         this.isFirstConnect = isFirstConnect;
     }
 
-    /** Call it on the client's send thread. It also traces the client's requests, and makes it end with the instance. */
+    /** Call it on the client's send thread. It also traces the client's requests, and disconnects the client when the instance stops. */
     static void install(WorkerInstance owner) {
         Thread sendThread = Thread.currentThread();
         try {
@@ -38,7 +41,8 @@ final class QuickReconnect implements HostProvider {
                     (ClientCnxn) field(sendThread.getClass(), "this$0").get(sendThread);
             Field provider = field(ClientCnxn.class, "hostProvider");
             if (!(provider.get(client) instanceof QuickReconnect)) {
-                // A program's updateServerList changes the client's own list, which would bypass the proxy.
+                // Use a separate address list, because a program's updateServerList changes the client's own, which
+                // would bypass the proxy.
                 HostProvider proxies = new StaticHostProvider(
                         new ConnectStringParser(owner.environment().connectString()).getServerAddresses());
                 provider.set(client, new QuickReconnect(proxies, field(sendThread.getClass(), "isFirstConnect")));
@@ -46,7 +50,7 @@ final class QuickReconnect implements HostProvider {
                 owner.log().requests().install(client, delay::queued);
                 Field closing = field(ClientCnxn.class, "closing");
                 owner.onStop(() -> {
-                    // Otherwise the client announces an expiry, and Curator opens another one.
+                    // Without this flag, the client reports a session expiry, and Curator opens another client.
                     setTrue(closing, client);
                     client.disconnect();
                 });

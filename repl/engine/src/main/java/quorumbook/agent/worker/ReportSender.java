@@ -23,7 +23,7 @@ public final class ReportSender {
     private static final ReportSender OF_THE_JVM = new ReportSender(0);
 
     private final int instance;
-    // A program makes one report at a time. The lock guards sent.
+    // Lets a program make only one report at a time, and guards the field sent.
     private final ReentrantLock lock = new ReentrantLock(true);
     private int sent;
     private volatile int returned;
@@ -33,7 +33,7 @@ public final class ReportSender {
         this.instance = instance;
     }
 
-    /** Starts the sending thread. A thread of the learner's could be stopped in the middle of a frame. */
+    /** Starts the sending thread. The learner's threads do not send, because they could be stopped in the middle of a frame. */
     public static void sendTo(Consumer<byte[]> channel) {
         Daemons.start("quorumbook-reports", () -> {
             try {

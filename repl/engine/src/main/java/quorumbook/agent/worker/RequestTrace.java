@@ -20,16 +20,18 @@ import org.jspecify.annotations.Nullable;
 import quorumbook.agent.protocol.SentRequest;
 
 /**
- * Notes which line of the learner's code queues each request of an instance's ZooKeeper clients, also through Curator. The client has
- * no hook on the calling thread, so its queue is replaced by reflection.
+ * Records which line of the learner's code queues each request of an instance's ZooKeeper clients, even through Curator. The client has no
+ * hook on the calling thread, so its queue is replaced by reflection.
  */
 final class RequestTrace {
-    /** The proxy cuts longer paths, so they match no request anyway. */
+    /** The proxy truncates longer paths, so they match no request anyway. */
     private static final int MAX_PATH = 201;
 
-    // Guarded by this. A request gets its xid only when it is sent.
+    // Guarded by this. Holds suppliers, because a request gets its xid only when it is sent.
     private final List<Supplier<SentRequest>> sent = new ArrayList<>();
-    /** Weak, since a packet holds its data. One that was collected has been answered. */
+    /**
+     * The last packet for each path. The references are weak, since a packet holds its data. A garbage-collected packet has been answered.
+     */
     private final Map<String, WeakReference<Object>> lastPackets = new HashMap<>();
 
     private boolean incomplete;
@@ -69,7 +71,7 @@ final class RequestTrace {
         return waiting.size() == 1 ? Optional.of(waiting.get(0)) : Optional.empty();
     }
 
-    /** None unless all are known, because requests are matched by their position. */
+    /** All requests, or an empty list if any is missing, because requests are matched by their position. */
     synchronized List<SentRequest> all() {
         return incomplete ? List.of() : sent.stream().map(Supplier::get).toList();
     }
