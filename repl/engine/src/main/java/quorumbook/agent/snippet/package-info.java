@@ -1,10 +1,9 @@
 /**
- * Loads and invokes the classes that the workbook has compiled. The entry is {@link
- * quorumbook.agent.snippet.SnippetRunner}, and the other end is {@code repl.engine.shell}.
+ * Loads and invokes the classes that the workbook has compiled. The entry point is {@link quorumbook.agent.snippet.SnippetRunner}, and the
+ * workbook's side is {@code repl.engine.shell}.
  *
- * <p>Runs in an agent JVM. The thread that executes commands calls it, and each snippet runs on a new thread named
- * {@code main}. {@code Shutdown} closes what a stopped snippet or a replaced program has opened; everything else stays
- * until the JVM ends.
+ * <p>Runs in an agent JVM. The thread that executes commands calls it, and snippets run on a {@code TaskThread} named {@code main}.
+ * {@code Shutdown} closes what a stopped snippet or a replaced program has opened; everything else stays until the JVM exits.
  */
 @NullMarked
 package quorumbook.agent.snippet;
