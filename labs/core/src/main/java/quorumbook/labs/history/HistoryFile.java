@@ -84,8 +84,7 @@ public final class HistoryFile {
      * @throws HistoryFormatException if the first line is not the header of a history
      */
     public static Kept read(Path file) throws IOException {
-        // Files.readString would throw if a line was truncated in the middle of a character. Such a line must only be
-        // reported.
+        // Not readString, which would throw if a line was truncated in the middle of a character.
         return parse(file.toString(), new String(Files.readAllBytes(file), UTF_8));
     }
 
