@@ -7,7 +7,7 @@ import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.search.run.Strategy;
 
-/** The claims that a scoring run still has to decide. The threads of its cases read this. */
+/** The claims that a scoring run still has to decide. Thread-safe, because the threads of the run's cases read it. */
 final class OpenClaims {
     private final PartialCredit credit;
     private final Set<String> open = ConcurrentHashMap.newKeySet();
@@ -18,7 +18,8 @@ final class OpenClaims {
         this.failed = trial.failedClaims;
         credit.basicWork.forEach(basic -> open.add(basic.id()));
         for (Report.Judged each : report.judged()) {
-            // The trial charges the first claim with any missing method. Here it costs the claims that call it.
+            // The trial blames the first claim for any missing method. In a scoring run, only the claims that call the
+            // method fail.
             boolean lacksAMethod = report.evidence(each).stream().anyMatch(TrialNotes.NOT_CALLABLE::matches);
             if (each.verdict() instanceof Verdict.Skipped || lacksAMethod) {
                 open.add(each.check().id());
@@ -26,7 +27,7 @@ final class OpenClaims {
                 failed.add(each.check().id());
             }
         }
-        // A claim passes in the trial although an earlier failure has kept its addedLater() search from running.
+        // Reopen a claim that passed only because an earlier failure kept its addedLater() search from running.
         Evidence evidence = Evidence.of(report.history());
         searches.stream()
                 .filter(search -> search.spec.strategy() instanceof Strategy.Systematic)
@@ -42,7 +43,7 @@ final class OpenClaims {
         return open.contains(claim);
     }
 
-    /** Whether it is open, and would earn its share if it held. */
+    /** Whether the claim is open, and would earn its share if it held. */
     boolean isWorthTrying(String claim) {
         return isOpen(claim) && credit.conditionsOf(claim).stream().noneMatch(each -> failed.containsAll(each.anyOf()));
     }

@@ -16,15 +16,16 @@ import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.NodeId;
 
 /**
- * How a submission that has failed gets its points. An exercise opts in by overriding {@link Exercise#partialCredit}. A grader
- * then runs the searches that the failure has left out, and ignores {@link Claim#after} for their claims.
+ * Defines how a failed submission earns part of the points. An exercise opts in by overriding {@link Exercise#partialCredit}. A grader then
+ * does a scoring run: it runs the searches that the failure prevented, and ignores {@link Claim#after} for their claims.
  * docs/teaching/grading.md has the rules.
  *
- * <p>A program names its claims, and the other forms name the ids of their checks.
+ * <p>The points are divided into shares. A program exercise passes its claims to these methods, and the other forms pass the ids of their
+ * checks.
  *
- * <p>In this scoring run, a case is excused if its failure is charged to a claim that is already decided. So is a disturbed
- * case that ends with an exception which has already cost a claim, unless that is a connection error. A claim holds if no case
- * fails it, and one of its scenarios has more passed than excused cases.
+ * <p>In the scoring run, a case is excused if its failure is charged to a claim that is already decided. A disturbed case is also excused
+ * if it ends with an exception that has already made a claim fail, unless that is a connection error. A claim holds if no case fails it,
+ * and one of its scenarios has more passed than excused cases.
  */
 public final class PartialCredit {
     final Map<String, Integer> shares = new HashMap<>();
@@ -53,7 +54,7 @@ public final class PartialCredit {
 
     record Script(Exercise.Step<Trial> steps, List<Claim> claims) {}
 
-    /** Gives each of these checks so many shares. A check that is not named has one. */
+    /** Gives each of these checks {@code count} shares of the points. The default is one share. */
     public PartialCredit shares(int count, String... checks) {
         if (count < 1) {
             throw new IllegalArgumentException(
@@ -63,12 +64,12 @@ public final class PartialCredit {
         return this;
     }
 
-    /** Gives each of these claims so many shares. A claim that is not named has one. */
+    /** Gives each of these claims {@code count} shares of the points. The default is one share. */
     public PartialCredit shares(int count, Claim... claims) {
         return shares(count, ids(claims));
     }
 
-    /** The judges of these checks are asked although the check that they come after has not passed. */
+    /** Judges these checks even if the check that they depend on has not passed. */
     public PartialCredit independent(String... checks) {
         independent.addAll(List.of(checks));
         return this;
@@ -79,13 +80,13 @@ public final class PartialCredit {
         return independent(ids(claims));
     }
 
-    /** Another judge for a check that was skipped, such as a prediction whose experiment a failure has prevented. */
+    /** Sets a substitute judge for a check that was skipped, such as a prediction whose experiment did not run because of a failure. */
     public PartialCredit ifSkipped(String check, Judge judge) {
         judges.put(check, judge);
         return this;
     }
 
-    /** For a check that also holds if nothing is done: it earns its share only if at least one of the others holds. */
+    /** For a check that also passes if the learner does nothing: it earns its share only if at least one of the others passes. */
     public PartialCredit onlyWith(String check, String... anyOf) {
         if (anyOf.length == 0) {
             throw new IllegalArgumentException("onlyWith(%s) needs at least one other check.".formatted(check));
@@ -100,7 +101,7 @@ public final class PartialCredit {
     }
 
     /**
-     * These claims earn their shares only if the program passes a scenario that asks for the task's work in its simplest form.
+     * These claims earn their shares only if the program passes a scenario that tests the task in its simplest form.
      *
      * @param work says what the scenario shows, such as "increment writes the counter"
      */
@@ -112,73 +113,82 @@ public final class PartialCredit {
         return this;
     }
 
-    /** Searches for claims that the trial proves with a script. */
+    /** Adds searches to the scoring run, for claims that the trial proves with a script. */
     public PartialCredit searches(Search... more) {
         searches.addAll(List.of(more));
         return this;
     }
 
-    /** A script that runs if the trial has decided none of these claims. Their own judges get only what it records. */
+    /** Adds a script that runs if the trial has decided none of these claims. Their own judges see only the events of this script. */
     public PartialCredit script(Exercise.Step<Trial> steps, Claim... claims) {
         scripts.add(new Script(steps, List.of(claims)));
         return this;
     }
 
-    /** The exercise's script does not run again, so this must {@link Trial#share} what the scenarios need. */
+    /**
+     * Sets the steps that run before the searches. The exercise's script does not run again, so these steps must {@link Trial#share} what
+     * the scenarios need.
+     */
     public PartialCredit beforeSearches(Exercise.Step<Trial> steps) {
         beforeSearches = steps;
         return this;
     }
 
-    /** For a check that only says whether questions were answered, or in time. A missing answer costs its own prediction instead. */
+    /**
+     * Gives no share to a check that only tests whether questions were answered, or answered in time. A missing answer costs the share of
+     * its own prediction instead.
+     */
     public PartialCredit withoutShare(String check) {
         shares.put(check, 0);
         return this;
     }
 
-    /** For a safety check whose failure is no damage, such as a server that was left stopped. It costs these shares, and not all. */
+    /**
+     * Declares that a failure of this safety check is not real damage, for example a server that was left stopped. The failure then costs
+     * only {@code count} shares, and not all.
+     */
     public PartialCredit harmless(int count, String safetyCheck) {
         harmless.add(safetyCheck);
         return shares(count, safetyCheck);
     }
 
     /**
-     * The result that the experiment has when it is done as the task describes. Each question of a check earns an equal part of its
-     * share if it was answered so in time, whether or not the experiment has run.
+     * Declares the result that the experiment has when it is done as the task describes. Each question of a check earns an equal part of
+     * the check's share if the learner predicted that result in time, whether or not the experiment has run.
      */
     public <T> PartialCredit predicts(String check, Question<T> question, T result) {
         return predictsFrom(check, question, evidence -> result);
     }
 
-    /** The same for a result that depends on the given values or on the set-up. */
+    /** Like {@link #predicts}, for a result that depends on the given values or on the set-up. */
     public <T> PartialCredit predictsFrom(String check, Question<T> question, Function<Evidence, T> result) {
         predictions.computeIfAbsent(check, any -> new ArrayList<>()).add(new UsualResult<>(question, result));
         return this;
     }
 
     /**
-     * Adds a step that earns an equal part of the check's share if the check does not pass. It must be false on the untouched lab. If all
-     * parts are right, the mistake counts as one more part.
+     * Adds a step that earns an equal part of the check's share if the check does not pass. The predicate must be false before the learner
+     * has done anything. If all parts are right, the mistake that failed the check counts as one more part.
      */
     public PartialCredit part(String check, Predicate<Evidence> isDone) {
         parts.computeIfAbsent(check, any -> new ArrayList<>()).add(when(isDone));
         return this;
     }
 
-    /** One {@link #part} for each item. */
+    /** Adds one {@link #part} for each item. */
     public <T> PartialCredit parts(String check, List<T> items, BiPredicate<Evidence, T> isDone) {
         items.forEach(item -> part(check, evidence -> isDone.test(evidence, item)));
         return this;
     }
 
-    /** The check keeps its whole share in this case. The condition must imply that the same mistake costs another check. */
+    /** The check keeps its whole share if the condition holds. The condition must imply that the same mistake fails another check. */
     public PartialCredit excused(String check, Predicate<Evidence> condition) {
         excuses.put(check, when(condition));
         return this;
     }
 
     /**
-     * For a check that also holds if nothing is done: it earns its share only if the history shows this work.
+     * For a check that also passes if the learner does nothing: it earns its share only if the history shows this work.
      *
      * @param missing completes "it earns no points, because …"
      */
@@ -199,8 +209,8 @@ public final class PartialCredit {
     }
 
     /**
-     * What is declared after this call does not apply to the scoring runs that were stored without it, so their receipts keep their
-     * verdicts. Shares and parts do not need it, because a result stores them.
+     * Begins a new revision. Declarations after this call do not apply to scoring runs that were stored under an earlier revision, so their
+     * receipts keep their verdicts. Changes to shares and parts need no new revision, because a result stores them.
      */
     public PartialCredit revised() {
         PartialCredit before = new PartialCredit();
@@ -247,7 +257,7 @@ public final class PartialCredit {
         return Stream.of(claims).map(Claim::id).toArray(String[]::new);
     }
 
-    /** For {@link #ifSkipped}: passes if the learner has done something to each of these servers, and is skipped otherwise. */
+    /** For {@link #ifSkipped}: passes if the learner has performed an action on each of these servers, and is skipped otherwise. */
     public static Judge actedOn(List<NodeId> servers) {
         return when(evidence -> evidence.actions().nodes().containsAll(servers));
     }

@@ -15,7 +15,7 @@ import quorumbook.labs.Verdict;
 import quorumbook.labs.history.History;
 import quorumbook.labs.io.Unexpected;
 
-/** Finds what the checks that have not passed earn for the parts of their work that are right. */
+/** Computes the partial share that each failed or skipped check earns for the parts of the work that are right. */
 final class PartialShares {
     private static final PartialShare NOTHING = new PartialShare(0, 1, false);
     private static final PartialShare OPEN = new PartialShare(0, 1, true);
@@ -51,7 +51,7 @@ final class PartialShares {
         return shares;
     }
 
-    /** A mistake in an author's predicate is not charged to the learner. */
+    /** If an author's predicate throws, the share stays undecided, so that the bug does not count against the learner. */
     private PartialShare earnedBy(Check check) {
         try {
             return credit.missingWork(check.id(), Evidence.of(history)).isPresent() ? NOTHING : of(check);
@@ -82,7 +82,7 @@ final class PartialShares {
                 instanceof Verdict.Pass;
     }
 
-    /** Otherwise forgetting the last step would hide the damage, and so raise the points. */
+    /** The safety checks must pass too. Otherwise forgetting the last step would hide damage, and so raise the points. */
     private static boolean passesWithoutDamage(Report report, Check check) {
         return report.judged().stream()
                 .filter(each -> each.check().isSafety() || each.check().id().equals(check.id()))

@@ -15,7 +15,7 @@ import quorumbook.labs.history.Sentence;
 import quorumbook.labs.worker.Timeouts;
 import quorumbook.labs.worker.WorkerExpectations;
 
-/** Finds a phase in a trial, and judges what can go wrong in any phase. */
+/** Finds a phase in a trial, and judges the failures that any phase can have, such as a call that threw or a wait that timed out. */
 final class Phases {
     /** The id of the check that a search's failure counts against; see {@link Case#charge}. */
     static final Note<String> CHARGED = Note.text("failed check");
@@ -27,7 +27,7 @@ final class Phases {
 
     private static final int MAX_ARGUMENT = 110;
 
-    /** Templates that stored histories have, with their present wording. */
+    /** Maps templates that occur in stored histories to their current wording. */
     private static final Map<String, String> REWORDED = Map.of(
             "they caused {1} together", "these tasks caused {1} permanent errors in total",
             "they got {0} together", "the two tasks got only {0} attempts in total",
@@ -89,7 +89,7 @@ final class Phases {
                                 .toList());
     }
 
-    /** A trial ends early directly after the call or the wait that failed. */
+    /** Judges the last call, wait or violation of the phase, because a trial ends directly after the one that failed. */
     private static Verdict whyItEnded(Evidence phase, String name) {
         if (Checks.whyNotCallable(phase).isPresent()) {
             return skipped("your program cannot be called");
@@ -115,7 +115,7 @@ final class Phases {
         return whyTheCallEnded(phase, name, (Event.Called) last);
     }
 
-    /** Workers are numbered if there are several, and only then does the name help. */
+    /** Mentions the worker only if its name ends in a digit, because workers are numbered only if there are several. */
     private static String template(Event.Awaited wait) {
         if (!wait.subject().matches("\\w+\\(…\\)") || wait.expected().equals(WorkerExpectations.BLOCKED)) {
             return "when {0}, {1} in {2} is {3}";
@@ -141,7 +141,7 @@ final class Phases {
         return skipped("another problem stopped the check during the test \"{0}\"", name);
     }
 
-    /** A long list of records must not push the example off the screen. The timeline has all of it. */
+    /** Truncates long arguments, so that a list of records does not push the example off the screen. The timeline has the full text. */
     private static Sentence shortened(Sentence sentence) {
         return new Sentence(
                 REWORDED.getOrDefault(sentence.template(), sentence.template()),

@@ -15,26 +15,28 @@ import quorumbook.labs.history.Waited;
 import quorumbook.labs.search.inject.Convergence;
 import quorumbook.labs.worker.Timeouts;
 
-/** Finds out whether a program sends requests while nothing changes. */
+/** Detects whether a program sends requests while nothing changes. */
 public final class Polling {
     static final String NO_REQUESTS = "your program sends no requests";
     static final String USES_A_WATCH = "your program learns of changes from a watch";
 
-    /** Longer than the interval of a program that polls once a second. */
+    /** The quiet period to wait for. It is longer than the interval of a program that polls once a second. */
     public static final Duration SILENCE = Timeouts.SILENCE;
 
-    /** For a search, which can do other work meanwhile. Longer than the interval of a program that polls every five seconds. */
+    /** The quiet period for a search, which can do other work meanwhile. It is long enough to detect polling every five seconds. */
     public static final Duration LONG_SILENCE = Duration.ofMillis(5500);
 
     /** The number of requests that came although nothing changed. */
     public static final Note<Long> REQUESTS = Note.number("requests-in-silence");
 
-    /** The last change may have left the program some work, so a broken silence is tried again. */
+    /** The last change may have left the program some work, so the wait starts again after a request, for up to this many periods. */
     private static final int MAX_SILENCES = 6;
 
     /**
-     * @param before the number of requests when the silence began
-     * @param during the number of requests although nothing changed
+     * The result of waiting for a quiet period.
+     *
+     * @param before the number of requests when the period began
+     * @param during the number of requests that were sent although nothing changed
      */
     public record Result(long before, long during, Waited waited) {
         public boolean isPolling() {
@@ -48,7 +50,9 @@ public final class Polling {
 
     private Polling() {}
 
-    /** Returns as soon as the link was silent for that long, or {@code giveUp} holds. */
+    /**
+     * Waits until the link has carried no request for {@code silence}. Gives up after six times that long, or if {@code giveUp} is true.
+     */
     public static Result listen(Trial trial, ClientLink link, Duration silence, BooleanSupplier giveUp)
             throws InterruptedException {
         Patience whole = trial.bench().patience();
@@ -66,7 +70,7 @@ public final class Polling {
     }
 
     /**
-     * Listens to the worker and records the result for {@link #isAbsent}.
+     * Waits for a quiet period of the worker, and records the result for {@link #isAbsent}.
      *
      * @deprecated use {@link #expectNone(Case, Worker)}
      */
@@ -111,8 +115,8 @@ public final class Polling {
     }
 
     /**
-     * The same after {@link Case#converge}, which watches a report only for a moment. The claim fails unless {@code report(what, …)}
-     * keeps its value all that time. Late work may change it once, and back.
+     * Like {@link #expectNone(Case, Worker)}, for use after {@link Case#converge}, which watches a report only briefly. The claim also
+     * fails unless {@code report(what, …)} keeps its value for the whole period. Late work may change the value once and change it back.
      */
     public static void expectNone(Case run, Worker worker, String what, Claim claim) throws Exception {
         Optional<String> value = worker.lastReport(what);

@@ -6,11 +6,11 @@ import static quorumbook.labs.kit.Verdicts.require;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
 
-/** A readable answer to a {@link Question}. */
+/** The learner's answer to a {@link Question}, with its parsed value. */
 public record Prediction<T>(Evidence evidence, Event.Predicted event, T value) {
     static final String MATCHES = "the result matches your prediction for {0}: {1}";
 
-    /** Passes if the answer equals the truth. {@code explanation} says what happened, and why; a right answer shows it too. */
+    /** Passes if the answer equals {@code truth}. The explanation says what happened and why, and is shown for a right answer too. */
     public Verdict compare(T truth, String explanation, Object... arguments) {
         return value.equals(truth) ? right(explanation, arguments) : wrong().actual(explanation, arguments);
     }
@@ -28,7 +28,7 @@ public record Prediction<T>(Evidence evidence, Event.Predicted event, T value) {
         return pass("you predicted {0} for {1}, and that is right", event.answer(), event.question());
     }
 
-    /** The same, and the learner is shown what happened. */
+    /** Like {@link #right()}, and shows the learner the result of the experiment. */
     public Verdict right(String result, Object... arguments) {
         return new ExperimentResult(event.question(), Message.of(result, arguments)).asPass();
     }

@@ -8,8 +8,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.labs.Check;
 
-/** Derives the checks of a program exercise from its claims and searches, and refuses a definition in which they do not fit. */
-@SuppressWarnings("deprecation") // Claims are built on the judges that they replace for authors.
+/** Derives the checks of a program exercise from its claims and searches, and rejects a definition in which they do not match. */
+@SuppressWarnings("deprecation") // Claims are implemented with the deprecated judges.
 final class ProgramChecks {
     private ProgramChecks() {}
 
@@ -27,7 +27,7 @@ final class ProgramChecks {
                 .toList();
     }
 
-    /** Empty without such searches. Every failure in them is this check's, whichever claim a scenario charges. */
+    /** The extended check, or empty if it has no searches. Every failure in them counts against it, whichever claim a scenario charges. */
     static Optional<Check> extended(
             List<Claim> claims, List<Search> ordinary, List<Search> searches, Map<String, String> headlines) {
         if (searches.isEmpty()) {
@@ -102,7 +102,10 @@ final class ProgramChecks {
         return prerequisite.map(Claim::id).map(check::after).orElse(check);
     }
 
-    /** A trial begins each search unless an earlier one has failed, so leaving out an absent one cannot make a wrong program pass. */
+    /**
+     * Ignores optional searches that are missing from the history. This cannot let a wrong program pass, because a trial begins every
+     * search unless an earlier one has failed.
+     */
     private static Judge judge(Claim claim, List<Search> searches) {
         if (searches.stream()
                 .noneMatch(search -> !search.mayBeAbsent && search.claims().anyMatch(claim::equals))) {
@@ -124,7 +127,7 @@ final class ProgramChecks {
                         phases(searches, search -> search.alsoTested.contains(claim)).map(Checks::testedIn).stream())
                 .reduce(Judge::and);
         return claim.judge()
-                // A pass shows the evidence of the claim's own judge.
+                // The claim's own judge also comes last, so that a pass shows its evidence.
                 .map(own -> searched.map(cases -> own.and(cases).and(own)).orElse(own))
                 .or(() -> searched)
                 .orElseThrow(

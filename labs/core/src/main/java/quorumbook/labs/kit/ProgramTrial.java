@@ -13,7 +13,7 @@ import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
 
-/** What {@link Exercise.Builder} collects about a program, and the trial and checks that follow from it. */
+/** The definition of a program exercise as {@link Exercise.Builder} collects it. It derives the checks and runs the trial. */
 final class ProgramTrial {
     final Map<String, String> headlines = new LinkedHashMap<>();
     final List<Search> extended = new ArrayList<>();
@@ -30,7 +30,7 @@ final class ProgramTrial {
         return ProgramChecks.extended(claims, searches, extended, headlines);
     }
 
-    /** Those of the first claim that has any. The program can be checked without the methods of a later one. */
+    /** The signatures of the first claim that has any. The program can be checked without the methods of later claims. */
     Optional<String> firstSignatures() {
         return signatures().findFirst();
     }
@@ -50,7 +50,7 @@ final class ProgramTrial {
         }
     }
 
-    /** If the ordinary checks pass, ends their part of the history like a whole trial, and returns true. */
+    /** If the ordinary checks pass, records the end of their trial and the start of the extended check, and returns true. */
     private static boolean beginExtended(Trial trial) {
         Bench bench = trial.bench();
         Event end = Trial.END.event(bench.clock().instant(), Trial.End.WHOLE);

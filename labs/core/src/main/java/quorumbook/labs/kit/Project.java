@@ -17,13 +17,16 @@ public final class Project {
 
     private record Promise(LabId stage, String expectation, String headline) {}
 
-    /** Returns the call with which the copy of that name starts. */
+    /** Returns the first call for the instance of the program with that name. */
     @FunctionalInterface
     public interface Launcher {
         Call firstCall(RunningSystem system, String name) throws Exception;
     }
 
-    /** Returns what to tell the learner. For bad input, it throws an {@link IllegalArgumentException} with a message for them. */
+    /**
+     * Runs a sub-command and returns the text for the learner. For bad input, it throws an {@link IllegalArgumentException} whose message
+     * the learner sees.
+     */
     @FunctionalInterface
     public interface Handler {
         String run(RunningSystem system, List<String> arguments) throws Exception;
@@ -61,8 +64,8 @@ public final class Project {
     }
 
     /**
-     * Lets the learner start, kill, pause and resume copies of their program with {@code /system}. A copy begins with the
-     * launcher's call, which may run for ever.
+     * Lets the learner start, kill, pause and resume instances of their program with {@code /system}. An instance begins with the
+     * launcher's call, which may run forever.
      */
     public Project copies(Launcher launcher) {
         return action(
@@ -124,7 +127,7 @@ public final class Project {
         return lab instanceof Exercise exercise ? exercise.programTrial().project : Optional.empty();
     }
 
-    /** Empty for a first stage, and for an exercise outside a project. */
+    /** The previous stage, or empty for a first stage and for an exercise outside a project. */
     public static Optional<LabId> stageBefore(Lab lab) {
         return containing(lab)
                 .flatMap(project -> project.stages.stream()

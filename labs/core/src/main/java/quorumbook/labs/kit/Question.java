@@ -22,7 +22,7 @@ import quorumbook.labs.history.Event;
 public record Question<T>(String id, String text, AnswerType<T> type) {
     static final String READABLE = "an answer to {0}: {1}";
 
-    /** The last answer. Ends the check as failed if there is none, or if it is not readable. */
+    /** The last answer. Ends the check as failed if there is none, or if it cannot be parsed. */
     public Prediction<T> answer(Evidence evidence) {
         return readAtStep(evidence, any -> true);
     }
@@ -40,8 +40,8 @@ public record Question<T>(String id, String text, AnswerType<T> type) {
     }
 
     /**
-     * For a check that reads the situation of an answer. It is the last answer, unless that corrects one which, unlike itself, was given
-     * at the right step of the task.
+     * Selects the answer for a check that reads an answer's situation. This is the last answer, unless it is a correction: then the last
+     * answer that was given at the right step of the task is used, if there is one.
      */
     public Optional<Event.Predicted> answerAtStep(Evidence evidence, Predicate<Event.Predicted> isAtStep) {
         Optional<Event.Predicted> last = evidence.whole().history().prediction(id);
@@ -50,7 +50,7 @@ public record Question<T>(String id, String text, AnswerType<T> type) {
                 .or(() -> last);
     }
 
-    /** Reads {@link #answerAtStep}. Ends the check as failed if there is none, or if it is not readable. */
+    /** Parses {@link #answerAtStep}. Ends the check as failed if there is no answer, or if it cannot be parsed. */
     public Prediction<T> readAtStep(Evidence evidence, Predicate<Event.Predicted> isAtStep) {
         return read(evidence, answerAtStep(evidence, isAtStep).orElseThrow(() -> stopWith(unanswered(evidence))));
     }
@@ -62,7 +62,7 @@ public record Question<T>(String id, String text, AnswerType<T> type) {
                 .toList();
     }
 
-    /** Ends the check as failed if the answer is not readable. */
+    /** Parses the answer. Ends the check as failed if it cannot be parsed. */
     public Prediction<T> read(Evidence evidence, Event.Predicted answer) {
         T value = type.parse(evidence.given(), answer.answer())
                 .orElseThrow(() -> stopWith(expectedAnswer(evidence)

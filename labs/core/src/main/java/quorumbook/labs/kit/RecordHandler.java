@@ -3,12 +3,12 @@ package quorumbook.labs.kit;
 import java.util.List;
 import java.util.Map;
 
-/** A handler that the lab passes to the learner's consumer, so that the lab decides which records fail. It reports each call. */
+/** A handler that the exercise passes to the learner's consumer, so that the exercise decides which records fail. It reports each call. */
 public final class RecordHandler {
     public static final String PERMANENT_ERROR = "permanent error";
     public static final String TRANSIENT_ERROR = "transient error";
 
-    /** A method reference, so that it fits any functional interface that takes a string. */
+    /** The handler's source. It is a method reference, so that it fits any functional interface that takes a string. */
     private static final String SOURCE = """
             new Object() {
                 final java.util.List<String> invalid = {0};
@@ -31,10 +31,10 @@ public final class RecordHandler {
     private RecordHandler() {}
 
     /**
-     * An argument for {@link Call#of}: a {@code Consumer<String>} that reports a value as processed, unless it throws for it.
+     * An argument for {@link Call#of}: a {@code Consumer<String>} that either throws for a value or reports it as processed.
      *
      * @param invalid the values for which it throws {@code IllegalArgumentException}, after any transient failures
-     * @param failures for how many attempts at a value, in each worker, it throws {@code UncheckedIOException}
+     * @param failures for each value, the number of attempts per worker that throw {@code UncheckedIOException}
      */
     public static Call failing(List<String> invalid, Map<String, Integer> failures) {
         return new Call(

@@ -7,8 +7,8 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.program.Program;
 
 /**
- * The first half of the extended check's rule: after a fault, the program recovers, or its caller gets an exception. The scenario then
- * states what must hold either way. The worker lives on after an exception, with its threads and clients.
+ * Supports the extended check's rule that, after a fault, the program either recovers or throws an exception to its caller. The scenario
+ * then checks what must hold in both cases. After an exception, the worker stays alive with its threads and clients.
  */
 public final class Recovery {
     private Recovery() {}

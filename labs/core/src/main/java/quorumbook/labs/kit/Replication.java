@@ -33,9 +33,9 @@ import quorumbook.labs.workload.KafkaSender;
  */
 public final class Replication {
     /**
-     * A silent broker is fenced after 4 s, and nothing else changes a leader or an ISR soon. Kafka's two periodic elections run
-     * every five minutes, which a person may wait for but the replay of their submission does not. So one is off, and the other is
-     * made immediate.
+     * Broker settings under which a silent broker is fenced after 4 s, and nothing else changes a leader or an ISR soon. By default,
+     * Kafka's two periodic elections run every five minutes. A person may wait that long, but the replay of their submission does not. So
+     * the preferred leader election is off, and the unclean election is immediate.
      */
     public static final ServerSettings SETTINGS = ServerSettings.DEFAULT
             .with("broker.session.timeout.ms", 4_000)
@@ -68,8 +68,8 @@ public final class Replication {
     }
 
     /**
-     * A producer that starts from that broker, records each send and does not retry. Write to each topic once before you pause
-     * a broker: the first write asks any broker for metadata.
+     * A producer that bootstraps from that broker, records each send and does not retry. Write to each topic once before you pause a
+     * broker, because the first write asks any broker for metadata.
      */
     public static KafkaSender producer(Bench bench, NodeId leader, String acks) {
         return KafkaSender.open(
@@ -94,7 +94,7 @@ public final class Replication {
         }
     }
 
-    /** The offsets at which the last {@link Event.LogSeen} of the topic has records that the lab wrote. */
+    /** The offsets at which the last {@link Event.LogSeen} of the topic has records that the exercise wrote. */
     public static List<Long> survivingOffsets(Evidence evidence, String topic) {
         Set<String> written = evidence.all(Event.Invoked.class).stream()
                 .filter(send -> send.request().target().equals(topic))
@@ -128,13 +128,13 @@ public final class Replication {
                 .toList();
     }
 
-    /** The same without the nodes that are only controllers. */
+    /** Like {@link #nodesDown}, without the nodes that are only controllers. */
     public static List<String> brokersDown(Bench bench) {
         return new ReplicaProbe(bench)
                 .brokersDown().stream().map(NodeId::toString).toList();
     }
 
-    /** Passes if the topic that the last trial {@link Topics#record recorded} has one partition with so many replicas. */
+    /** Passes if the topic that the last trial {@link Topics#record recorded} has one partition with this number of replicas. */
     public static Judge hasOnePartition(int replicas) {
         return evidence -> {
             Event.TopicSeen topic = evidence.lastTrial().last(Event.TopicSeen.class);
@@ -154,9 +154,9 @@ public final class Replication {
     }
 
     /**
-     * For a trial that causes its own failures.
+     * Requires that all nodes run, for a trial that injects its own faults.
      *
-     * @throws ClusterException unless all nodes run
+     * @throws ClusterException if a node is down
      */
     public static void requireAllRunning(Bench bench) {
         List<String> down = nodesDown(bench);

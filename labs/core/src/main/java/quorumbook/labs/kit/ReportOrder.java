@@ -2,11 +2,11 @@ package quorumbook.labs.kit;
 
 import quorumbook.labs.search.ThreadRaces;
 
-/** Finds a program whose threads report an older and a newer state at the same time, so that either could come last. */
+/** Detects a race in which two threads of a program report an older and a newer state at once, so that either could come last. */
 public final class ReportOrder {
     private ReportOrder() {}
 
-    /** A change inside a call of {@code report}, which returns only when another thread has had time to read and to report. */
+    /** A change inside a call of {@code report}. The call returns only after another thread has had time to read and report the change. */
     public static Disturbance changeDuring(Case run, String what, String description, Trial.Action action) {
         return Disturbance.change(description, () -> {
                     action.run();

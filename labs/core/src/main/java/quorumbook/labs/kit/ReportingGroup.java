@@ -114,7 +114,7 @@ public class ReportingGroup implements KafkaFaults.Service {
         return ends.length;
     }
 
-    /** Writes to each partition until it has so many unprocessed records. */
+    /** Writes to each partition until it has that number of unprocessed records. */
     void fillBacklog(int records) throws Exception {
         write(partition -> firstUnprocessed(partition) + records - ends[partition]);
     }
@@ -138,7 +138,7 @@ public class ReportingGroup implements KafkaFaults.Service {
         mayRepeat = Optional.empty();
     }
 
-    /** A repeated record then counts only if an offset has moved back. */
+    /** From now on, a repeated record is a violation only if a committed offset has moved back. */
     void judgeOnlyCommits() {
         judgesOnlyCommits = true;
     }
@@ -158,8 +158,8 @@ public class ReportingGroup implements KafkaFaults.Service {
                 timeout,
                 () -> {
                     run.bench().patience().pause(WorkerGroup.POLL_INTERVAL, "many cases wait at once");
-                    // A violation ends the case here. A record that was committed too early is soon processed after
-                    // all.
+                    // Check at every poll: a record that was committed too early is soon processed, which would hide
+                    // the violation.
                     enforceRules();
                     return value.call();
                 },

@@ -6,13 +6,13 @@ import java.util.regex.Pattern;
 import quorumbook.labs.Lab;
 import quorumbook.labs.history.History;
 
-/** The methods that an exercise says that it calls, through {@link Claim#calling}. */
+/** The names of the learner's methods that an exercise calls, as declared with {@link Claim#calling}. */
 public final class RequiredMethods {
     private static final Pattern NAME = Pattern.compile("\\w+(?=\\()");
 
     private RequiredMethods() {}
 
-    /** Their names; none if the exercise does not say. */
+    /** The methods of the first claim that declares any, or an empty list if no claim does. */
     public static List<String> of(Lab lab) {
         String signatures = lab instanceof Exercise exercise
                 ? exercise.programTrial().firstSignatures().orElse("")
@@ -20,7 +20,7 @@ public final class RequiredMethods {
         return NAME.matcher(signatures).results().map(MatchResult::group).toList();
     }
 
-    /** The names of all methods that its checks call, also of those that only a later check needs. */
+    /** The methods of all claims, including those that only a later check needs. */
     public static List<String> ofAllChecks(Lab lab) {
         String signatures = lab instanceof Exercise exercise
                 ? String.join(" ", exercise.programTrial().signatures().toList())

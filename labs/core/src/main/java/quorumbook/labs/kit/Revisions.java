@@ -21,7 +21,7 @@ final class Revisions {
                 .orElse(1);
     }
 
-    /** A trial notes the revision when it begins. An inspection has no such beginning. */
+    /** Adds the revision note if it is missing. A trial records it when it begins, but an inspection does not. */
     static History marked(History history, int revision, Instant now) {
         if (of(history) == revision) {
             return history;

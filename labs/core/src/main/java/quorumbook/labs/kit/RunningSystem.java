@@ -15,28 +15,32 @@ import quorumbook.labs.program.Reach;
 import quorumbook.labs.worker.Timeouts;
 
 /**
- * The copies of a {@link Project}'s program that the learner runs by hand, each in its own JVM. Nothing that they do enters the
- * attempt's history. One thread gives commands, and any thread may ask for the {@link #status}.
+ * The instances of a {@link Project}'s program that the learner runs by hand, each in its own JVM. Nothing that they do enters the
+ * attempt's history. One thread gives commands, and any thread may read the {@link #status}.
  *
  * <p>A command that cannot be carried out throws an {@link IllegalArgumentException} whose message is for the learner.
  */
 public final class RunningSystem implements AutoCloseable {
     static final int MAX_COPIES = 5;
 
-    /** A start call may run for ever. This is long enough to show one that throws at once. */
+    /** How long a start waits for the first call, which may run forever. This is long enough to show a call that throws at once. */
     private static final Duration START_WAIT = Duration.ofSeconds(2);
 
     private final Bench bench;
     private final Map<String, Copy> copies = new ConcurrentSkipListMap<>();
 
-    /** @param lastReport empty if it has not called {@code report} */
+    /**
+     * The state of one instance.
+     *
+     * @param lastReport empty if the instance has not called {@code report}
+     */
     public record Status(String name, String state, String lastReport) {}
 
     private RunningSystem(Bench attempt) {
         this.bench = attempt.forCase(() -> false);
     }
 
-    /** That of the attempt, with which it ends. */
+    /** The attempt's running system. It is created on first use, and closed when the attempt ends. */
     public static RunningSystem of(Bench attempt) {
         return attempt.findBackground(RunningSystem.class).orElseGet(() -> {
             RunningSystem system = new RunningSystem(attempt);
@@ -45,7 +49,7 @@ public final class RunningSystem implements AutoCloseable {
         });
     }
 
-    /** Empty if no copy has been started in the attempt, or since its last check. */
+    /** The state of each instance. Empty if none has been started in the attempt, or since its last check. */
     public static List<Status> status(Bench attempt) {
         return attempt.findBackground(RunningSystem.class).stream()
                 .flatMap(system -> system.copies.values().stream())
@@ -53,7 +57,7 @@ public final class RunningSystem implements AutoCloseable {
                 .toList();
     }
 
-    /** Has the attempt's cluster, values and clients, and a history that is never judged. */
+    /** A bench with the attempt's cluster, given values and clients, and with a history that is never judged. */
     public Bench bench() {
         return bench;
     }
@@ -62,7 +66,7 @@ public final class RunningSystem implements AutoCloseable {
         return bench.given().value(name);
     }
 
-    /** The lab's side of the system, such as its clients. It is created at its first use, and closed with the copies. */
+    /** A resource that the exercise needs for the system, such as a client. It is created on first use, and closed with the instances. */
     public <T extends AutoCloseable> T resource(Class<T> type, Callable<T> factory) throws Exception {
         if (bench.findBackground(type).isEmpty()) {
             bench.runInBackground(factory.call());
@@ -70,7 +74,7 @@ public final class RunningSystem implements AutoCloseable {
         return bench.background(type);
     }
 
-    /** Calls a method in that copy, and returns a sentence that says how the call ended. The copy's last call must have ended. */
+    /** Calls a method in that instance, and returns a sentence that says how the call ended. The previous call must have ended. */
     public String call(String name, Call call) throws NotRunnableException, InterruptedException {
         Copy copy = alive(name);
         require(!copy.paused, "{0} is paused. /system resume {0} lets it continue.", name);
@@ -87,7 +91,7 @@ public final class RunningSystem implements AutoCloseable {
                         call.method(), name, Timeouts.CALL.toSeconds()));
     }
 
-    /** What that copy has printed and thrown; empty if there is no such copy. */
+    /** The output and exceptions of that instance, or empty if there is no such instance. */
     public Optional<ProgramLog> log(String name) {
         return Optional.ofNullable(copies.get(name)).map(copy -> copy.program.log());
     }
@@ -148,7 +152,7 @@ public final class RunningSystem implements AutoCloseable {
         }
     }
 
-    /** Ends the copies and the resources. New ones can be started afterwards. */
+    /** Closes the instances and the resources. New ones can be started afterwards. */
     @Override
     public void close() {
         List<Copy> all = List.copyOf(copies.values());

@@ -23,8 +23,8 @@ import quorumbook.labs.search.run.SearchRunner;
 import quorumbook.labs.search.run.Strategy;
 
 /**
- * Runs the searches of the open claims in rounds. A round ends with its first confirmed failure, which costs one claim, and the next
- * round continues in new JVMs. Walks are left out: they mix the faults of all claims, so they would find the same mistake again.
+ * Runs the searches of the open claims in rounds. A round ends with its first confirmed failure, which fails one claim, and the next round
+ * continues in new JVMs. Walks are left out: they mix the faults of all claims, so they would find the same mistake again.
  */
 final class ScoringSearches {
     /** Half of the time that a grader allows for starting the servers and checking. */
@@ -84,7 +84,7 @@ final class ScoringSearches {
                 .toList();
     }
 
-    /** Its own searches; if it has none, those that also test it. */
+    /** The claim's own searches or, if it has none, the searches that also test it. */
     private List<Search> searchesOf(Claim claim) {
         List<Search> own = searches.stream()
                 .filter(search -> search.claim.equals(Optional.of(claim)))
@@ -120,7 +120,7 @@ final class ScoringSearches {
             return result;
         }
         boolean isUndisturbed = result.trace().plan().isUndisturbed();
-        // All other cases of the scenario depend on this one, so a shortened timeout must not decide it.
+        // All other cases derive from the undisturbed one, so a shortened timeout must not decide it.
         if (isUndisturbed && result.timedOut() && mode == RunMode.SHORT_TIMEOUTS) {
             return result;
         }
@@ -142,8 +142,8 @@ final class ScoringSearches {
     }
 
     /**
-     * The method and its exception, up to the first path or number. Empty for a connection error, because each claim about faults asks
-     * for other handling of it.
+     * The method and its exception text, up to the first path or number. Empty for a connection error, because each claim about faults
+     * requires a different handling of that error.
      */
     private static Optional<String> kindOfException(Event failure) {
         return failure instanceof Event.Called call
