@@ -94,7 +94,7 @@ public final class WorkerReports {
         return Optional.ofNullable(overlapped.get(what));
     }
 
-    /** How many reports had another value than the one before. */
+    /** How many reports had a different value than the report before. */
     public int changes(String what) {
         return changes.getOrDefault(what, 0);
     }
