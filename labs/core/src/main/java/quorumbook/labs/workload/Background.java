@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.io.DaemonThreads;
 
-/** Repeats a step on a thread of its own while something else happens, until it is closed. */
+/** Repeats a step on a background thread until it is closed, for example while a trial injects a fault. */
 public final class Background implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
 
@@ -15,10 +15,10 @@ public final class Background implements AutoCloseable {
     private volatile boolean stopping;
     private volatile Optional<Exception> failure = Optional.empty();
 
-    /** What is repeated. */
+    /** The action that is repeated. An exception ends the repetition, and {@link Background#close} reports it. */
     @FunctionalInterface
     public interface Step {
-        /** @param number 0 for the first */
+        /** @param number the number of steps that have completed before this one */
         void take(int number) throws Exception;
     }
 
@@ -45,21 +45,21 @@ public final class Background implements AutoCloseable {
         }
     }
 
-    /** How many steps have ended. */
+    /** The number of steps that have completed. */
     public int done() {
         return done.get();
     }
 
-    /** Waits until so many more steps have ended; tells whether they did before {@code deadline} passed. */
+    /** Waits until {@code steps} further steps have completed. Returns false if the timeout passes or the thread ends first. */
     public boolean awaitMore(int steps, Duration deadline) throws InterruptedException {
         int wanted = done.get() + steps;
         return Eventually.holds(deadline, () -> done.get() >= wanted || !thread.isAlive()) && done.get() >= wanted;
     }
 
     /**
-     * Lets the step that is being taken end, and takes no other.
+     * Waits for the current step to complete, and starts no further step.
      *
-     * @throws IllegalStateException if a step failed with something that is no outcome, or does not end
+     * @throws IllegalStateException if a step threw an exception, or the current step does not complete within 15 seconds
      */
     @Override
     public void close() throws InterruptedException {

@@ -37,7 +37,7 @@ public final class Counter implements AutoCloseable {
         acknowledgedVersion.set(version);
     }
 
-    /** How many writes the server of that client lacks, including those that later writes have replaced. */
+    /** How many acknowledged writes the reader's server lacks, including lost writes whose version a later write has reused. */
     public int lostWrites(ZooKeeper reader) throws KeeperException, InterruptedException {
         int acknowledged = acknowledgedVersion.get();
         reader.sync(path, (code, synced, context) -> {}, null);

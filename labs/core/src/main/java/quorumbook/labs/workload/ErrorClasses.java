@@ -12,7 +12,7 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import quorumbook.labs.history.Outcome;
 
-/** Which errors say that nothing happened. Every other one says that nobody knows. */
+/** Converts a client's exception to an outcome: failed if it proves that the operation had no effect, and unknown otherwise. */
 public final class ErrorClasses {
     private static final Set<Code> REFUSALS = EnumSet.of(
             Code.NODEEXISTS,
@@ -40,12 +40,12 @@ public final class ErrorClasses {
         return REFUSALS.contains(e.code()) ? new Outcome.Failed(error) : new Outcome.Unknown(error);
     }
 
-    /** What the only attempt to send a record came to. A broker that refuses a second one may have kept the first. */
+    /** The outcome of a send without retries. It does not apply to a retry, because the broker may have stored the first attempt. */
     public static Outcome ofOnlyAttempt(Exception e) {
         return KAFKA_REFUSALS.contains(e.getClass()) ? new Outcome.Failed(name(e)) : new Outcome.Unknown(name(e));
     }
 
-    /** The words of the field: {@code NodeExists}, {@code TimeoutException}. */
+    /** The error's usual name, such as {@code NodeExists} or {@code TimeoutException}. */
     static String name(Exception e) {
         String name = e.getClass().getSimpleName();
         return e instanceof KeeperException ? name.replaceFirst("Exception$", "") : name;

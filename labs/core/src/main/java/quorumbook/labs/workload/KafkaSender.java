@@ -18,7 +18,7 @@ import quorumbook.labs.history.Position;
 import quorumbook.labs.history.Recorder;
 import quorumbook.labs.history.Request;
 
-/** A producer whose every record is noted with its outcome. Unless told otherwise it tries each but once, so that a refusal is one. */
+/** A producer that records each send and its outcome. By default it does not retry, so a refusal proves that nothing was written. */
 public final class KafkaSender implements AutoCloseable {
     private static final Map<String, Object> DEFAULTS = Map.of(
             ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG,
@@ -55,9 +55,9 @@ public final class KafkaSender implements AutoCloseable {
     /**
      * Opens a producer.
      *
-     * @param name as events call it
+     * @param name the client's name in the history
      * @param acks {@code 0}, {@code 1} or {@code all}
-     * @param settings what is to differ from its settings here, such as {@code retries}
+     * @param settings producer settings that override this class's defaults, such as {@code retries}
      */
     public static KafkaSender open(
             String name, String bootstrapServers, String acks, Map<String, Object> settings, Recorder recorder) {
@@ -74,7 +74,7 @@ public final class KafkaSender implements AutoCloseable {
                 recorder);
     }
 
-    /** Hands the record to the producer; what it returns is complete once the end is noted. */
+    /** Sends a record asynchronously. The returned future completes when the outcome has been recorded. */
     public CompletableFuture<Outcome> send(String topic, String key, String value) {
         CompletableFuture<Outcome> end = new CompletableFuture<>();
         long operation = recorder.invoke(name, Request.send(topic, key, value, acks));
@@ -89,7 +89,7 @@ public final class KafkaSender implements AutoCloseable {
     }
 
     private void end(long operation, Outcome outcome, CompletableFuture<Outcome> end) {
-        // A producer that is interrupted may both throw and call back.
+        // An interrupted producer may both throw and call the callback, but the outcome must be recorded only once.
         synchronized (end) {
             if (!end.isDone()) {
                 recorder.end(operation, outcome);
@@ -109,12 +109,12 @@ public final class KafkaSender implements AutoCloseable {
                         Optional.of(Position.offset(metadata.topic(), metadata.partition(), metadata.offset())));
     }
 
-    /** Returns once the end of everything that was sent is noted. */
+    /** Blocks until the outcomes of all sent records have been recorded. */
     public void flush() {
         producer.flush();
     }
 
-    /** Gives up what is still on its way after two seconds: its outcome is noted as unknown. */
+    /** Closes the producer. Records that are still in flight after two seconds are recorded with an unknown outcome. */
     @Override
     public void close() {
         producer.close(Duration.ofSeconds(2));

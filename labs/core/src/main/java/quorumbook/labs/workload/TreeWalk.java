@@ -17,7 +17,7 @@ import quorumbook.labs.history.Room;
 import quorumbook.labs.history.Znode;
 import quorumbook.labs.text.Texts;
 
-/** Reads a subtree through a client of ours, parents before children, children in the order of their names. */
+/** Reads a subtree of znodes: parents before their children, and siblings in the order of their names. */
 public final class TreeWalk {
     private final ZooKeeper client;
     private final List<Znode> znodes = new ArrayList<>();
@@ -28,14 +28,14 @@ public final class TreeWalk {
     }
 
     /**
-     * All znodes from {@code root} down as the servers have them now; a znode that vanishes meanwhile is left out.
+     * Reads the current state of {@code root} and all znodes below it. A znode that is deleted during the walk is left out.
      *
-     * @throws ClusterException if there is too much to read
+     * @throws ClusterException if the subtree has too much data
      */
     public static Event.TreeSeen see(ZooKeeper client, String root, Clock clock)
             throws KeeperException, InterruptedException {
-        // A follower may lag behind what the learner was told; sync brings it up to the leader.
-        // Nobody waits for it: what one session asks is answered in its order.
+        // A follower may lag behind what the learner has seen, and sync makes it catch up with the leader. There is no
+        // need to wait for the reply, because a session's requests are answered in order.
         client.sync(root, (code, path, context) -> {}, null);
         TreeWalk walk = new TreeWalk(client);
         if (!walk.from(root)) {
@@ -47,14 +47,14 @@ public final class TreeWalk {
         return new Event.TreeSeen(clock.instant(), root, walk.znodes);
     }
 
-    /** One request for each znode; tells whether all could be read. */
+    /** Reads a subtree with one request for each znode. Returns false if it exceeds the size limit. */
     private boolean from(String path) throws KeeperException, InterruptedException {
         List<OpResult> seen = client.multi(List.of(Op.getData(path), Op.getChildren(path)));
         for (OpResult each : seen) {
             if (each instanceof OpResult.ErrorResult refused) {
                 KeeperException.Code why = KeeperException.Code.get(refused.getErr());
                 if (why == KeeperException.Code.NONODE) {
-                    // Never there, or deleted since we heard of it.
+                    // The znode never existed, or was deleted after its parent was read.
                     return true;
                 }
                 throw KeeperException.create(why, path);
@@ -74,7 +74,7 @@ public final class TreeWalk {
         return true;
     }
 
-    /** One znode as the server of that client has it now; empty if there is none. */
+    /** Reads one znode from the client's server, without a sync. Empty if the znode does not exist. */
     public static Optional<Znode> read(ZooKeeper client, String path) throws KeeperException, InterruptedException {
         try {
             Stat stat = new Stat();
@@ -84,7 +84,7 @@ public final class TreeWalk {
         }
     }
 
-    /** A znode as an answer brings it: without data there are no bytes at all. */
+    /** Creates a {@link Znode} from a reply. Null data, which ZooKeeper returns for a znode without data, becomes the empty string. */
     public static Znode znode(String path, byte @Nullable [] data, Stat stat) {
         return new Znode(
                 path,

@@ -7,16 +7,16 @@ import org.apache.zookeeper.ZooKeeper;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.text.Texts;
 
-/** The thread of a client that hands events to watchers, in the order in which the server sent them. */
+/** Waits for a ZooKeeper client's event thread, which delivers events to watchers in the order in which the server sent them. */
 public final class WatchQueue {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private WatchQueue() {}
 
     /**
-     * Returns once every event has been handled that the server sent before now: a callback waits in the same queue.
+     * Returns when all events that the server has sent so far have been handled. It waits for a callback that is queued after them.
      *
-     * @throws ClusterException if the server does not answer
+     * @throws ClusterException if the server does not answer within five seconds
      */
     public static void drain(ZooKeeper client) throws InterruptedException {
         CountDownLatch handled = new CountDownLatch(1);

@@ -18,7 +18,7 @@ import quorumbook.labs.history.Recorder;
 import quorumbook.labs.history.Request;
 import quorumbook.labs.text.Texts;
 
-/** A client of ZooKeeper whose every operation is noted with its outcome. One at a time: each method waits for the end. */
+/** A ZooKeeper client that records each operation and its outcome. Its methods block, and return an error as an outcome. */
 public final class ZooKeeperClient implements AutoCloseable {
     private final String name;
     private final ZooKeeper client;
@@ -31,10 +31,11 @@ public final class ZooKeeperClient implements AutoCloseable {
     }
 
     /**
-     * Connects.
+     * Opens a session, and waits until it is connected.
      *
-     * @param name as events call it
-     * @throws ClusterException if no server serves within the session's time-out
+     * @param name the client's name in the history
+     * @param session the session timeout
+     * @throws ClusterException if no server accepts the client within the session timeout
      */
     public static ZooKeeperClient open(String name, String connectString, Duration session, Recorder recorder)
             throws InterruptedException {
@@ -56,7 +57,7 @@ public final class ZooKeeperClient implements AutoCloseable {
         Outcome make() throws KeeperException, InterruptedException;
     }
 
-    /** The session beneath, for what is not to be noted. */
+    /** The underlying client, for operations that must not be recorded. */
     public ZooKeeper zooKeeper() {
         return client;
     }
@@ -73,7 +74,7 @@ public final class ZooKeeperClient implements AutoCloseable {
         });
     }
 
-    /** Whatever its version. */
+    /** Sets the znode's data, regardless of its version. */
     public Outcome set(String path, String data) throws InterruptedException {
         return noted(
                 Request.set(path, data),
@@ -81,7 +82,7 @@ public final class ZooKeeperClient implements AutoCloseable {
                         client.setData(path, data.getBytes(UTF_8), -1).getMzxid())));
     }
 
-    /** Whatever its version. */
+    /** Deletes the znode, regardless of its version. */
     public Outcome delete(String path) throws InterruptedException {
         return noted(Request.delete(path), () -> {
             client.delete(path, -1);

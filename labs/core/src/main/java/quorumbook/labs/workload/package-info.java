@@ -1,6 +1,6 @@
 /**
- * What clients do while something goes wrong: they write, and note for each write whether it was acknowledged, refused, or
- * nobody knows; and what our own clients read of a tree. Knows nothing of faults, nor of what is judged by it.
+ * Clients that a trial runs during faults. They record whether each write was acknowledged or refused, or has an unknown outcome. The
+ * package also reads ZooKeeper trees. It does not depend on faults or checks.
  */
 @NullMarked
 package quorumbook.labs.workload;
