@@ -74,7 +74,7 @@ import quorumbook.labs.zookeeper.sync.Sync;
 import quorumbook.labs.zookeeper.tree.Tree;
 import quorumbook.labs.zookeeper.zab.Zab;
 
-/** Every lab there is, written down: what is not in this list does not exist. */
+/** The explicit list of all built-in exercises. A new built-in exercise must be added here. */
 public final class Catalogue {
     private static final List<Lab> LABS = List.of(
             new Tree(),
@@ -149,20 +149,20 @@ public final class Catalogue {
 
     private Catalogue() {}
 
-    /** All labs; their order says nothing, the syllabus keeps the order of lessons. */
+    /** All built-in exercises. Their order has no meaning, because the syllabus defines the order of the lessons. */
     public static List<Lab> labs() {
         return LABS;
     }
 
-    /** The lab of that id, if there is one. */
+    /** The built-in exercise with this id; empty if there is none. */
     public static Optional<Lab> find(LabId id) {
         return LABS.stream().filter(lab -> lab.id().equals(id)).findFirst();
     }
 
     /**
-     * The lab of that id.
+     * The built-in exercise with this id.
      *
-     * @throws IllegalArgumentException if there is none; the message lists those there are
+     * @throws IllegalArgumentException if there is none; the message lists the existing ids
      */
     public static Lab of(LabId id) {
         return find(id).orElseThrow(() -> new IllegalArgumentException("there is no exercise " + id + "; there are "

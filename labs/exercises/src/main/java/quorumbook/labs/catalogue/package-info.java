@@ -1,4 +1,4 @@
-/** The one list of all exercises. Knows nothing of how one is run or shown. */
+/** The list of all built-in exercises. It does not depend on how an exercise is run or shown. */
 @NullMarked
 package quorumbook.labs.catalogue;
 
