@@ -22,13 +22,13 @@ import quorumbook.labs.probe.PartitionProbe;
 import quorumbook.labs.probe.ReplicaProbe;
 
 /**
- * What an acknowledgement means when the leader dies. The followers are paused, records are acknowledged, and the leader is killed.
- * Under the same fault the lab's producers show what each acks setting loses, and the learner's program must lose nothing.
+ * Teaches what an acknowledgement guarantees when the leader dies. The followers are paused, records are acknowledged, and the leader is
+ * killed. Reference producers show what each acks setting loses under this fault, and the learner's program must lose nothing.
  */
 public final class Acks extends Exercise {
     static final List<String> SETTINGS = List.of("0", "1", "all");
 
-    /** The topic on which the lesson has the learner lose a record. */
+    /** The topic of the lesson's experiment, in which the learner loses a record on purpose. */
     private static final String EXPERIMENT = "risky";
 
     static final Claim TOPIC = Claim.of(
@@ -89,7 +89,7 @@ public final class Acks extends Exercise {
                 .findFirst();
     }
 
-    /** Without a majority of the controllers, no election is under way that one could wait for. */
+    /** Without a majority of the controllers, no election can complete, so there is nothing to wait for. */
     @Override
     public boolean hasSettled(Bench bench, Members members, Observation seen) {
         return lacksQuorum(bench) || super.hasSettled(bench, members, seen);
@@ -100,7 +100,10 @@ public final class Acks extends Exercise {
         return lacksQuorum(bench) || new PartitionProbe(bench, EXPERIMENT).isSettled();
     }
 
-    /** The tool would wait for a minute. Its change might still be made later, at the prompt but not in the grader, or the reverse. */
+    /**
+     * Refuses a topic change without a quorum. The tool would block for a minute, and the change might still be applied later, with
+     * different results at the prompt and in the grader.
+     */
     @Override
     public Optional<String> reasonToRefuseTool(Bench bench, String line) {
         boolean changesTopics = line.matches("(?s).*\\s--(create|alter|delete)\\b.*");

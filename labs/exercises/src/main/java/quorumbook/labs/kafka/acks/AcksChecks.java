@@ -88,7 +88,7 @@ final class AcksChecks {
                 acks -> Acks.question(acks).answer(trial).compare(lost(rounds, acks) > 0, "{0}", result(rounds, acks)));
     }
 
-    /** What the lab's producer with that setting lost in all rounds. */
+    /** Describes what the reference producer with this acks setting lost in all rounds. */
     static String result(List<Round> rounds, String acks) {
         String losses = Message.of(
                 "with acks={0}, {1} of {2} acknowledged records were lost",

@@ -28,7 +28,7 @@ import quorumbook.labs.probe.TopicProbe;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.program.Program;
 
-/** The learner's program sends without faults. Then the leader is killed in several rounds, until a reported record is lost. */
+/** Runs the learner's program without faults. Then it kills the leader in several rounds, and stops if a reported record is lost. */
 final class AcksScript {
     static final int MANY = 1000;
 
@@ -73,7 +73,7 @@ final class AcksScript {
         runProgram(seen);
     }
 
-    /** The learner may have left the lesson's experiment halfway, or may have ended it a moment ago. */
+    /** Restores the brokers, because the learner may have left the lesson's experiment unfinished, or finished it a moment ago. */
     private void repairBrokers() throws InterruptedException {
         if (!replicas.brokersDown().isEmpty()) {
             bench.phase(Message.of("bringing back {0}", replicas.brokersDown()));
@@ -84,7 +84,7 @@ final class AcksScript {
         }
     }
 
-    /** For partial credit: the program is judged on a topic that is as the task requires, whatever the learner's was like. */
+    /** For partial credit: judges the program on a new topic that meets the task's requirements, instead of the learner's topic. */
     void runOnANewTopic() throws Exception {
         if (!TopicProbe.current(bench, topic).partitions().isEmpty()) {
             bench.admin().deleteTopics(List.of(topic)).all().get();
@@ -120,7 +120,7 @@ final class AcksScript {
         }
     }
 
-    /** A machine that freezes for three seconds costs a correct program some records, so a program that ended gets a second try. */
+    /** A machine that freezes for three seconds makes a correct program lose records, so a program that ended gets a second try. */
     private boolean sendsWithoutFaults() throws NotRunnableException, InterruptedException {
         trial.phase("your program sends without faults");
         for (String letter : List.of("a", "d")) {
@@ -144,7 +144,7 @@ final class AcksScript {
         return false;
     }
 
-    /** Two workers and the lab's producers send while both followers are paused. One worker is killed with the leader. */
+    /** Two workers and the reference producers send while both followers are paused. One worker is killed with the leader. */
     private void killLeader(int round, boolean smallBuffer) throws Exception {
         Event.PartitionSeen partition = awaitInSync(List.of(topic)).get(0);
         int leader = partition.leader().orElseThrow();
@@ -201,7 +201,7 @@ final class AcksScript {
         }
     }
 
-    /** The values cannot be guessed, or a program could write them before the fault and only report them now. */
+    /** The values are random. Otherwise a program could write them before the fault, and only report them during it. */
     private Sender sender(String name, String letter, int round) {
         return new Sender(
                 trial,
@@ -211,7 +211,7 @@ final class AcksScript {
                 RECORDS_PER_ROUND);
     }
 
-    /** The leader is restarted at once; the others do not let it in before its old registration has expired. */
+    /** The leader is restarted at once, but the controller does not accept it before its old registration has expired. */
     private void crashWhileFollowersArePaused(List<Integer> brokers, Trial.Action sending) throws Exception {
         Fault crash = new Fault.Crash(NodeId.kafka(brokers.get(0)));
         try {

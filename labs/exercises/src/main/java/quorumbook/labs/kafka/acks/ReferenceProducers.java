@@ -21,8 +21,8 @@ import quorumbook.labs.probe.TopicProbe;
 import quorumbook.labs.workload.KafkaSender;
 
 /**
- * Producers of ours for one round, one with each acks, and for each a topic whose replicas are the learner's: what they lose
- * shows what the fault takes.
+ * The trial's own producers for one round, one for each acks setting. Each has a topic on the same brokers as the learner's topic. Their
+ * lost records show what the fault destroys.
  */
 final class ReferenceProducers implements AutoCloseable {
     private static final int RECORDS = 100;
@@ -31,7 +31,7 @@ final class ReferenceProducers implements AutoCloseable {
     private static final Map<String, Object> SOON =
             Map.of("request.timeout.ms", 1500, "delivery.timeout.ms", 2000, "max.block.ms", 2000);
 
-    /** As long as a follower's request waits in vain, replica.fetch.wait.max.ms. */
+    /** The longest time for which a follower's fetch waits for new records (replica.fetch.wait.max.ms). */
     static final Duration LAST_FETCH = Duration.ofMillis(500);
 
     private static final Duration PATIENCE = Duration.ofSeconds(40);
@@ -47,7 +47,7 @@ final class ReferenceProducers implements AutoCloseable {
         this.round = round;
     }
 
-    /** The topic of the producer with that acks, in that round of that trial. */
+    /** The topic of the producer with this acks setting in the given trial and round. */
     static String topic(String acks, String trial, int round) {
         return PREFIX + acks + "-" + trial + "-" + round;
     }
@@ -60,7 +60,7 @@ final class ReferenceProducers implements AutoCloseable {
         return topic(acks, trial, round);
     }
 
-    /** Makes their topics, led by the first of these brokers, in place of those of the round before. */
+    /** Deletes the topics of the previous round, and creates those of this round with the first of these brokers as the leader. */
     void layTopics(List<Integer> brokers) throws ExecutionException, InterruptedException {
         Admin admin = bench.admin();
         List<String> old = admin.listTopics().names().get().stream()
@@ -76,9 +76,9 @@ final class ReferenceProducers implements AutoCloseable {
     }
 
     /**
-     * Opens them and has a record of each acknowledged, while nothing is wrong: of who has none nothing can be told later.
+     * Opens the producers, and gets one record of each acknowledged before the fault. Without one, its losses could not be judged.
      *
-     * @throws ClusterException if the brokers do not acknowledge one
+     * @throws ClusterException if the brokers do not acknowledge a record
      */
     void open() throws InterruptedException {
         String brokers = bench.cluster().bootstrapServers();
@@ -86,7 +86,7 @@ final class ReferenceProducers implements AutoCloseable {
             KafkaSender sender = KafkaSender.open("acks=" + acks, brokers, acks, SOON, bench.journal());
             byAcks.put(acks, sender);
             AtomicInteger attempt = new AtomicInteger();
-            // On a busy machine the first may take longer than the producer waits.
+            // On a busy machine, the first send may exceed the producer's timeout, so it is retried.
             if (!Eventually.holds(
                     PATIENCE,
                     () -> sender.send(topic(acks), "k", "first-" + attempt.incrementAndGet())
@@ -100,8 +100,8 @@ final class ReferenceProducers implements AutoCloseable {
     }
 
     /**
-     * What a follower asked for before it was stopped is answered with this record, and waits for it: so none that comes
-     * later goes there. Whoever answers it may be a moment later than who acknowledges the record.
+     * Sends a record that answers the fetches which the followers sent before they were paused, so that no later record can reach them. It
+     * then waits, because the leader may answer these fetches slightly later than it acknowledges the record.
      */
     void answerLastFetches() throws InterruptedException {
         KafkaSender sender = Objects.requireNonNull(byAcks.get("1"));
@@ -110,7 +110,7 @@ final class ReferenceProducers implements AutoCloseable {
         Eventually.pause(LAST_FETCH, "the leader answers the last fetches");
     }
 
-    /** Returns when the fate of every record is known. */
+    /** Sends the round's records, and returns when the outcome of each is known. */
     void send() {
         for (int number = 1; number < RECORDS; number++) {
             String value = Integer.toString(number);
@@ -121,7 +121,7 @@ final class ReferenceProducers implements AutoCloseable {
         byAcks.values().forEach(KafkaSender::flush);
     }
 
-    /** Notes what is in their topics now. */
+    /** Records the current content of the producers' topics in the history. */
     void noteLogs() throws ExecutionException, InterruptedException {
         for (String topic : topics()) {
             Event.LogSeen log = TopicProbe.log(bench, topic);

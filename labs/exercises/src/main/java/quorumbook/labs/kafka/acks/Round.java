@@ -19,12 +19,12 @@ import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Trial;
 
 /**
- * One death of the leader.
+ * The evidence of one round, in which the leader is killed once.
  *
  * @param until the trial up to the end of this round, since a record may be lost in a later round than it was acknowledged in
  */
 record Round(int number, Evidence until, Evidence within) {
-    /** One with a small buffer, and one that kills the leader that the first has elected. */
+    /** Two effective rounds are needed: one with a small producer buffer, and one that kills the leader elected in the first. */
     static final int NEEDED = 2;
 
     /** How many rounds may be without effect before the trial gives up. */
@@ -41,7 +41,7 @@ record Round(int number, Evidence until, Evidence within) {
 
     static final Note<Fates> FATES = new Note<>("fates", Fates::parse, Fates::toString);
 
-    /** What a worker's producers had told it when {@code send} ended. */
+    /** The outcomes that a worker's producers had delivered when {@code send} ended. {@code told} counts the records with an outcome. */
     record Fates(String sender, int records, int told, int acknowledged) {
         private static final Pattern STORED = Pattern.compile("(.+): (\\d+) records, (\\d+) told, (\\d+) acknowledged");
 
@@ -104,7 +104,7 @@ record Round(int number, Evidence until, Evidence within) {
         return kept;
     }
 
-    /** What happened in this round, in order. The worker that outlives the leader may report records after the kill. */
+    /** Describes the events of this round in order. The surviving worker may report records after the leader was killed. */
     private String describeLoss(String topic) {
         Instant killed = within.all(Event.Inflicted.class).stream()
                 .filter(fault -> fault.proofs().stream().anyMatch(proof -> Verb.of(proof) == Verb.KILLED))
@@ -127,7 +127,7 @@ record Round(int number, Evidence until, Evidence within) {
                 SentRecords.of(until.history(), topic).orElseThrow().lost().size());
     }
 
-    /** The topic of the lab's own producer with that setting. */
+    /** The topic of the reference producer with this acks setting. */
     String referenceTopic(String acks) {
         return ReferenceProducers.topic(acks, until.whole().find(Trial.NUMBER).orElse(""), number);
     }
@@ -144,14 +144,14 @@ record Round(int number, Evidence until, Evidence within) {
                 .orElse(0);
     }
 
-    /** The sends of the lab's producer that failed or timed out. */
+    /** The number of the reference producer's sends that failed or timed out. */
     int unacknowledged(String acks) {
         return SentRecords.of(within.history(), referenceTopic(acks))
                 .map(sent -> sent.sends().size() - sent.acknowledged().size())
                 .orElse(0);
     }
 
-    /** Whether it lost records that only the leader had acknowledged, and the program ended: a silent one may still report a lost record. */
+    /** Whether the round lost records with acks=1, and the program ended. A program that is still running may yet report a lost record. */
     boolean wasEffective() {
         // A starved program may have sent nothing before the fault was over.
         boolean starved = within.events(SENDING).stream()

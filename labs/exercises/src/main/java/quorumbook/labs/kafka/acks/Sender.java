@@ -20,12 +20,12 @@ import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.program.Reach;
 import quorumbook.labs.program.Report;
 
-/** A worker that calls the learner's {@code send}. What it reports as acknowledged is recorded as acknowledged, rightly or not. */
+/** A worker that calls the learner's {@code send}. Whatever it reports as acknowledged is recorded as such, even if that is false. */
 final class Sender {
-    /** Imposed on the program's producers, so that a program with long timeouts also meets failed records. */
+    /** Imposed on the program's producers, so that records also fail in a program that configures long timeouts. */
     static final Duration DELIVERY_TIMEOUT = Duration.ofSeconds(3);
 
-    /** A report that is not about one of its records. */
+    /** Records a report that does not name one of this sender's records. */
     static final Note<String> OTHER_REPORT = Note.text("strange report");
 
     /** A program that sends one record at a time may take minutes, but not hours. */
@@ -65,13 +65,13 @@ final class Sender {
         return acknowledged.size();
     }
 
-    /** One record comes first, so that a method that works only once is found out without a fault. */
+    /** Sends a single record first, so that a method that works only on its first call is detected before any fault. */
     void send() throws NotRunnableException, InterruptedException {
         worker.connectTo(new Reach("", trial.cluster().bootstrapServers()))
                 .start(new Call("send", Message.of("{ {0}; {1}; }", call(warmUpStem, 1), call(stem, count))));
     }
 
-    /** Sends one record to load the classes, and holds the worker. It knows only the leader, which alone answers after its release. */
+    /** Sends one record to load the classes, and then holds the worker. It bootstraps from the leader, as the followers will be paused. */
     void prepare(NodeId leader, boolean smallBuffer) throws NotRunnableException, InterruptedException {
         String java = Message.of(
                 UNDER_FAULT,
