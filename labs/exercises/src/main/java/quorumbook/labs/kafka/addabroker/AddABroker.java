@@ -71,7 +71,8 @@ public final class AddABroker extends Exercise {
 
     public AddABroker() {
         super(named("kafka/add-a-broker")
-                // Otherwise leaders would move after five minutes for a person, but never for their submission.
+                // Automatic rebalancing would move leaders after five minutes at the prompt, but never in the shorter
+                // run of a submission.
                 .on(KRaft.combined(3)
                         .withSpareBrokers(1)
                         .with(ServerSettings.DEFAULT.with("auto.leader.rebalance.enable", false)))

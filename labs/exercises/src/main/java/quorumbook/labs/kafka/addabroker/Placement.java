@@ -11,7 +11,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
 
-/** Reads what a reassignment has left: replicas and leaders, moves in progress, and throttles. */
+/** Reads the results of a reassignment: replicas and leaders, moves in progress, and throttles. */
 final class Placement {
     static final Note<Long> MOVING = Note.number("partitions being moved");
     static final Note<List<String>> THROTTLED = Note.words("throttled", ";");
