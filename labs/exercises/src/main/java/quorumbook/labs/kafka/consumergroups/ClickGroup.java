@@ -12,7 +12,7 @@ import quorumbook.labs.kit.Worker;
 
 /** The learner's consumers in the scenarios that the kit provides. */
 final class ClickGroup extends ReportingGroup {
-    /** A rebalance waits for a whole batch of these. */
+    /** The longest processing time of a record. It is short, because a rebalance waits for a whole batch. */
     private static final Duration LONGEST_RECORD = Duration.ofMillis(200);
 
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(250);

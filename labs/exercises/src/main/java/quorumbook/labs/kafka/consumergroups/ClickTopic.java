@@ -17,14 +17,14 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.WorkerGroup;
 
-/** The topic of one case, and the lab's producer for it. A value such as {@code c42-p3-7} is at offset 7 of partition 3. */
+/** The topic of one case, and the trial's producer for it. A value such as {@code c42-p3-7} is at offset 7 of partition 3. */
 final class ClickTopic {
     static final int PARTITIONS = 6;
 
     /** Far shorter than the interval of a timer that a program might commit on. */
     private static final Duration INTERVAL = Duration.ofMillis(25);
 
-    /** The lab must be able to record a report of each record. */
+    /** Stays below the limit on recorded reports, because the trial must record a report for each record. */
     private static final int MAX_RECORDS = Worker.MAX_REPORTS * 3 / 4;
 
     private final String topic;
@@ -64,7 +64,10 @@ final class ClickTopic {
         return List.copyOf(values.subList(values.size() - count, values.size()));
     }
 
-    /** It waits for the group to keep up. On a slow machine a backlog would make batches so long that a timer commits after each. */
+    /**
+     * Writes records during the action, but only as fast as the group processes them. On a slow machine, a backlog would make the batches
+     * so long that a program that commits on a timer would commit after each batch, and pass.
+     */
     void keepWritingDuring(WorkerGroup group, Trial.Action action) throws Exception {
         ScheduledExecutorService timer = DaemonThreads.scheduler("quorumbook-clicks", 1);
         Future<?> writing = timer.scheduleWithFixedDelay(

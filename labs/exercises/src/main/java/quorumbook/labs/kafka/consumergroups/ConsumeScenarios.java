@@ -36,7 +36,7 @@ final class ConsumeScenarios {
     /** A classic member learns of a rebalance within heartbeat.interval.ms, by default 3 s. */
     private static final Duration UNTIL_NEXT_HEARTBEAT = Duration.ofSeconds(4);
 
-    /** It includes the start of the new member, while the members of all other cases start too. */
+    /** Includes the start of the new member, during which the members of all other cases start too. */
     private static final Duration REBALANCE_TIMEOUT = Duration.ofSeconds(40);
 
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(250);
@@ -173,7 +173,7 @@ final class ConsumeScenarios {
                         .equals(CooperativeStickyAssignor.COOPERATIVE_STICKY_ASSIGNOR_NAME));
     }
 
-    /** A member that has processed the new record of a partition has passed all that it is going to repeat there. */
+    /** Once a member has processed a partition's new record, it has already repeated every earlier record that it is going to repeat. */
     private void expectEachProcessedOnce() throws Exception {
         group.awaitProcessed(clicks.append(ClickTopic.PARTITIONS));
         run.await(
@@ -208,7 +208,7 @@ final class ConsumeScenarios {
                 lastCommit);
     }
 
-    /** Describing a group takes several requests, and many cases wait for a rebalance at once. */
+    /** Reads the group's state after a pause, because describing a group takes several requests, and many cases poll at once. */
     private GroupStatus nextState() throws Exception {
         Eventually.pause(PROBE_INTERVAL, "the probes must not load the broker");
         return group.state();
@@ -240,7 +240,7 @@ final class ConsumeScenarios {
         });
     }
 
-    /** The workers join one at a time, so a member that is new to the broker belongs to the latest. Only messages rely on that. */
+    /** The workers join one at a time, so a new member id belongs to the latest worker. Only messages rely on this assumption. */
     private String nameOf(GroupStatus.Member member) {
         return names.computeIfAbsent(
                 member.id(), id -> members.get(members.size() - 1).name());
