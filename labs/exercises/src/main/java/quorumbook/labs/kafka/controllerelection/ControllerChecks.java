@@ -17,13 +17,13 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Failure;
 import quorumbook.labs.kit.Message;
 
-/** Which broker was killed, which took over, and what the deletion by hand did. */
+/** Checks which broker was killed, which broker took over, and the effect of the learner's deletion of {@code /controller}. */
 final class ControllerChecks {
     static final String RESET = "/reset starts again with fresh servers";
 
     private ControllerChecks() {}
 
-    /** Turns a failure into unknown if a broker lost its session by itself, or if the lab's watches have a gap. */
+    /** Turns a failure into unknown if a broker's session ended without a fault, or if the exercise's watches missed the end of a term. */
     static Verdict unlessDisturbed(Evidence evidence, Verdict verdict) {
         if (!(verdict instanceof Verdict.Fail)) {
             return verdict;

@@ -26,8 +26,8 @@ import quorumbook.labs.kit.Topics;
 import quorumbook.labs.observe.Observation;
 
 /**
- * In ZooKeeper mode, the broker that creates one ephemeral znode first is the controller. The lab watches that znode from the start,
- * so it knows the transactions that began and ended each controller's term.
+ * In ZooKeeper mode, the broker that first creates the ephemeral znode {@code /controller} is the controller. The exercise watches that
+ * znode from the start, so it knows the transactions that began and ended each controller's term.
  */
 public final class ControllerElection extends Exercise {
     static final int BROKERS = 3;

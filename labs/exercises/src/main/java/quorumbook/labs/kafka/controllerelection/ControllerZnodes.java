@@ -30,7 +30,7 @@ import quorumbook.labs.observe.Watches;
 import quorumbook.labs.workload.TreeWalk;
 import quorumbook.labs.workload.WatchQueue;
 
-/** What Kafka keeps in ZooKeeper of its controller, read and watched through a client of ours, one sight per znode. */
+/** Reads and watches the znodes of Kafka's controller with the bench's client. Each observation is an event for a single znode. */
 final class ControllerZnodes {
     static final String CONTROLLER = "/controller";
     static final String EPOCH = "/controller_epoch";
@@ -38,11 +38,11 @@ final class ControllerZnodes {
     private static final Note<Boolean> SETTLED = Note.flag("brokers-settled");
 
     private static final Duration PATIENCE = Duration.ofSeconds(15);
-    /** Before the learner's work, on brokers that have just started: a busy machine may need it. */
+    /** The timeout during setup. It is long, because brokers that have just started are slow on a busy machine. */
     private static final Duration PREPARING = Duration.ofSeconds(60);
 
     private static final Duration ANSWER = Duration.ofSeconds(2);
-    /** Far less than the sessions of the paused brokers last. */
+    /** Much shorter than the session timeout of the paused brokers. */
     private static final Duration HEAD_START = Duration.ofMillis(500);
 
     private static final int MOST_DELETIONS = 50;
@@ -78,17 +78,17 @@ final class ControllerZnodes {
     }
 
     /**
-     * Makes brokers elect until it is that one's turn: who is first is chance, so it takes three elections or so. Before a
-     * reign is ended each broker has to watch the znode: one that was told of it watches anew only when it comes to that,
-     * and if all of them find it gone by then nobody runs for the office ever again.
+     * Forces elections until this broker wins. The winner is random, so this takes about three elections. Every broker must watch the znode
+     * before it is deleted: a notified broker sets its watch again only when it handles the event, and if the znode is already gone for all
+     * brokers by then, none of them ever tries to become the controller again.
      */
     void makeController(int broker) throws KeeperException, InterruptedException {
         makeController(broker, List.of());
     }
 
     /**
-     * The same with its rivals paused for a moment, where they can be; for servers that nobody looks at. A broker that has just
-     * started loses race after race against those whose JVMs have practised it.
+     * Like {@link #makeController(int)}, but briefly pauses the other brokers if the runtime can. Use it only on servers that no learner
+     * observes. Without the pause, a broker that has just started keeps losing against brokers whose JVMs are warmed up.
      */
     void makeControllerByAHeadStart(int broker) throws KeeperException, InterruptedException {
         List<NodeId> rivals = IntStream.rangeClosed(1, ControllerElection.BROKERS)
@@ -116,14 +116,15 @@ final class ControllerZnodes {
         try {
             heldBack.forEach(rival -> paused.add(cluster.pause(rival).node()));
             bench.zooKeeper().delete(CONTROLLER, -1);
-            // Who is not there by then has to race, and may get another try.
+            // If the broker has not won by then, it must race the resumed brokers, and the caller may force another
+            // election.
             boolean unused = Eventually.holds(HEAD_START, () -> read(CONTROLLER).isPresent());
         } finally {
             paused.forEach(cluster::resume);
         }
     }
 
-    /** Who owns the znode, once brokers say the same to clients and all of them would learn of its end. */
+    /** Returns the controller's id, once the brokers report the owner of the znode as the controller and all of them watch the znode. */
     private int awaitController() throws InterruptedException {
         Eventually.Sight<Integer> sight = Eventually.look(
                 PREPARING,
@@ -142,7 +143,7 @@ final class ControllerZnodes {
         return sight.value();
     }
 
-    /** Whether there is a controller, and every broker that runs would learn of its end and run for the office. */
+    /** Whether there is a controller, and every running broker watches its znode and so would take part in the next election. */
     boolean isReadyForAnElection() throws KeeperException, InterruptedException {
         return read(CONTROLLER).isPresent() && isWatchedByAll();
     }
@@ -190,7 +191,7 @@ final class ControllerZnodes {
         }
     }
 
-    /** From now on whatever changes is noted, and what it changed to. */
+    /** Starts recording every change of the znodes, together with their new state. */
     void watch() throws KeeperException, InterruptedException {
         ZooKeeper client = bench.zooKeeper();
         client.addWatch(CONTROLLER, event -> changed(client, event), AddWatchMode.PERSISTENT);
@@ -205,7 +206,7 @@ final class ControllerZnodes {
         }
     }
 
-    /** On the client's own thread: what is asked here is answered in order, and after the change. */
+    /** Runs on the client's event thread. The asynchronous reads are answered in order, and after the change. */
     private void changed(ZooKeeper client, WatchedEvent event) {
         if (event.getPath() == null) {
             return;
@@ -222,15 +223,15 @@ final class ControllerZnodes {
             Znode znode = TreeWalk.znode(path, data, stat);
             bench.journal().note(at -> new Event.TreeSeen(at, path, List.of(znode)));
         }
-        // Whatever else: our connection is gone, and the next look sees it.
+        // Any other code means that the connection is lost. The next observation reads the znode again.
     }
 
-    /** What is there once brokers and ZooKeeper agree on who is down, and whether that came about in time. */
+    /** Observes the znodes once they match which brokers are running. A note says whether that happened before the timeout. */
     List<Event> settled() throws KeeperException, InterruptedException {
         Eventually.Sight<List<Event>> sight = Eventually.look(PATIENCE, this::look, this::isSettled);
         List<Event> seen = new ArrayList<>(sight.satisfied() ? sight.value() : look());
         seen.add(SETTLED.event(bench.clock().instant(), sight.satisfied()));
-        // Only now have all changes up to the look been noted.
+        // Wait until the watchers have recorded all changes that precede this observation.
         WatchQueue.drain(bench.zooKeeper());
         return seen;
     }
@@ -249,12 +250,13 @@ final class ControllerZnodes {
                         .flatMap(PartitionState::parse)
                         .filter(state -> registered.contains(state.leader()))
                         .isPresent());
-        // Whoever owns it: while it is there nobody else comes, and that of a dead broker went with its registration.
+        // Any owner will do: no election happens while the znode exists, and a dead broker's znode is deleted with its
+        // registration.
         return agreed && led && sights.last(CONTROLLER).isPresent();
     }
 
     private List<Event> look() throws KeeperException, InterruptedException {
-        // A follower may lag behind what the learner was told; sync brings it up to the leader.
+        // A follower may lag behind what the learner has seen, and sync makes it catch up with the leader.
         bench.zooKeeper().sync(CONTROLLER);
         List<Event> seen = new ArrayList<>();
         for (String path : paths()) {

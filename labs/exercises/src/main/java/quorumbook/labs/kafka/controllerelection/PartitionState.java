@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import quorumbook.labs.history.Znode;
 
-/** What a controller has written of one partition: {@code {"controller_epoch":3,"leader":1,…,"isr":[1,3]}}. */
+/** The state that a controller stores for one partition: {@code {"controller_epoch":3,"leader":1,…,"isr":[1,3]}}. */
 record PartitionState(int controllerEpoch, int leader, List<Integer> isr) {
     private static final Pattern EPOCH = Pattern.compile("\"controller_epoch\":(-?\\d{1,9})");
     private static final Pattern LEADER = Pattern.compile("\"leader\":(-?\\d{1,9})");

@@ -79,7 +79,8 @@ final class PredictionChecks {
                         .isPresent())
                 .mapToObj(partition -> leader(prediction, succession, partition))
                 .toList();
-        // A broker that took over a partition after an earlier death leads two, and the learner may mean either.
+        // A broker that took over a partition after an earlier kill leads two partitions, and the learner may mean
+        // either.
         return verdicts.stream()
                 .filter(Verdict.Pass.class::isInstance)
                 .findFirst()

@@ -7,21 +7,21 @@ import java.util.OptionalLong;
 import quorumbook.labs.history.Znode;
 
 /**
- * One znode {@code /controller}, from the transaction that created it to the one that removed it.
+ * A controller's term: the lifetime of one {@code /controller} znode, from its creation to its deletion.
  *
- * @param firstSeen where the history knows of it first
- * @param broker who created it: the broker whose registration has the same session
- * @param epoch what the same transaction wrote to {@code /controller_epoch}
- * @param last the znode as it was last seen
- * @param end how it ended; empty while it lasts, or if nobody saw it end
+ * @param firstSeen the index of the first event that shows the znode
+ * @param broker the znode's creator, which is the broker whose registration has the same session
+ * @param epoch the value that the creating transaction wrote to {@code /controller_epoch}
+ * @param last the last observed state of the znode
+ * @param end empty while the term lasts, or if its end was not observed
  */
 record Reign(Instant at, int firstSeen, OptionalInt broker, OptionalLong epoch, Znode last, Optional<End> end) {
 
     /**
-     * That the znode was removed.
+     * The deletion of the znode.
      *
-     * @param index where the history knows of it
-     * @param withItsSession whether the same transaction removed the broker's registration
+     * @param index the index of the event that shows the deletion
+     * @param withItsSession whether the same transaction deleted the broker's registration
      */
     record End(Instant at, int index, long zxid, boolean withItsSession) {}
 
@@ -33,7 +33,7 @@ record Reign(Instant at, int firstSeen, OptionalInt broker, OptionalLong epoch, 
         return broker.isPresent() && broker.getAsInt() == number;
     }
 
-    /** Whether somebody other than its creator has written to it. */
+    /** Whether the znode's data was changed after its creation, which a controller never does. */
     boolean wasSet() {
         return last.dataVersion() != 0;
     }

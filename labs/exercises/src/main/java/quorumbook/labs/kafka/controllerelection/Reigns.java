@@ -19,7 +19,7 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.history.Znode;
 import quorumbook.labs.kit.Actions;
 
-/** Every controller that our watches have seen, in the order of the transactions that made them so. */
+/** All controller terms that the exercise's watches have observed, in the order of the transactions that began them. */
 record Reigns(History history, List<Reign> all) {
     private static final Pattern REGISTRATION = Pattern.compile("/brokers/ids/([1-9]\\d?)");
 
@@ -27,7 +27,7 @@ record Reigns(History history, List<Reign> all) {
         return new Gathering(history).reigns();
     }
 
-    /** The controller of that moment, as far as the history knew by then. */
+    /** The position in {@link #all} of the latest term that was observed before the event at this index. */
     OptionalInt at(int index) {
         int found = -1;
         for (int place = 0; place < all.size(); place++) {
@@ -42,7 +42,7 @@ record Reigns(History history, List<Reign> all) {
         return all.isEmpty() ? Optional.empty() : Optional.of(all.get(all.size() - 1));
     }
 
-    /** Whether its broker ran, as far as verbs tell, when somebody else removed the znode. */
+    /** Whether another client deleted the term's znode while its broker was running, according to the recorded actions. */
     boolean wasDeletedByHand(int place) {
         Reign reign = all.get(place);
         return reign.wasRemovedEarlier()
@@ -61,7 +61,7 @@ record Reigns(History history, List<Reign> all) {
         return runs;
     }
 
-    /** A reign that ended with a session, although nobody had done anything to its broker. */
+    /** The first term that ended with its broker's session, although no action had been applied to that broker. */
     Optional<Reign> collapsed() {
         return all.stream()
                 .filter(Reign::endedWithItsSession)
@@ -71,7 +71,7 @@ record Reigns(History history, List<Reign> all) {
                 .findFirst();
     }
 
-    /** A broker that is asked to end closes its session before it is gone. */
+    /** Whether an action explains the session's end. A stop may be recorded later, because a broker closes its session before it exits. */
     private boolean wasToEnd(NodeId broker, int index) {
         List<Event> events = history.events();
         boolean before = events.subList(0, index).stream()
@@ -87,7 +87,7 @@ record Reigns(History history, List<Reign> all) {
                         .isPresent();
     }
 
-    /** Puts together what was seen of single znodes. */
+    /** Reconstructs the terms from the observations of single znodes. */
     private static final class Gathering {
         private final History history;
         private final Map<Long, Integer> firstSeen = new TreeMap<>();
@@ -159,7 +159,7 @@ record Reigns(History history, List<Reign> all) {
                     end(znode.czxid(), next, broker).or(() -> outlived(znode, next)));
         }
 
-        /** Nobody saw it go, but another one is there, and its session has been seen alive since. */
+        /** Infers an unobserved deletion: a later {@code /controller} exists, and this znode's session was seen alive after that. */
         private Optional<Reign.End> outlived(Znode znode, long next) {
             Integer index = firstSeen.get(next);
             return index != null && lastAlive.getOrDefault(znode.ephemeralOwner(), -1) > index

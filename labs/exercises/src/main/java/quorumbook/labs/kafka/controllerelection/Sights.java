@@ -5,7 +5,7 @@ import java.util.Optional;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Znode;
 
-/** Looks at single znodes, in the order in which they were taken. */
+/** The observations of single znodes, in the order in which they were made. */
 record Sights(List<Event.TreeSeen> all) {
     static Sights of(List<? extends Event> events) {
         return new Sights(events.stream()
@@ -14,7 +14,7 @@ record Sights(List<Event.TreeSeen> all) {
                 .toList());
     }
 
-    /** The znode as it was last seen; empty if it was not there, or was never looked at. */
+    /** The last observed state of the znode; empty if it did not exist then, or was never observed. */
     Optional<Znode> last(String path) {
         return all.stream()
                 .filter(seen -> seen.root().equals(path))

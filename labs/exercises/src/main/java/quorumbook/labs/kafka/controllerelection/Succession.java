@@ -12,12 +12,12 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.kit.Actions;
 
 /**
- * One kill of a controller and what came of it. Answers are about the next kill: whoever did it more than once is judged by the
- * last time that came to its end and had been foretold. Who plays on without another answer loses nothing.
+ * One kill of a controller, and the terms that followed. Predictions apply to the next kill. After several kills, the last one counts that
+ * was predicted and whose experiment was completed. So a learner can keep experimenting without new answers, and lose nothing.
  *
- * @param killed where the kill stands in the history
- * @param broker who was killed
- * @param place which reign that ended
+ * @param killed the index of the kill in the history
+ * @param broker the killed broker
+ * @param place the position of the ended term among all terms
  */
 record Succession(Reigns reigns, int killed, int broker, int place) {
     static Optional<Succession> of(History history) {
@@ -46,7 +46,7 @@ record Succession(Reigns reigns, int killed, int broker, int place) {
         return some.stream().reduce((earlier, later) -> later);
     }
 
-    /** Whether the deletion by hand came, and a controller after it, before the next one was killed. */
+    /** Whether the learner deleted the znode and a new controller was elected, before the next controller was killed. */
     private boolean cameToItsEnd(List<Succession> all) {
         return afterDeletion().isPresent()
                 && all.stream()
@@ -54,7 +54,7 @@ record Succession(Reigns reigns, int killed, int broker, int place) {
                                 && other.place < deletedPlace().orElseThrow());
     }
 
-    /** Whether anything was answered since the kill before this one. */
+    /** Whether the learner answered a question between the previous kill and this one. */
     private boolean wasForetold(List<Succession> all) {
         int before = all.stream()
                 .mapToInt(Succession::killed)
@@ -72,7 +72,7 @@ record Succession(Reigns reigns, int killed, int broker, int place) {
         return reigns.all().get(place);
     }
 
-    /** Who came after the killed one. */
+    /** The term that followed the killed controller's. */
     Optional<Reign> successor() {
         return at(place + 1);
     }
@@ -81,12 +81,12 @@ record Succession(Reigns reigns, int killed, int broker, int place) {
         return which < reigns.all().size() ? Optional.of(reigns.all().get(which)) : Optional.empty();
     }
 
-    /** The first reign after the kill that was ended by hand. */
+    /** The first term after the kill that the learner ended by deleting the znode. */
     Optional<Reign> deleted() {
         return deletedPlace().stream().mapToObj(reigns.all()::get).findFirst();
     }
 
-    /** Who came after the deletion by hand. */
+    /** The term that followed the learner's deletion. */
     Optional<Reign> afterDeletion() {
         OptionalInt found = deletedPlace();
         return found.isPresent() ? at(found.getAsInt() + 1) : Optional.empty();
