@@ -27,7 +27,7 @@ import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Replication;
 import quorumbook.labs.kit.Topics;
 
-/** Kafka acknowledges from the page cache: a killed process loses nothing, and a power loss takes what no other replica has. */
+/** Kafka acknowledges from the page cache: a killed process loses nothing, but a power loss destroys records that no other replica has. */
 public final class CrashRecovery extends Exercise {
     private static final List<Case> CASES = List.of(
             question(
@@ -60,7 +60,7 @@ public final class CrashRecovery extends Exercise {
                     "acks=all waits for the replicas' page caches, not for their disks"));
     private static final Note<List<String>> DOWN = Note.words("brokers down", " ");
 
-    /** @param loses what the explanation says; another outcome means that the staging did not work */
+    /** @param loses whether the explanation expects lost records. A different result means that the trial failed to cause the outage. */
     private record Case(Question<Boolean> question, Outage outage, Topic topic, boolean loses, String explanation) {}
 
     private static final Check ALL_RUN = safety(

@@ -26,7 +26,7 @@ import quorumbook.labs.observe.RecoveryPoints;
 import quorumbook.labs.probe.ReplicaProbe;
 import quorumbook.labs.probe.TopicProbe;
 
-/** Writes to four topics, takes brokers down, brings them back, and counts the acknowledged records that are gone. */
+/** Writes to four topics, takes brokers down, restarts them, and counts the acknowledged records that are lost. */
 final class OutageScript {
     /** Acknowledged records of the round that were missing afterwards, for each {@link Topic}. */
     static final Note<Long> LOST = Note.number("records lost in ");
@@ -39,7 +39,7 @@ final class OutageScript {
     enum Topic {
         SINGLE,
         REPLICATED,
-        /** Ours, with flush.messages=1: it shows the cost of flushing, and how recent a checkpoint is. */
+        /** The trial's topic with flush.messages=1. It shows the cost of flushing, and how recent a checkpoint is. */
         FLUSHED,
         LEARNERS
     }
@@ -128,8 +128,8 @@ final class OutageScript {
     }
 
     /**
-     * Waits for two checkpoints in a row, each found by a marker record. The first may have been started before the last flush; the
-     * second cannot have been.
+     * Waits for two consecutive checkpoints, each detected through a marker record. The first may have started before the last flush, but
+     * the second cannot have.
      */
     private void awaitCheckpoints(KafkaProducer<String, String> producer, String flushed) throws Exception {
         for (int marker = 0; marker < 2; marker++) {
