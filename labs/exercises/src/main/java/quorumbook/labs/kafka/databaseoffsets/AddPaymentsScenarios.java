@@ -54,7 +54,7 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
                 () -> Integer.toString(group.state().members().size()));
     }
 
-    /** A crash after a request is one before the next, or else the one at the end. */
+    /** Crashes only before requests. A crash after a request is the same as a crash before the next one, or as the final restart. */
     void crashAnywhere() throws Exception {
         run.disturb(
                 first,
@@ -73,7 +73,9 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
         }
     }
 
-    /** The zombie's batch is the beginning of its successor's, and it may write first. */
+    /**
+     * Resumes the zombie (the paused consumer) at each statement of its successor. Their batches overlap, and the zombie may write first.
+     */
     void continueAnywhere() throws Exception {
         addTwoBatches();
         run.disturbAlways(first, pauseBeforeAStatement());
@@ -90,7 +92,7 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
         finishWithoutZombie();
     }
 
-    /** Otherwise the zombie could fetch and add the records that its successor has dropped. */
+    /** Kills the zombie first, because otherwise it could fetch and add the records that its successor has dropped. */
     private void finishWithoutZombie() throws Exception {
         alive.remove(first);
         group.crash(first, member -> false);
@@ -98,7 +100,7 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
         restart();
     }
 
-    /** It fetches nothing before it is back, so what it remembers is out of date when its listener runs. */
+    /** The paused consumer fetches nothing until it rejoins, so its in-memory state is outdated when its rebalance listener runs. */
     AddPaymentsScenarios pauseWhileIdle() throws Exception {
         addTwoBatches();
         run.step("consumer 1 is paused, and loses its partitions", this::pause);
@@ -107,7 +109,7 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
         return this;
     }
 
-    /** Otherwise the successor's listener could repair what the zombie's has written. */
+    /** Kills the successor, because otherwise its rebalance listener could repair what the zombie's listener has written. */
     AddPaymentsScenarios killSuccessor() throws Exception {
         group.crash(alive.remove(1), member -> true);
         return this;
@@ -127,7 +129,7 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
         restart();
     }
 
-    /** The zombie need not join again, so a timeout is no failure. */
+    /** The zombie does not have to join again, so a timeout is not a failure. */
     private void awaitMembers(Predicate<GroupStatus.Member> counted) throws InterruptedException {
         run.bench()
                 .patience()
@@ -158,7 +160,7 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
                 .where(request -> Database.isStatement(request) && !interrupted);
     }
 
-    /** A worker of a case cannot be frozen. To the database and the broker, holding all of its requests is the same. */
+    /** A worker in a shared JVM cannot be paused. Holding all its requests looks the same to the database and the broker. */
     private void pause() throws Exception {
         interrupted = true;
         database.pause(first);
@@ -169,7 +171,7 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
     /** The zombie's traffic to the broker is still held afterwards. */
     private void replaceAndResume(Worker second) throws Exception {
         startSuccessor(second);
-        // It may be unable to finish while the paused consumer holds a lock, so a timeout is no failure.
+        // The successor may be unable to finish while the paused consumer holds a lock, so a timeout is not a failure.
         run.bench()
                 .patience()
                 .quiet(
@@ -203,12 +205,12 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
         interrupted = true;
         for (Worker consumer : List.copyOf(alive)) {
             alive.remove(consumer);
-            // Members are removed after the last kill, or a living consumer would join again.
+            // Remove the members only after the last kill, because a consumer that is still running would join again.
             group.crash(consumer, member -> alive.isEmpty());
         }
     }
 
-    /** The new payments show when it has passed all that it is going to repeat. */
+    /** Writes new payments first. When they are added, the successor has already repeated every record that it is going to repeat. */
     private void startSuccessor(Worker next) throws Exception {
         payments.append(0, 1);
         run.step("{0} starts; the totals are {1}", () -> start(next), next.name(), database.query(Payments.TOTALS));
@@ -268,12 +270,12 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
 
     @Override
     public void awaitDone(BooleanSupplier excused) throws Exception {
-        // The extended check lets it throw.
+        // The extended check allows the first consumer to end with an exception.
         alive.remove(first);
         awaitTotals(excused);
     }
 
-    /** A real database discards the transaction even if the rollback throws. */
+    /** Spares ROLLBACK from the fault, because a real database discards the transaction even if the rollback throws. */
     @Override
     public Disturbance whileProcessing(Disturbance fault) {
         return fault.beforeRequest()
