@@ -28,20 +28,20 @@ final class ConsumeScenarios implements KafkaFaults.Service {
     private static final int PARTITIONS = 2;
     private static final int RECORDS = 8;
 
-    /** Each names its partition and offset. Those after the first eight are written later. */
+    /** Each value names its partition and offset. The values after the first eight are written later. */
     private static final List<String> VALUES = IntStream.range(0, 2 * RECORDS)
             .mapToObj(index -> "pay-p" + index % PARTITIONS + "-" + index / PARTITIONS)
             .toList();
 
-    /** Two at the same offset in the middle of their partitions, and one at an end. */
+    /** Two are at the same offset in the middle of their partitions, and one is at the end of its partition. */
     private static final List<String> INVALID = List.of("pay-p0-2", "pay-p1-2", "pay-p1-3");
 
     private static final String RETRIED = "pay-p0-1";
 
-    /** The lesson's second, with room for a fetch and for another record's pause. */
+    /** The lesson allows one second between retries. This adds time for a fetch and for the pause of another record. */
     private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(4);
 
-    /** A write that the program does not wait for is overtaken by its commit in this time. */
+    /** The delay of a write. If the program does not wait for the write, its commit arrives first. */
     private static final Duration SLOW_REQUEST = Duration.ofMillis(1200);
 
     /** Longer than the default of auto.commit.interval.ms. */
@@ -56,7 +56,7 @@ final class ConsumeScenarios implements KafkaFaults.Service {
     private int written;
     private volatile boolean crashed;
 
-    /** @param failures how often one record fails with a transient error; an invalid one then has one such error first */
+    /** @param failures how often one valid record fails with a transient error. If above 0, one invalid record has such an error first. */
     ConsumeScenarios(Case run, int failures) throws Exception {
         this.run = run;
         this.topic = Topics.fresh(run, "case", PARTITIONS);
@@ -188,7 +188,8 @@ final class ConsumeScenarios implements KafkaFaults.Service {
         consumeAll();
         run.stopDisturbing();
         if (crashed) {
-            // The new records show when the successor has passed all that it is going to repeat.
+            // When the new records are committed, the successor has already repeated every record that it is going to
+            // repeat.
             append(PARTITIONS);
             run.step(
                     "consumer 2 starts; the committed offsets are {0}",
@@ -205,7 +206,7 @@ final class ConsumeScenarios implements KafkaFaults.Service {
         group.crash(first, member -> true);
     }
 
-    /** It waits, so that a program that commits too early fails where that loses a record: in a crash. */
+    /** Waits for the records, so that a program that commits too early fails only in a crash, where that really loses a record. */
     ConsumeScenarios expectProcessedOrParked() throws Exception {
         run.await(
                 Worker.REACTION_TIMEOUT,
@@ -222,7 +223,7 @@ final class ConsumeScenarios implements KafkaFaults.Service {
                     "{0} is parked too",
                     value);
             if (run.hasFailed(DeadLetters.PARKED)) {
-                // The key and the headers belong to that claim.
+                // The key and the headers are part of that claim, which has already failed.
                 continue;
             }
             String key = letter.key().orElse("null");
