@@ -84,7 +84,7 @@ record Round(int number, Evidence until, Evidence within) {
                     lost.see(),
                     lost.events());
         }
-        // There is no FATES note if the program uses transactions, or sends values that are neither strings nor bytes.
+        // This note is missing if the program uses transactions, or sends values that are neither strings nor bytes.
         for (Event.Noted noted : within.events(FATES)) {
             Fates fates = FATES.read(noted);
             if (fates.told() < fates.records()) {
