@@ -17,7 +17,7 @@ public final class ProofOutput {
 
     private final boolean namesCases;
 
-    /** @param namesCases whether to print which case of a search has failed, so that an author can make that random case a fixed one */
+    /** @param namesCases whether to print which case of a search has failed, so that an author can add that random walk to the fixed set */
     public ProofOutput(boolean namesCases) {
         this.namesCases = namesCases;
     }
