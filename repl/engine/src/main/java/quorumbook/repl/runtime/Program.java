@@ -33,7 +33,10 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 
-/** What one start of the program owns: its run, and the clusters that it makes when the first is needed. */
+/**
+ * The resources of one running Quorumbook process: its {@link Run} with its folder, its backend, and its clusters, which start on first
+ * use.
+ */
 public final class Program implements AutoCloseable {
     private static final String CLOSING = "The workbook is closing.";
 
@@ -46,7 +49,7 @@ public final class Program implements AutoCloseable {
     private Optional<Backends.Chosen> chosen = Optional.empty();
     private Optional<Backend> onStandardPorts = Optional.empty();
 
-    // Not this: whoever closes the program need not wait until old servers have ended.
+    // A separate lock, so that close() need not wait while the leftover servers of earlier runs are being stopped.
     private final Object sweeping = new Object();
     private boolean swept;
     // Guarded by this.
@@ -62,7 +65,7 @@ public final class Program implements AutoCloseable {
         this.mainStation = new Station(() -> chosen().backend(), run);
     }
 
-    /** Begins; whatever ends the JVM short of SIGKILL closes it too. */
+    /** Starts a run. A shutdown hook closes it however the JVM exits, except on SIGKILL. */
     public static Program begin(Places places, RuntimeChoice choice) {
         Program program = new Program(places, choice, Run.begin(places.state()));
         NativeCodecs.unpackInto(program.run.folder());
@@ -81,9 +84,9 @@ public final class Program implements AutoCloseable {
     }
 
     /**
-     * A sandbox for one submission of a stranger's.
+     * Creates a sandbox for one untrusted submission.
      *
-     * @throws ClusterException if there can be none here
+     * @throws ClusterException if this machine cannot provide sandboxes
      */
     public synchronized Sandbox sandbox() {
         if (provider.isEmpty()) {
@@ -92,7 +95,7 @@ public final class Program implements AutoCloseable {
         return new Sandbox(provider.get(), run);
     }
 
-    /** What compiles strangers' submissions, one after the other. */
+    /** The compilers for untrusted submissions, which are reused from one submission to the next. */
     public synchronized CompilerPool compilers() {
         if (closed) {
             throw new ClusterException("The workbook is closing.");
@@ -104,9 +107,9 @@ public final class Program implements AutoCloseable {
     }
 
     /**
-     * Chooses a runtime, once; may take a second.
+     * Chooses a runtime on the first call, which may take a second.
      *
-     * @throws quorumbook.labs.cluster.ClusterException if none can run here
+     * @throws quorumbook.labs.cluster.ClusterException if no runtime works on this machine
      */
     public synchronized Backends.Chosen chosen() {
         if (chosen.isEmpty()) {
@@ -121,7 +124,7 @@ public final class Program implements AutoCloseable {
         notices = message -> screen.happened(Page.of(Span.warning(message)));
     }
 
-    /** Pulls the missing images of these labs now, so that the download counts against no time limit. */
+    /** Pulls the missing images of these exercises now, so that the download does not count against any time limit. */
     public void pullImages(Stream<Lab> labs, Screen screen) {
         Set<Software> software = labs.map(Lab::cluster)
                 .filter(spec -> !(spec instanceof HandInstalled))
@@ -134,7 +137,7 @@ public final class Program implements AutoCloseable {
         }
     }
 
-    /** Whether servers can be had now, and sandboxes if some were wanted before; may take some seconds. */
+    /** Whether servers can be started now, and also sandboxes if any was requested earlier. May take some seconds. */
     public boolean isServed() {
         return chosen().backend().availability() instanceof Availability.Available
                 && wantedProvider().flatMap(SandboxProvider::missing).isEmpty();
@@ -144,22 +147,22 @@ public final class Program implements AutoCloseable {
         return provider;
     }
 
-    /** The clusters of this run. {@link #sweep} first: what a run that died has left may stand at their ports. */
+    /** The clusters of this run. Call {@link #sweep} first, because the leftovers of a killed run may occupy their ports. */
     public Clusters clusters() {
         return mainStation.clusters();
     }
 
-    /** The station of the prompt, or of a command that runs one attempt at a time. */
+    /** The cluster and JVMs for the prompt, or for a command that runs one attempt at a time. */
     public Station mainStation() {
         return mainStation;
     }
 
-    /** What one more of several that work side by side has to itself; it ends when it is closed, or with this. */
+    /** Creates a separate set of clusters and JVMs for one of several parallel jobs. Closing this object closes that set too. */
     public synchronized Station station() {
         return station(chosen().backend());
     }
 
-    /** The same, with clusters on ports 2181 and 9092 if those are free. */
+    /** Like {@link #station()}, with clusters on ports 2181 and 9092 if those are free. */
     public synchronized Station stationOnStandardPorts() {
         if (onStandardPorts.isEmpty()) {
             onStandardPorts = Optional.of(chosen().backend().onStandardPorts());
@@ -167,7 +170,7 @@ public final class Program implements AutoCloseable {
         return station(onStandardPorts.get());
     }
 
-    /** Starts a Kafka node that belongs to no lab, always as a process. It ends when it is closed, or with this. */
+    /** Starts a Kafka node that belongs to no exercise, always as a process. It stops when it or this object is closed. */
     public synchronized StandaloneBroker broker(Map<String, String> settings) {
         if (closed) {
             throw new ClusterException(CLOSING);
@@ -188,32 +191,34 @@ public final class Program implements AutoCloseable {
     }
 
     /**
-     * Removes what runs that died have left, whatever their servers ran as. Done once: a later call waits for the first.
+     * Removes the leftovers of killed runs, with every backend. This is done once, and a concurrent call waits for the first.
      *
-     * @return sentences for what was removed, and for what could not be; none if there was nothing, or for a later call
+     * @return a sentence for each thing that was removed or could not be removed; empty if there was nothing, and for a later call
      */
     public List<String> sweep() {
         synchronized (sweeping) {
             if (swept) {
                 return List.of();
             }
-            // Whoever dies from now on is left to the next start, which finds their servers by their folder.
+            // List the dead runs first. A run that dies after this keeps its folder, by which the next start finds its
+            // servers.
             List<String> dead = run.dead();
             List<String> told = new ArrayList<>();
             boolean whole = true;
             for (Backend backend : Backends.all()) {
                 whole &= goesWell(() -> told.addAll(backend.sweep(run)), told);
             }
-            if (whole) { // else the next start needs the folders to find the rest
+            if (whole) { // otherwise the next start needs the folders to find the remaining leftovers
                 goesWell(() -> dead.forEach(each -> remove(run.folder(each))), told);
             }
-            // A learner who goes elsewhere interrupts the lab that has begun it: a later call does the rest.
+            // This thread is interrupted if the learner leaves the exercise that began the cleanup. A later call then
+            // completes it.
             swept = !Thread.currentThread().isInterrupted();
             return told;
         }
     }
 
-    /** What cannot be removed is told, and keeps nobody from starting. */
+    /** Runs one removal, and returns whether it succeeded. A failure is added to the messages, and does not prevent the start. */
     private static boolean goesWell(Runnable removing, List<String> told) {
         try {
             removing.run();
@@ -228,7 +233,7 @@ public final class Program implements AutoCloseable {
         }
     }
 
-    /** As {@link #sweep()}; reports it, and any later change of the runtime, on the screen's standard error. */
+    /** Like {@link #sweep()}, but prints its messages, and any later change of the runtime, on the screen's standard error. */
     public void sweep(Screen screen) {
         notices = sentence -> screen.stream(Screen.Stream.ERR, Texts.of("{0}\n", sentence));
         sweep().forEach(notices);
@@ -244,7 +249,7 @@ public final class Program implements AutoCloseable {
         }
 
         compilers.ifPresent(CompilerPool::close);
-        // Nobody begins another once closed is set.
+        // These lists need no lock here, because nothing is added to them once closed is set.
         stations.forEach(Station::close);
         brokers.forEach(StandaloneBroker::close);
         mainStation.close();

@@ -3,7 +3,10 @@ package quorumbook.repl.runtime;
 import java.util.function.Consumer;
 import quorumbook.labs.cluster.Progress;
 
-/** The progress of background work. Whoever begins to wait for that work sees its current phase, and can skip a download. */
+/**
+ * Forwards the progress of background work to a thread that later waits for it. That thread's listener first gets the current phase, and
+ * can skip a download.
+ */
 final class RelayedProgress implements Progress {
     private Progress listener = Progress.silent();
     private Consumer<Progress> latest = any -> {};

@@ -14,7 +14,7 @@ import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.Software;
 import quorumbook.labs.machine.Resources;
 
-/** Whether the machine has the memory and the threads for servers that nobody needs yet. */
+/** Decides whether the machine has enough memory and threads for a spare cluster. */
 final class Room {
     private static final long LEFT_FREE = 512L << 20;
     private static final long OF_A_ZOOKEEPER_SERVER = 110L << 20;
@@ -42,7 +42,10 @@ final class Room {
                 .sum();
     }
 
-    /** In bytes. Linux and macOS count as free only what caches do not use, so they are asked for what is available. */
+    /**
+     * The available memory in bytes. The free memory that Linux and macOS report excludes caches, so this reads their figure for available
+     * memory.
+     */
     private static OptionalLong available() {
         try {
             if (Files.isReadable(MEMORY)) {

@@ -25,9 +25,9 @@ import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.engine.snippet.LearnerJava;
 import quorumbook.repl.engine.snippet.LearnerSettings;
 
-/** Where one stranger's submission runs, and what it has run into. */
+/** The sandbox for one untrusted submission. It also collects the resource limits that the submission reaches. */
 public final class Sandbox {
-    /** What is kept of what a submission prints, for whoever reads its transcript. */
+    /** The amount of a submission's output that is kept for its transcript. */
     private static final long MOST_CHARACTERS = 1 << 20;
 
     private final SandboxLauncher ground;
@@ -48,12 +48,19 @@ public final class Sandbox {
         return settings;
     }
 
-    /** @throws ClusterException with the engine's reason, if it cannot start a JVM */
+    /**
+     * Starts a JVM in the sandbox as a test.
+     *
+     * @throws ClusterException with the container engine's reason, if that fails
+     */
     public void tryOut() {
         ground.tryOut(settings.spec());
     }
 
-    /** Where servers are installed by hand, what the submission writes outlives its JVM, and the lab can look at it. */
+    /**
+     * Applies the exercise's traffic limit. If the learner installs the servers by hand, it also shares a folder with the sandbox, so that
+     * the files which the submission writes outlive its JVM and the trial can read them.
+     */
     public void connect(Attempt attempt) {
         ground.limitTraffic(attempt.lab().trafficMegabytes());
         if (attempt.cluster().spec() instanceof HandInstalled theirs) {
@@ -65,7 +72,7 @@ public final class Sandbox {
         }
     }
 
-    /** Sees in what a snippet ended with which limit of the kernel's it met: that tells nobody else. */
+    /** Notes the kernel's resource limits that a snippet reached. The snippet's exception or exit is the only evidence of those. */
     public void judge(Evaluation evaluation) {
         for (Result result : evaluation.results()) {
             if (result instanceof Result.Thrown thrown) {
@@ -89,7 +96,7 @@ public final class Sandbox {
                 open -> newerJava = JavaLevelNotes.of(open.refusals(submission, Connections.ofShape(lab.cluster()))));
     }
 
-    /** Each limit that was reached, in words: {@code "limit: output (printed more than it may)"}. */
+    /** A note for each limit that was reached, such as {@code "limit: output (printed more than it may)"}. */
     public List<String> limits() {
         Set<ResourceLimit> all = new TreeSet<>(ground.reachedLimits());
         all.addAll(seen);
@@ -97,7 +104,7 @@ public final class Sandbox {
                 .toList();
     }
 
-    /** Passes on so many characters and drops the rest. */
+    /** Wraps the output so that it forwards at most {@link #MOST_CHARACTERS} characters and drops the rest. */
     public Output capped(Output output) {
         AtomicLong left = new AtomicLong(MOST_CHARACTERS);
         return new Output() {

@@ -17,8 +17,8 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
 /**
- * Finds what a submission uses that works on the learner's machine and is restricted in a sandbox. It reads the text, since most
- * of these fail silently there: a variable is null, or another worker's file does not exist.
+ * Finds the features in a submission that work on the learner's machine but are restricted in a sandbox. It scans the source text, since
+ * most of them fail silently in a sandbox: an environment variable is null, or another worker's file does not exist.
  */
 public final class SandboxRestrictions {
     private static final Map<ResourceLimit, Pattern> IN_JAVA = Map.of(
@@ -61,13 +61,13 @@ public final class SandboxRestrictions {
             met.add(ResourceLimit.FILES);
         }
         if (lab.cluster() instanceof HandInstalled) {
-            // Writing files is this exercise, and its sandboxes share a folder for them.
+            // In this exercise the task is to write files, and its sandboxes share a folder for them.
             met.remove(ResourceLimit.FILES);
         }
         return met;
     }
 
-    /** For the learner, in the words that a result would have. Empty if there are no limits. */
+    /** A warning for the learner, with the same notes that a result would have. Empty if there are no limits. */
     public static Page warning(Lab lab, Set<ResourceLimit> limits) {
         if (limits.isEmpty()) {
             return Page.empty();

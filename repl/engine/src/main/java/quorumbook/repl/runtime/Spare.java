@@ -24,14 +24,17 @@ import quorumbook.labs.reset.BrokerRecovery;
 import quorumbook.labs.reset.ResetResult;
 
 /**
- * A second cluster, brought up or recovered in the background while the first one is in use and cannot serve the next
- * attempt. At most one at a time; it belongs to whoever takes it. Guarded by itself.
+ * Holds a second cluster, which is started or recovered in the background while the first one is in use and cannot be reused for the next
+ * attempt. There is at most one at a time, and the caller of {@link #take} becomes its owner. Thread-safe.
  */
 final class Spare implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Spare.class);
     private static final Duration READY = Duration.ofSeconds(120);
     private static final Duration STILL_READY = Duration.ofSeconds(10);
-    /** Servers that served so short a time ago, and all still run, are not asked again: a grader would wait for it each time. */
+    /**
+     * If the cluster was ready this recently and all its servers still run, readiness is not checked again. That saves a grader a wait in
+     * each attempt.
+     */
     private static final Duration JUST_NOW = Duration.ofSeconds(5);
 
     private final Backend backend;
@@ -45,25 +48,25 @@ final class Spare implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** One that is being brought up, or is ready. */
+    /** The background task that provides the spare cluster. It may be running or done. */
     private record Making(ClusterSpec shape, FutureTask<Made> made, Thread thread, RelayedProgress progress) {}
 
-    /** One that is ready, and when it was seen to be. */
+    /** A cluster, and the time at which it became ready. */
     private record Made(Cluster cluster, Instant seen) {}
 
-    /** What is done to a cluster once it is ready. */
+    /** Warms up a cluster once it is ready. */
     @FunctionalInterface
     interface Warming {
         void warm(Cluster cluster) throws Exception;
     }
 
-    /** Begins to bring up one of that shape, unless it is there already, or the machine has no memory for it. */
+    /** Starts a spare cluster of that spec in the background, unless there is one already or the machine lacks the memory. */
     synchronized void want(ClusterSpec shape, Warming warming) {
         if (has(shape)) {
             return;
         }
         close();
-        // Two of the same hand-installed servers would want the same ports.
+        // A second cluster of hand-installed servers would need the same ports as the first.
         if (shape instanceof HandInstalled || !Room.isThereFor(shape)) {
             return;
         }
@@ -71,7 +74,7 @@ final class Spare implements AutoCloseable {
         make(shape, progress, () -> brandNew(shape, warming, progress));
     }
 
-    /** Begins to make one of a cluster that was used, which is ours from now on. If that fails a new one takes its place. */
+    /** Takes ownership of a used cluster, and recovers it in the background as the spare. If that fails, a new cluster is started. */
     synchronized void recover(Cluster used, BrokerRecovery recovery, Warming warming) {
         close();
         RelayedProgress progress = new RelayedProgress();
@@ -114,7 +117,10 @@ final class Spare implements AutoCloseable {
         }
     }
 
-    /** The spare of that shape, waited for if need be; empty if there is none, or if it is not as a new one is. */
+    /**
+     * Hands over the spare cluster of that spec, and waits for it if necessary. Empty if there is none, or if its servers are no longer in
+     * their initial condition.
+     */
     synchronized Optional<Cluster> take(ClusterSpec shape, Progress progress) {
         if (!has(shape)) {
             close();
@@ -140,7 +146,7 @@ final class Spare implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** Whether one of that shape is starting or ready. */
+    /** Whether a spare cluster of that spec is starting or ready. */
     boolean has(ClusterSpec shape) {
         return making.filter(each -> each.shape().equals(shape)).isPresent();
     }
@@ -149,7 +155,7 @@ final class Spare implements AutoCloseable {
         return making.filter(each -> each.made().isDone()).isPresent();
     }
 
-    /** If it has stood there for a while, what was true when it was brought up has to be seen again. */
+    /** Whether all servers are in their initial condition. If the cluster has been idle for a while, its readiness is checked again. */
     private boolean isAsNew(Made made) {
         Cluster cluster = made.cluster();
         if (!cluster.spec().nodes().stream()
@@ -170,7 +176,7 @@ final class Spare implements AutoCloseable {
         }
     }
 
-    /** Gives up the one that is being brought up, or ends it; returns once nothing of it is left. */
+    /** Aborts the start of the spare cluster, or shuts it down if it is ready. Returns when all its servers have stopped. */
     @Override
     public synchronized void close() {
         if (making.isEmpty()) {
@@ -178,10 +184,12 @@ final class Spare implements AutoCloseable {
         }
         Making given = making.get();
         making = Optional.empty();
-        // Its own wait ends then, and what it has started with it; cancelling the task would lose sight of both.
+        // An interrupt ends the thread's wait, and the thread then stops the servers that it has started. After
+        // cancelling the task instead, this method could not get a finished cluster to close it.
         given.thread().interrupt();
         boolean interrupted = Thread.interrupted();
-        // A learner who moves on once more interrupts this wait, and nobody else would end these servers.
+        // Keep waiting after an interrupt, which comes when the learner changes the exercise again. No other code would
+        // stop these servers.
         while (given.thread().isAlive()) {
             try {
                 given.thread().join();

@@ -20,7 +20,7 @@ public final class Station implements AutoCloseable {
     private Optional<Clusters> clusters = Optional.empty();
     private boolean closed;
 
-    /** @param backend is called only when servers are needed, because choosing one can take a second */
+    /** @param backend called only when servers are needed, because choosing a backend can take a second */
     Station(Supplier<Backend> backend, Run run) {
         this.backend = backend;
         this.run = run;
@@ -41,7 +41,7 @@ public final class Station implements AutoCloseable {
         return warmPool;
     }
 
-    /** Where those are started. */
+    /** The launcher that starts the workers' JVMs. */
     public ProcessLauncher workers() {
         return workers;
     }

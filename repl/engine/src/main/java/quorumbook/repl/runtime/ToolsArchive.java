@@ -5,16 +5,16 @@ import java.nio.file.Path;
 import java.util.Optional;
 import quorumbook.repl.engine.tools.kafka.KafkaTools;
 
-/** The class-data archive of the JVM of Kafka's tools, beside the workbook's own. */
+/** The CDS archive for the JVM of Kafka's tools, which is stored beside the workbook's own archive. */
 public final class ToolsArchive {
     private ToolsArchive() {}
 
-    /** Where it is, or will be; empty if this JVM was not started by the launcher. */
+    /** The archive's path; the file may not exist yet. Empty if this JVM was not started by the launcher. */
     public static Optional<Path> ofThisStart() {
         return LearnerArchive.besideOurs("tools-");
     }
 
-    /** Makes it, if this JVM was started by the launcher; takes a few seconds. */
+    /** Creates the archive with a training run of a few seconds, if this JVM was started by the launcher. */
     public static void make(Path home) throws IOException {
         Optional<Path> place = ofThisStart();
         if (place.isPresent()) {

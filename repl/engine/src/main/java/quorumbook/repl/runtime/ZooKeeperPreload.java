@@ -8,7 +8,10 @@ import quorumbook.labs.cluster.Software;
 import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.machine.OwnNameLookup;
 
-/** Where {@link OwnNameLookup} is slow, this JVM loads ZooKeeper's client early, so that no time limit of a check includes the wait. */
+/**
+ * Loads ZooKeeper's client class early if {@link OwnNameLookup} is slow. The class looks up the host name when it is loaded, and that wait
+ * must not count against a check's time limit.
+ */
 final class ZooKeeperPreload {
     private static final Thread LOADING = DaemonThreads.unstarted("quorumbook-preload", ZooKeeperPreload::load);
 

@@ -1,4 +1,4 @@
-/** The servers, JVMs and sandboxes that one start of the program owns, and reuses from attempt to attempt. */
+/** The servers, JVMs and sandboxes that one Quorumbook process owns, and reuses from attempt to attempt. */
 @NullMarked
 package quorumbook.repl.runtime;
 
