@@ -1,4 +1,4 @@
-/** Grading without a prompt: taking submissions in, running them, and storing and presenting the results. */
+/** Grading without a prompt: importing submissions, running them, and storing and presenting the results. */
 @NullMarked
 package quorumbook.repl.grading;
 
