@@ -16,12 +16,15 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import quorumbook.labs.cluster.Installation;
 import quorumbook.labs.cluster.Software;
 
-/** Packs Gradescope's scripts with a package of Quorumbook that has no answers, and only the jars that the exercises need there. */
+/**
+ * Writes the zip file for Gradescope: its scripts, and a copy of Quorumbook without the answers and with only the jars that the exercises
+ * need.
+ */
 public record AutograderZip(Installation installation, Set<Software> servers) {
     /** Gradescope refuses a larger submission. It documents no limit for an autograder, so we assume the same. */
     public static final long UPLOAD_LIMIT = 100_000_000;
 
-    /** Gradescope runs no Docker, and runs Linux on x86-64. */
+    /** The jars that are useless on Gradescope, which runs Linux on x86-64 without Docker. */
     private static final Pattern UNUSED_JAR = Pattern.compile(
             "(testcontainers|docker-java-transport-zerodep|jna)-.*|.*-(osx|windows)-.*|.*-aarch_64\\.jar");
 
@@ -54,7 +57,10 @@ public record AutograderZip(Installation installation, Set<Software> servers) {
         }
     }
 
-    /** Returns a line for each line-up: its folder, and the jars that {@code setup.sh} copies there from {@code lib}. */
+    /**
+     * Adds the servers' jars. Returns a line for each kind of server, with its folder and the jars that {@code setup.sh} copies there from
+     * {@code lib}.
+     */
     private String addServers(Map<String, Path> entries) throws IOException {
         StringBuilder shared = new StringBuilder();
         for (Software software : Software.values()) {
@@ -73,7 +79,7 @@ public record AutograderZip(Installation installation, Set<Software> servers) {
         return shared.toString();
     }
 
-    /** Kafka's command-line tools come from the newer line-up, also for servers of the older one. */
+    /** Kafka's command-line tools come from the newer Kafka's jars, so those are also needed for the Kafka that runs on ZooKeeper. */
     private boolean isNeeded(Software software) {
         return servers.contains(software)
                 || (software == Software.KAFKA && servers.contains(Software.KAFKA_ON_ZOOKEEPER));

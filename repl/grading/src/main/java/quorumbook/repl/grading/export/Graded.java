@@ -10,10 +10,10 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What an exported autograder grades.
+ * The exercises and rules that an exported autograder is configured with.
  *
- * @param exercises empty to leave the examples in the configuration
- * @param assignment has the late rule
+ * @param exercises empty to leave the example exercises in the configuration
+ * @param assignment provides the late rule
  */
 public record Graded(List<String> exercises, Optional<Path> rubric, Optional<Assignment> assignment) {
     public static final Graded EXAMPLES = new Graded(List.of(), Optional.empty(), Optional.empty());
@@ -23,13 +23,16 @@ public record Graded(List<String> exercises, Optional<Path> rubric, Optional<Ass
 
     private static final int TIMEOUT_STEP = 10;
 
-    /** Gradescope's timeout, in minutes. Within its limit, it lets each exercise use up its time, with a minute for its servers. */
+    /**
+     * The timeout to set in Gradescope. Up to Gradescope's maximum, it allows each exercise its full time limit, plus a minute for its
+     * servers.
+     */
     public int timeoutMinutes() {
         double needed = exercises.size() * (Limits.usual().whole().toMinutes() + 1.0);
         return (int) Math.min(LONGEST_TIMEOUT, TIMEOUT_STEP * Math.max(1, Math.ceil(needed / TIMEOUT_STEP)));
     }
 
-    /** A term's file with this assignment alone. JSON is YAML too, and quotes every name. */
+    /** The text of a {@code term.yaml} with only this assignment. It is written as JSON, which is valid YAML and quotes every name. */
     Optional<String> termFile() {
         return assignment.map(each -> {
             ObjectNode root = JsonMapper.shared().createObjectNode();

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import quorumbook.lessons.text.DecodedText;
 
-/** What one system wants in a folder. */
+/** The set of files that one grading platform needs in order to run Quorumbook. */
 public enum Kit {
     GRADESCOPE(
             "gradescope",
@@ -56,7 +56,7 @@ public enum Kit {
 
     private final String word;
 
-    @SuppressWarnings("ImmutableEnumChecker") // made with List.of
+    @SuppressWarnings("ImmutableEnumChecker") // the list comes from List.of, so it is immutable
     private final List<Part> parts;
 
     Kit(String word, List<Part> parts) {
@@ -64,7 +64,7 @@ public enum Kit {
         this.parts = parts;
     }
 
-    /** The kit that is called so on the command line. */
+    /** The kit with that name on the command line. */
     public static Optional<Kit> named(String word) {
         return Stream.of(values()).filter(kit -> kit.word.equals(word)).findFirst();
     }
@@ -73,7 +73,9 @@ public enum Kit {
         return Stream.of(values()).map(kit -> kit.word).toList();
     }
 
-    /** Where its scripts look for a course. GitHub Classroom has no such place, since its files are in the learner's repository. */
+    /**
+     * The folder in which the kit's scripts look for a course. GitHub Classroom has none, since its files are in the learner's repository.
+     */
     public Optional<String> courseFolder() {
         return this == GITHUB_CLASSROOM ? Optional.empty() : Optional.of("quorumbook-course");
     }
@@ -83,7 +85,7 @@ public enum Kit {
         return this != CI;
     }
 
-    /** What of it is in the folder already; a link counts, wherever it leads. */
+    /** The kit's files that already exist in the folder. A symbolic link counts, whatever its target. */
     public List<Path> presentIn(Path folder, Graded graded) throws IOException {
         return files(graded).keySet().stream()
                 .map(folder::resolve)
@@ -91,7 +93,9 @@ public enum Kit {
                 .toList();
     }
 
-    /** Writes all files over those that exist; a link is replaced, not followed. Returns them, with the one to read first at the end. */
+    /**
+     * Writes all files, and overwrites existing ones. A symbolic link is replaced, not followed. Returns the files, with the README last.
+     */
     public List<Path> write(Path folder, Graded graded) throws IOException {
         List<Path> written = new ArrayList<>();
         for (Map.Entry<String, String> each : files(graded).entrySet()) {
@@ -133,7 +137,7 @@ public enum Kit {
         return this == GRADESCOPE ? named.replaceFirst("(?m)^deadline=\\d+$", "deadline=" + deadline) : named;
     }
 
-    /** With line ends as shells want them, also where the project was checked out with others. */
+    /** The file's text with LF line endings, which shells require, even if the project was checked out with CRLF. */
     private String text(Part part) throws IOException {
         String name = part.resource().equals(Part.DOWNLOAD) ? Part.DOWNLOAD : word + "/" + part.resource();
         try (InputStream in = Kit.class.getResourceAsStream(name)) {

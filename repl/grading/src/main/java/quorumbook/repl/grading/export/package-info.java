@@ -1,6 +1,6 @@
 /**
- * Folders that make a course's own system call {@code ./quorumbook grade}: scripts, settings and instructions, ready to be
- * filled in. Knows where the files go, and nothing of grading.
+ * Exports the scripts, configuration templates and instructions with which a grading platform calls {@code ./quorumbook grade}. This
+ * package only lays out files, and does not grade.
  */
 @NullMarked
 package quorumbook.repl.grading.export;
