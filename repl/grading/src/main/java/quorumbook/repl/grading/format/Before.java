@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import quorumbook.repl.grading.intake.GradescopeMetadata;
 import tools.jackson.databind.JsonNode;
 
-/** What a learner's earlier submissions scored, according to the {@link GradescopeMetadata}. */
+/** The scores of a learner's previous submission, according to the {@link GradescopeMetadata}. */
 final class Before {
     private final List<Score> scores;
 
@@ -19,9 +19,10 @@ final class Before {
     }
 
     /**
-     * What a test scored, and what it was worth then.
+     * The points that a test earned, and its maximum at that time.
      *
-     * @param check its id, or {@link Row#REST} if the results have none. Earlier releases wrote that for a carried-over score.
+     * @param check the check's id, or {@link Row#REST} if the results have none. Earlier releases also wrote that value for a carried-over
+     *     score.
      */
     private record Score(String exercise, String check, String claim, BigDecimal earned, BigDecimal max) {
         boolean isOf(Row row) {
@@ -35,9 +36,10 @@ final class Before {
         return new Before(List.of());
     }
 
-    /** What the copy in that folder says; nothing if there is none, or if it says nothing that we understand. */
+    /** Reads the copy of Gradescope's metadata in that folder. The result has no scores if the file is missing or has no usable results. */
     static Before in(Path folder) throws IOException {
-        // Only the latest has results; an attempt that broke is none.
+        // Gradescope includes results only for the latest submission. A submission whose autograder crashed does not
+        // count.
         return GradescopeMetadata.in(folder).stream()
                 .flatMap(
                         metadata -> metadata.root().path("previous_submissions").valueStream())
@@ -62,12 +64,12 @@ final class Before {
         return scores;
     }
 
-    /** What the row's check last scored. */
+    /** The previous score of the row's check. */
     Optional<BigDecimal> score(String exercise, Row row) {
         return of(exercise).filter(each -> each.isOf(row)).findFirst().map(Score::earned);
     }
 
-    /** The tests of an exercise that are not among these rows, as rows that nobody could judge. */
+    /** The exercise's previous tests that are missing from these rows, as rows with an unknown verdict. */
     List<Row> rowsBesides(String exercise, List<Row> rows) {
         return of(exercise)
                 .filter(each -> rows.stream().noneMatch(each::isOf))

@@ -15,9 +15,9 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The scores of Classroom 50's {@code result.json}; the exported {@code autograder.py} adds the fields that name the submission. Scores
- * must be integers there, so they are hundredths of a point. That format cannot leave points open: such a learner has {@code
- * LEARNER/open.json} instead of {@code LEARNER/result.json}.
+ * Writes the scores for Classroom 50's {@code result.json}. The exported {@code autograder.py} adds the fields that identify the
+ * submission. Scores must be integers there, so they are in hundredths of a point. That format cannot express undecided points, so a
+ * learner with such points gets {@code LEARNER/open.json} instead of {@code LEARNER/result.json}.
  */
 final class Classroom50 implements Format {
     private static final int LONGEST_NAME = 200;

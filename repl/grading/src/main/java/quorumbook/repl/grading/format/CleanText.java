@@ -2,16 +2,16 @@ package quorumbook.repl.grading.format;
 
 import quorumbook.repl.page.look.ForeignText;
 
-/** {@link ForeignText} for a result file, which says how much was cut. */
+/** Sanitises untrusted text for a result file with {@link ForeignText}, and truncates it with a remark on how much was cut. */
 public final class CleanText {
     private CleanText() {}
 
-    /** Text of several lines, at most so many characters long before it says that it was cut. */
+    /** Keeps line breaks. The text is truncated to {@code most} characters, not counting the remark that it was cut. */
     public static String block(String text, int most) {
         return cut(ForeignText.printed(text), most);
     }
 
-    /** The same on one line, for names, titles and attributes. */
+    /** Like {@link #block}, but on one line, for names, titles and attributes. */
     public static String line(String text, int most) {
         return cut(ForeignText.printed(text).replaceAll("\\s+", " ").strip(), most);
     }
@@ -23,7 +23,7 @@ public final class CleanText {
                 : first + "… (cut: " + (text.length() - first.length()) + " more characters)";
     }
 
-    /** The beginning of a text, at most so many characters, and no half of one. */
+    /** The first {@code most} characters at most, without splitting a surrogate pair. */
     static String first(String text, int most) {
         if (text.length() <= most) {
             return text;

@@ -13,8 +13,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What an exercism test runner leaves, version 3: {@code LEARNER/TRACK.LESSON/results.json}. It has no points; what could not
- * be judged is an {@code error} of the whole, so that no test is blamed.
+ * Writes version 3 of the output of an Exercism test runner: {@code LEARNER/TRACK.LESSON/results.json}. The format has no points. A run
+ * that could not be judged gets the overall status {@code error}, so that no single test appears to have failed.
  */
 final class Exercism implements Format {
     private static final int LONGEST_MESSAGE = 16_000;

@@ -7,22 +7,22 @@ import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.rubric.Total;
 
 /**
- * A way to write down results that some program reads. The same results give the same files, whatever their order; a file is
- * there whole or not at all, and writing again when more is known replaces it.
+ * Writes results in a file format that another program reads. The same results give the same files, in whatever order they are passed. Each
+ * file is written atomically, and a later call replaces it.
  */
 public interface Format {
-    /** As given on the command line. */
+    /** The format's name on the command line. */
     String name();
 
     /**
-     * Writes into the folder, which is made if it is not there.
+     * Writes the results into the folder, which is created if necessary.
      *
      * @param results at most one for each learner and exercise
-     * @return the files, all below the folder
+     * @return the files that were written, all inside the folder
      */
     List<Path> write(Path folder, List<Scored> results) throws IOException;
 
-    /** The same, with these sums if the format has a place for them. */
+    /** Also writes these totals, if the format has a place for them. */
     default List<Path> write(Path folder, List<Scored> results, List<Total> totals) throws IOException {
         return write(folder, results);
     }

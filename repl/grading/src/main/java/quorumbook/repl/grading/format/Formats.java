@@ -3,7 +3,7 @@ package quorumbook.repl.grading.format;
 import java.util.List;
 import java.util.Optional;
 
-/** The formats there are. */
+/** The registry of result formats. */
 public final class Formats {
     private static final List<Format> ALL = List.of(
             new NativeJson(),
@@ -21,7 +21,7 @@ public final class Formats {
         return ALL.stream().filter(format -> format.name().equals(name)).findFirst();
     }
 
-    /** For help, and for saying what there is. */
+    /** The names of all formats, for help texts and error messages. */
     public static List<String> names() {
         return ALL.stream().map(Format::name).toList();
     }

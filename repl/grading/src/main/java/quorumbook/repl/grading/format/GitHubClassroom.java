@@ -17,9 +17,9 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a grading step of GitHub Classroom hands to its reporter: {@code LEARNER/github-output}, a line for {@code
- * $GITHUB_OUTPUT}, and {@code LEARNER/result.json}, the same to be read. The reporter gets it in an environment variable,
- * of which Linux allows 128 KiB: texts share what there is.
+ * Writes the result that a grading step of GitHub Classroom passes to its reporter action. {@code LEARNER/github-output} has the line for
+ * {@code $GITHUB_OUTPUT}, and {@code LEARNER/result.json} has the same data in readable form. The reporter receives the result in an
+ * environment variable, which Linux limits to 128 KiB, so the messages are shortened until it fits.
  */
 final class GitHubClassroom implements Format {
     private static final int MOST_ENCODED = 120_000;
@@ -58,15 +58,16 @@ final class GitHubClassroom implements Format {
 
     private static ObjectNode tree(List<Scored> results, int most) {
         ObjectNode root = JsonText.object().put("version", 1);
-        // Error before fail: who sees a red run must know that it may not be the learner's doing.
+        // "error" takes precedence over "fail", so that the reader of a failed run knows that it may not be the
+        // learner's fault.
         boolean open = results.stream().anyMatch(Scored::isForAPerson);
         root.put("status", open ? "error" : status(results));
-        // Of zero points the reporter tells Classroom nothing: what it knows already stands.
+        // If the maximum is zero, the reporter sends no points to Classroom, so the previous score stays in effect.
         root.put("max_score", open ? BigDecimal.ZERO : Score.sum(results).max());
         Row.notes(results).ifPresent(notes -> root.put("notes", notes));
         ArrayNode tests = root.putArray("tests");
         for (Scored each : results) {
-            // A run is timed as a whole; no reader adds these up.
+            // Only the whole run is timed, so each test gets that duration. No consumer adds these durations up.
             long duration = each.result().took().toMillis();
             for (Row row : counted(Row.withPoints(each))) {
                 ObjectNode test = tests.addObject();
@@ -78,7 +79,8 @@ final class GitHubClassroom implements Format {
                 } else {
                     test.put("message", printed(CleanText.block(row.detail(), most)));
                 }
-                // Of a test that failed the reporter prints no message, but what stands for its code.
+                // For a failed test the reporter prints the field test_code and not the message, so the message goes
+                // there too.
                 String code = row.verdict() == Outcome.FAIL ? printed(CleanText.line(row.message(), most)) : "";
                 test.put("test_code", code)
                         .put("filename", "")
@@ -90,14 +92,14 @@ final class GitHubClassroom implements Format {
     }
 
     /**
-     * Text that the reporter prints. GitHub obeys a line that begins with {@code ::}, and what follows {@code ##[} anywhere:
-     * so a learner's text could state points.
+     * Escapes text that the reporter prints. GitHub executes a line that begins with {@code ::}, and any text after {@code ##[}, as a
+     * workflow command. A learner's text could otherwise set its own points.
      */
     static String printed(String text) {
         return text.replace("::", ": :").replace("##[", "## [");
     }
 
-    /** The reporter's page gives points for each pass: none may be there that is worth nothing. */
+    /** Leaves out passed checks that are worth no points, because the reporter's page awards points for every passed test. */
     private static List<Row> counted(List<Row> rows) {
         List<Row> counted = rows.stream()
                 .filter(row -> row.verdict() != Outcome.PASS || row.max().signum() > 0)

@@ -19,9 +19,9 @@ import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.rubric.Total;
 
 /**
- * Two tables in RFC 4180: {@code gradebook.csv}, a row for each learner and a column for each exercise, and {@code
- * attempts.csv}, a row for each attempt. Points that are open are an empty cell in the gradebook, and so is a sum of which
- * they are a part: a course's system would take any number for the last word.
+ * Writes two CSV files (RFC 4180). {@code gradebook.csv} has a row for each learner and a column for each exercise, and
+ * {@code attempts.csv} has a row for each attempt. Undecided points are an empty cell in the gradebook, and so is any total that includes
+ * them, because a learning platform would treat any number as the final grade.
  */
 final class GradebookCsv implements Format {
     private static final List<String> ATTEMPT = List.of(
@@ -61,7 +61,7 @@ final class GradebookCsv implements Format {
         try {
             AtomicFiles.write(gradebook, gradebook(results, totals));
         } finally {
-            // A spreadsheet that has locked one table must not keep the other outdated.
+            // Write the second file even if the first fails, for example because a spreadsheet program has locked it.
             AtomicFiles.write(attempts, attempts(results));
         }
         return List.of(gradebook, attempts);
@@ -131,7 +131,7 @@ final class GradebookCsv implements Format {
                 Integer.toString(result.declared()),
                 result.trouble().orElse(""),
                 String.join("; ", result.limits()),
-                // A spreadsheet would round a number of 19 digits.
+                // The prefix makes the cell a text, because a spreadsheet would round a number of 19 digits.
                 "seed " + result.seed(),
                 result.attempt(),
                 result.gradedAt().toString(),
@@ -153,7 +153,7 @@ final class GradebookCsv implements Format {
                 .collect(Collectors.joining());
     }
 
-    /** A cell that no spreadsheet takes for a formula. */
+    /** Quotes and escapes a cell, so that no spreadsheet evaluates it as a formula. */
     private static String cell(String text) {
         String clean = CleanText.line(text, LONGEST_CELL);
         String inert = FORMULA.matcher(clean).lookingAt() ? "'" + clean : clean;

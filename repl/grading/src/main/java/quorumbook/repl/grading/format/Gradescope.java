@@ -17,9 +17,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Gradescope's {@code results.json}: {@code LEARNER/results.json}. A check that could not be judged has no score, or that of
- * the learner's last submission where {@link Before} knows one; a score for the whole is always there, since Gradescope would
- * add up what it sees.
+ * Writes Gradescope's {@code LEARNER/results.json}. A check that could not be judged has no score, or the score of the learner's previous
+ * submission if {@link Before} has one. The total score is always written, because Gradescope would otherwise add up the tests itself.
  */
 final class Gradescope implements Format {
     private static final String NOT_COMPLETED =
@@ -69,7 +68,7 @@ final class Gradescope implements Format {
     }
 
     private static void addTests(ArrayNode tests, int number, Scored each, Before before) {
-        // What a cap has taken does not come back with an earlier score.
+        // Earlier scores may fill only the undecided points, so that they cannot restore points that a cap has removed.
         BigDecimal room = each.points().open();
         int place = 0;
         for (Row row : rows(each, before)) {
@@ -88,7 +87,7 @@ final class Gradescope implements Format {
         return CleanText.line(exercise + ": " + claim, LONGEST_NAME);
     }
 
-    /** Where the result does not name all checks, those that it leaves out are as the last submission has them. */
+    /** If the result does not list all checks, the missing ones are added from the previous submission. */
     private static List<Row> rows(Scored each, Before before) {
         List<Row> rows = new ArrayList<>(Row.withPoints(each));
         if (rows.get(rows.size() - 1).isOpenRest()) {

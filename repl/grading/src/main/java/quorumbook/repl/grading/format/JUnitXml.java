@@ -21,9 +21,9 @@ import quorumbook.repl.grading.rubric.Points;
 import quorumbook.repl.grading.rubric.Scored;
 
 /**
- * JUnit XML as continuous integration reads it: {@code TEST-LEARNER.TRACK.LESSON.xml}, of the elements that Surefire's schema
- * and the common readers agree on. Unknown is an {@code error}, never a {@code failure}; a case is named by its check's id,
- * since readers take a case whose name changes for another one.
+ * Writes JUnit XML for CI systems: {@code TEST-LEARNER.TRACK.LESSON.xml}. It uses only elements that both Surefire's schema and the common
+ * CI tools accept. An unknown verdict is an {@code error}, never a {@code failure}. A test case is named after its check's id, because CI
+ * tools treat a renamed case as a different one.
  */
 final class JUnitXml implements Format {
     private static final int LONGEST_OUTPUT = 65_536;
@@ -129,7 +129,7 @@ final class JUnitXml implements Format {
         end(out, 1);
     }
 
-    /** The children stand in the order that Surefire's schema asks for. */
+    /** The child elements are in the order that Surefire's schema requires. */
     private static void testcase(XMLStreamWriter out, String suite, Row row, boolean flaky, String output)
             throws XMLStreamException {
         start(out, 1, "testcase");

@@ -9,7 +9,7 @@ import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** JSON in which no character of markup is written as itself: a page may embed it, and no reader notices. */
+/** Writes JSON with HTML's special characters as Unicode escapes. The text is safe to embed in a page, and parses to the same values. */
 final class JsonText {
     static final JsonMapper MAPPER = JsonMapper.builder(
                     JsonFactory.builder().characterEscapes(new NoMarkup()).build())

@@ -16,8 +16,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Our own format, with what each check is worth: {@code LEARNER/TRACK.LESSON.json}. Its schema is {@code
- * quorumbook-result-1.schema.json}; {@link ResultJson} reads it.
+ * Writes Quorumbook's own format, which includes each check's points: {@code LEARNER/TRACK.LESSON.json}. Its schema is
+ * {@code quorumbook-result-1.schema.json}, and {@link ResultJson} reads it.
  */
 final class NativeJson implements Format {
     private static final int LONGEST_TEXT = 65_536;

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import quorumbook.repl.file.FileName;
 import quorumbook.repl.grading.rubric.Scored;
 
-/** The order in which all formats name learners and exercises: nothing depends on what was graded first. */
+/** Sorts results by learner and exercise for all formats, so that the output does not depend on the order of grading. */
 final class Ordered {
     private static final Comparator<Scored> ORDER = Comparator.<Scored, String>comparing(
                     each -> each.result().learner())
@@ -30,7 +30,7 @@ final class Ordered {
         return learners;
     }
 
-    /** Such as {@code zookeeper.tree}. */
+    /** The exercise's id as a file name, such as {@code zookeeper.tree}. */
     static String nameOfExercise(Scored each) {
         return FileName.of(each.result().exercise().replace('/', '.'));
     }

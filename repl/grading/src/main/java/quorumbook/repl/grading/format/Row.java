@@ -14,14 +14,14 @@ import quorumbook.repl.grading.rubric.Points;
 import quorumbook.repl.grading.rubric.Scored;
 
 /**
- * One line of a result as every format tells it, its texts clean already: a check, or, where checks are missing, what became
- * of the rest. The rows' points add up to the exercise's, and there is always a row.
+ * One row of a result, shared by all formats, with its texts already sanitised. A row is either one check, or the remainder row that stands
+ * for all checks without a verdict. There is always at least one row, and the rows' points add up to the exercise's.
  *
- * @param id of the check; unique among the rows of an exercise, and the same in every run; {@link #REST} for all others
- * @param claim a sentence
- * @param message what to say on one line; empty for a pass
- * @param detail the same with all that is known, on several lines
- * @param open whether a person must look before this is called nothing
+ * @param id the check's id, which is unique within an exercise and the same in every run; {@link #REST} for the remainder row
+ * @param claim what the check asserts, as a sentence
+ * @param message the reason on one line; empty for a pass
+ * @param detail the reason with all details, on several lines
+ * @param open whether the points are undecided, so that a person must review the result before they count as zero
  */
 record Row(
         String id,
@@ -76,13 +76,13 @@ record Row(
         return Optional.of(CleanText.block(Scored.notes(results), LONGEST_TEXT)).filter(text -> !text.isEmpty());
     }
 
-    /** One of the rest, of which no more is known than that it was there in an earlier run. */
+    /** A row for a check that has no verdict in this run, and is known only from an earlier run. */
     static Row unnamed(String id, String claim, BigDecimal max) {
         String why = "not judged this time";
         return new Row(id, claim, Outcome.UNKNOWN, why, why, BigDecimal.ZERO.setScale(2), max, true);
     }
 
-    /** Whether there were checks that the result does not name, and nobody is to blame for that. */
+    /** Whether this is the remainder row, and the missing verdicts are not the learner's fault. */
     boolean isOpenRest() {
         return open && id.equals(REST);
     }

@@ -11,11 +11,11 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
 
 /**
- * All verdicts as CSV, sorted by learner and exercise, and nothing that differs from run to run: two runs of the same
+ * Writes all verdicts as CSV, sorted by learner and exercise. The file contains nothing that varies between runs, so two runs of the same
  * submissions with the same seed can be compared byte by byte.
  */
 public final class VerdictTable {
-    /** What it is called in the output folder. */
+    /** The file's name in the output folder. */
     public static final String FILE = "verdicts.csv";
 
     private static final String HEADER = "learner,exercise,verdict,checks\n";
@@ -29,7 +29,7 @@ public final class VerdictTable {
                 .collect(Collectors.joining("", HEADER, ""));
     }
 
-    /** Writes it into the folder, whole or not at all; returns its file. */
+    /** Writes the table atomically into the folder, and returns its file. */
     public static Path write(Path folder, List<AttemptResult> results) throws IOException {
         return AtomicFiles.write(folder.resolve(FILE), csv(results));
     }
@@ -46,7 +46,7 @@ public final class VerdictTable {
         return outcome.name().toLowerCase(Locale.ROOT);
     }
 
-    /** In quotation marks where it needs them; a beginning that a spreadsheet would calculate is made text. */
+    /** Quotes the cell if necessary, and puts an apostrophe before text that a spreadsheet would evaluate as a formula. */
     private static String cell(String text) {
         String plain = !text.isEmpty() && "=+-@\t\r".indexOf(text.charAt(0)) >= 0 ? "'" + text : text;
         boolean simple = plain.chars().noneMatch(letter -> letter == ',' || letter == '"' || letter < ' ');

@@ -3,7 +3,7 @@ package quorumbook.repl.grading.format;
 import java.util.Locale;
 import quorumbook.repl.grading.result.Outcome;
 
-/** The four words as files have them. */
+/** The names of the outcomes in result files: pass, fail, unknown and skipped. */
 final class Words {
     private Words() {}
 
