@@ -28,7 +28,7 @@ final class ScoringVerdicts {
 
     static final Note<Long> CASES_PASSED = Note.number("cases passed");
 
-    /** How often the exercise's credit had been {@linkplain PartialCredit#revised revised}. Absent up to 1.7.0. */
+    /** The number of {@linkplain PartialCredit#revised revisions} of the exercise's partial credit. Absent in histories up to 1.7.0. */
     static final Note<Long> REVISION = Note.number("revision of the partial credit");
 
     static final Note<Boolean> NO_REQUEST = Note.flag("the program sent no request");
@@ -42,7 +42,7 @@ final class ScoringVerdicts {
     private final Optional<Verdict> trouble;
     private final Map<String, Evidence> sections = new HashMap<>();
 
-    /** Before the conditions of {@link PartialCredit#onlyWith} are applied. */
+    /** The verdicts by check id, before the conditions of {@link PartialCredit#onlyWith} are applied. */
     private final Map<String, Judged> judged = new HashMap<>();
 
     ScoringVerdicts(Lab lab, PartialCredit credit, List<Claim> claims, Report failed, History whole) {
@@ -71,7 +71,7 @@ final class ScoringVerdicts {
         if (scored.stream().anyMatch(each -> each.verdict() instanceof Verdict.Fail)) {
             return scored;
         }
-        // No claim was charged with the missing method, so the trial's own failure stands.
+        // The scoring run charged no claim with the missing method, so keep the failure from the trial.
         return failed.judged().stream()
                 .map(each -> each.verdict() instanceof Verdict.Fail
                         ? each
@@ -161,7 +161,10 @@ final class ScoringVerdicts {
                         check.judgedBy(history -> all.verdict(Evidence.of(history))), failed.history()));
     }
 
-    /** The trial says only that it has ended early, and not which of several failed checks was its precondition. */
+    /**
+     * Explains a skipped experiment. The trial records only that it ended early, so the failed precondition can be named only if exactly
+     * one check failed.
+     */
     private Optional<Verdict> whyTheExperimentDidNotRun(Check check) {
         if (lab.programs() > 0 || check.needs().isPresent() || !TrialNotes.endedEarly(failed.history())) {
             return Optional.empty();
@@ -180,7 +183,7 @@ final class ScoringVerdicts {
                         skipped("the experiment for this check was not run, because the check \"{0}\" failed", cause));
     }
 
-    /** Empty unless what the trial has recorded decides the check. */
+    /** Judges a skipped check on the events of the trial. Returns empty if those do not decide it. */
     private Optional<Verdict> fromTheTrial(Check check, History trial) {
         Judge other = credit.judges.get(check.id());
         boolean canBeJudged = other != null
@@ -194,7 +197,7 @@ final class ScoringVerdicts {
                 .filter(verdict -> verdict instanceof Verdict.Pass || isNewFailure(verdict));
     }
 
-    /** Every judge that reads a failed phase repeats that phase's failure. */
+    /** Whether this failure is not already in the report. Every judge that reads a failed phase repeats that phase's failure. */
     private boolean isNewFailure(Verdict verdict) {
         return verdict instanceof Verdict.Fail
                 && failed.judged().stream().map(Judged::verdict).noneMatch(verdict::equals);
@@ -253,7 +256,7 @@ final class ScoringVerdicts {
         return each.verdict() instanceof Verdict.Pass;
     }
 
-    /** Without the check's prerequisite, which is not the reason for this verdict. */
+    /** Pairs the check with a new verdict, and drops the check's prerequisite, which is not the reason for that verdict. */
     private static Judged replaced(Check check, Verdict verdict) {
         return new Judged(TrialChecks.withoutPrerequisite(check), verdict);
     }

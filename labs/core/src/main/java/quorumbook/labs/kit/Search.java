@@ -61,7 +61,7 @@ public final class Search {
     final List<Claim> alsoTested;
     final boolean mayBeAbsent;
 
-    /** Sets up fresh state, says what may happen, calls the program, and states what must hold. Many run at the same time. */
+    /** Sets up fresh state, declares the disturbances, calls the program, and checks what must hold. Many cases run it in parallel. */
     @FunctionalInterface
     public interface Scenario {
         void run(Case run) throws Exception;
@@ -110,8 +110,8 @@ public final class Search {
     }
 
     /**
-     * For a search that is added to an exercise whose results are stored already. If a trial has not reached it, its claims are judged
-     * by their other searches. So stored receipts keep their verdicts. Walks always behave like this.
+     * Marks a search that is added to an exercise with stored results. If a trial has not reached the search, its claims are judged by
+     * their other searches, so stored receipts keep their verdicts. Walks always behave like this.
      */
     public Search addedLater() {
         return new Search(spec, scenarios, claim, alsoTested, true);
@@ -127,14 +127,17 @@ public final class Search {
         return new Search(spec, scenarios, claim, all, mayBeAbsent);
     }
 
-    /** The most disturbed cases, for all scenarios together; the default is 24. For walks, their number; the default is then 8. */
+    /**
+     * Sets the maximum number of disturbed cases, for all scenarios together; the default is 24. For walks, it sets the number of walks;
+     * the default is 8.
+     */
     public Search budget(int cases) {
         return with(spec.with(spec.strategy().withBudget(requirePositive(cases))));
     }
 
     /**
-     * How many cases run at the same time. The default is 8, and grows to 24 while they leave a processor idle. Use 1 if a
-     * scenario does something to a server.
+     * Sets how many cases run at the same time. The default is 8, and grows to 24 while a processor is idle. Use 1 if a scenario performs
+     * an action on a server.
      */
     public Search parallelism(int cases) {
         return with(spec.withParallelism(requirePositive(cases)));
@@ -149,8 +152,8 @@ public final class Search {
     }
 
     /**
-     * Says that its cases use nothing but their own znodes and topics. They then run beside those of other independent searches, and
-     * the learner's next check may run a failed one first. This has no effect with a parallelism of 1.
+     * Declares that this search's cases use only their own znodes and topics. They then run in parallel with those of other independent
+     * searches, and the learner's next check may run a failed case first. This has no effect with a parallelism of 1.
      */
     public Search independent() {
         return with(spec.asIndependent());
@@ -164,7 +167,10 @@ public final class Search {
         return Stream.concat(claim.stream(), alsoTested.stream());
     }
 
-    /** No check is derived from a search that a script starts, so its failures are charged to its claim. */
+    /**
+     * The same search, with its failures explicitly charged to its claim. A search that a script starts needs this, because no check is
+     * derived from it.
+     */
     Search chargingItsClaim() {
         List<Scenario> charging = scenarios.stream()
                 .map(scenario -> claim.<Scenario>map(proved -> run -> run.charge(proved, () -> scenario.run(run)))

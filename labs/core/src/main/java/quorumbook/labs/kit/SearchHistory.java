@@ -14,7 +14,7 @@ import quorumbook.labs.search.run.SearchRunner;
 
 /** Shows the progress of searches, and writes into the trial's history the outcome of each case and the events of the one that failed. */
 final class SearchHistory implements SearchLog {
-    /** Of a longer case, the history keeps the beginning and the end. */
+    /** If a case has more events than this, the history keeps its beginning and its end. */
     private static final int MAX_EVENTS = 400;
 
     private final Trial trial;
@@ -32,7 +32,10 @@ final class SearchHistory implements SearchLog {
         trial.bench().phase(Message.of("the case that failed last time, when {0}", phase(search)));
     }
 
-    /** A claim can be judged only once the phase after its last search has begun. */
+    /**
+     * Starts a search's phase, and announces the claims that have passed. A claim can be judged only once the phase after its last search
+     * has begun.
+     */
     @Override
     public void begin(int search) {
         trial.record(at -> new Event.Phase(at, phase(search)));
@@ -47,7 +50,7 @@ final class SearchHistory implements SearchLog {
         }
     }
 
-    /** The number of all cases is known only at the end, since each wave is planned from the one before it. */
+    /** Shows no total, because each batch of cases is planned from the previous one and the total is known only at the end. */
     @Override
     public void progress(int search, int finished) {
         int parts = searches.size();
@@ -103,7 +106,7 @@ final class SearchHistory implements SearchLog {
         return searches.get(search).phase();
     }
 
-    /** The report if the trial ended with this failure. Nothing is recorded. */
+    /** The report that would result if the trial ended with this failure. Nothing is recorded. */
     private Report provisional(CaseResult result) {
         Instant now = trial.bench().clock().instant();
         List<Event> events = failure(result);

@@ -11,7 +11,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Note;
 
-/** In a scoring run, repeats a trial that a forgotten last step or a missing answer has cut short. */
+/** In a scoring run, repeats a trial that ended early because of a forgotten last step or a missing answer. */
 final class SecondTrial {
     static final Note<Boolean> BEGUN = Note.flag("trial repeated for points");
 
@@ -42,8 +42,8 @@ final class SecondTrial {
         if (BEGUN.in(whole).isEmpty()) {
             return Optional.empty();
         }
-        // With the scoring run's note, a report would judge the first trial. Replacing it keeps the indices of the
-        // events.
+        // If the scoring run's note stayed, the report would judge the first trial. Replace the note instead of
+        // removing it, so that the events keep their indices.
         List<Event> events = whole.events().stream()
                 .map(event -> ScoringRun.BEGUN.matches(event) ? BEGUN.event(event.at(), true) : event)
                 .toList();

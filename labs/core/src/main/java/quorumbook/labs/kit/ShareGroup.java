@@ -27,9 +27,9 @@ import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.observe.wire.BrokerConnection;
 
-/** The broker's side of a share group. A {@link WorkerGroup} with the same id follows its workers. */
+/** Sets up and observes a share group on the broker. A {@link WorkerGroup} with the same id tracks the group's workers. */
 public final class ShareGroup {
-    /** The shortest that a broker allows by default. */
+    /** The duration of a record's lock: the shortest that a broker allows by default. */
     public static final Duration LOCK_DURATION = Duration.ofSeconds(15);
 
     private static final Duration BROKER_TIMEOUT = Duration.ofSeconds(30);
@@ -98,7 +98,9 @@ public final class ShareGroup {
         workers.await("the lag", "0", Worker.CALL_TIMEOUT, lag);
     }
 
-    /** Empty before the first acknowledgement. After simultaneous ones, it can be too high until the next. */
+    /**
+     * The group's lag, or empty before the first acknowledgement. After simultaneous acknowledgements, it can be too high until the next.
+     */
     private Optional<Long> lag(TopicPartition partition) throws ExecutionException, InterruptedException {
         var offsets = bench.admin()
                 .listShareGroupOffsets(Map.of(id, new ListShareGroupOffsetsSpec()))
@@ -107,7 +109,7 @@ public final class ShareGroup {
         return Optional.ofNullable(offsets.get(partition)).flatMap(SharePartitionOffsetInfo::lag);
     }
 
-    /** A group with members cannot be deleted, and the admin client cannot remove them. */
+    /** Leaves the group on behalf of each member. A group with members cannot be deleted, and the admin client cannot remove them. */
     private void removeMembers() throws InterruptedException {
         try {
             ShareGroupDescription group = Objects.requireNonNull(

@@ -3,7 +3,10 @@ package quorumbook.labs.kit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import quorumbook.labs.fault.RequestKind;
 
-/** Gives a worker the older session and the later place in a queue, whether it uses {@code zk} or opens a client of its own. */
+/**
+ * Delays one worker's first {@code create}, so that this worker has the older session but the later place in a queue. It works whether the
+ * program uses {@code zk} or opens its own client.
+ */
 public final class SlowCreate {
     private SlowCreate() {}
 

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Znode;
 
-/** A snapshot of a znode and its descendants. */
+/** A znode and its descendants, as they were observed at one moment. */
 public record Subtree(Event.TreeSeen event) {
 
     /** The path of the znode that was inspected. */
@@ -23,7 +23,7 @@ public record Subtree(Event.TreeSeen event) {
         return znodes().stream().map(Znode::path).toList();
     }
 
-    /** The znode at that absolute path, if the snapshot has it. */
+    /** The znode at that absolute path, if it was observed. */
     public Optional<Znode> find(String path) {
         return znodes().stream().filter(znode -> znode.path().equals(path)).findFirst();
     }

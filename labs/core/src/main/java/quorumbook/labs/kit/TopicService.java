@@ -17,7 +17,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.probe.TopicProbe;
 
-/** What Kafka drills share: an {@link Application} works on the given {@code topic}, whose records must survive the repair. */
+/** The common part of Kafka drills: an {@link Application} works on the given {@code topic}, whose records must survive the repair. */
 public final class TopicService {
     static final String BROKERS_RUN = "all brokers run";
     static final String APPLICATION_RUNS = "the application runs";
@@ -29,7 +29,7 @@ public final class TopicService {
     private static final Note<Boolean> REPLACED = Note.flag("the topic was deleted");
     private static final Note<Long> DELETED = Note.number("records deleted during the repair");
 
-    /** Kept on the bench and not in the history, where the offsets could give a cause away. */
+    /** The topic before the repair. It is stored on the bench and not in the history, where the offsets could reveal the cause. */
     private record Baseline(String topicId, long startOffsets, List<Event.LogEntry> oldest) implements AutoCloseable {
         @Override
         public void close() {
@@ -42,7 +42,7 @@ public final class TopicService {
     /** Remembers what the topic holds, and launches the application. Call it after the cause is staged. */
     public static void launch(Bench bench, Application.Client client) throws ExecutionException, InterruptedException {
         Event.TopicSeen topic = TopicProbe.current(bench, bench.given().value("topic"));
-        // A topic that is meant to be compacted loses records by itself.
+        // A topic that is configured for compaction loses records without the learner's doing.
         boolean isCompacted = TopicProbe.setting(bench.admin(), topic.topic(), "cleanup.policy")
                 .contains("compact");
         bench.runInBackground(
@@ -91,7 +91,10 @@ public final class TopicService {
         };
     }
 
-    /** Retention and {@code kafka-delete-records} move the start offsets. Compaction does not, but it begins with the oldest records. */
+    /**
+     * Counts deleted records. Retention and {@code kafka-delete-records} move the start offsets. Compaction does not, but it removes the
+     * oldest records first, so those are compared.
+     */
     private static long deleted(Bench bench, Event.TopicSeen topic, Baseline baseline)
             throws ExecutionException, InterruptedException {
         long beforeStart = startOffsets(bench, topic) - baseline.startOffsets();

@@ -19,7 +19,7 @@ import quorumbook.labs.cluster.ServerSettings;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.probe.TopicProbe;
 
-/** Creates and fills topics as the lab, for exercises about clients. */
+/** Creates and fills topics with the exercise's own clients, for exercises about clients. */
 public final class Topics {
     /**
      * A cluster for exercises about clients. A member of a share group, or with the {@code consumer} protocol, learns of a
@@ -41,7 +41,7 @@ public final class Topics {
         create(bench, topic, partitions, Map.of());
     }
 
-    /** The same with topic settings. */
+    /** Like {@link #create(Bench, String, int)}, with topic settings. */
     public static void create(Bench bench, String topic, int partitions, Map<String, String> settings)
             throws ExecutionException, InterruptedException {
         bench.admin()
@@ -68,7 +68,7 @@ public final class Topics {
         return fresh(trial, purpose, partitions, Map.of());
     }
 
-    /** The same with topic settings. */
+    /** Like {@link #fresh(Trial, String, int)}, with topic settings. */
     public static String fresh(Trial trial, String purpose, int partitions, Map<String, String> settings)
             throws ExecutionException, InterruptedException {
         String topic = trial.unique(trial.given("topic") + "-" + purpose);
@@ -84,7 +84,7 @@ public final class Topics {
                 .note(TopicProbe.current(trial.bench(), trial.bench().given().fill(topic)));
     }
 
-    /** A producer of the lab's with these further settings, which the caller closes. */
+    /** Creates a producer for the exercise, with these additional settings. The caller must close it. */
     public static KafkaProducer<String, String> producer(Bench bench, Map<String, ?> more) {
         Map<String, Object> settings = new HashMap<>(Map.of(
                 "bootstrap.servers", bench.cluster().bootstrapServers(),
@@ -101,7 +101,7 @@ public final class Topics {
         append(bench, topic, partitions, values, value -> value);
     }
 
-    /** The same with other keys than the values themselves. */
+    /** Like {@link #append(Bench, String, int, List)}, but computes each key from its value. By default, the key equals the value. */
     public static void append(Bench bench, String topic, int partitions, List<String> values, UnaryOperator<String> key)
             throws ExecutionException, InterruptedException {
         var producer = producer(bench, Map.of("linger.ms", 10_000));

@@ -11,7 +11,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.history.Znode;
 
-/** Checks on the last snapshot of a subtree. In paths and values, {@code $name} stands for a given value. */
+/** Checks on the last observation of a subtree. In paths and values, {@code $name} stands for a given value. */
 public final class TreeChecks {
     private TreeChecks() {}
 

@@ -54,12 +54,12 @@ import quorumbook.labs.workload.TreeWalk;
  * every check is unknown, and shows the exception with its line.
  */
 public sealed class Trial permits Case {
-    /** Begins a trial in the history. Released exercises stored other text than a number here. */
+    /** The note that begins a trial in the history. It is a text, because released exercises have stored non-numeric values in it. */
     public static final Note<String> NUMBER = TrialNotes.NUMBER;
 
     public static final Note<End> END = Note.choice(TrialNotes.END.name(), End.class);
 
-    /** Follows a search that passed. Disturbed cases do not count, because their number depends on the program. */
+    /** Recorded after a search that passed. Disturbed cases do not count, because their number depends on the program. */
     public static final Note<Long> REQUESTS = Note.number("requests in undisturbed cases");
 
     public enum End {
@@ -67,7 +67,7 @@ public sealed class Trial permits Case {
         EARLY
     }
 
-    /** Something that happens while a fault lasts. */
+    /** Code that a scenario runs, for example during a fault or as a step. */
     @FunctionalInterface
     public interface Action {
         void run() throws Exception;
@@ -94,7 +94,7 @@ public sealed class Trial permits Case {
         this.context = new ScenarioContext(bench);
     }
 
-    /** For a case. Its seed does not depend on the trial's number, so that the prompt and the grader try the same. */
+    /** For a case. Its seed does not depend on the trial's number, so that the prompt and the grader run the same cases. */
     Trial(Trial parent, ScenarioContext context, int serial, long seed) {
         this.lab = parent.lab;
         this.failedClaims = parent.failedClaims;
@@ -135,9 +135,9 @@ public sealed class Trial permits Case {
         }
     }
 
-    /** Ends all workers so far, at the same time, since each takes a moment to close its sessions. */
+    /** Closes all workers created so far. It does so in parallel, since each takes a moment to close its sessions. */
     public void closeWorkers() {
-        // Before any is closed, which may make the others throw.
+        // Collect all output first, because closing one worker may make the others throw.
         workers.forEach(WorkerDriver::collectOutput);
         List<WorkerDriver> unused = Together.map(workers, worker -> {
             worker.close();
@@ -157,7 +157,7 @@ public sealed class Trial permits Case {
         return context.output();
     }
 
-    /** The attempt's context, with the lab's own clients. */
+    /** The attempt's context, with the exercise's own clients. */
     public Bench bench() {
         return context.bench();
     }
@@ -172,7 +172,7 @@ public sealed class Trial permits Case {
         return bench().given().value(name);
     }
 
-    /** 1 for the first {@code /check} of an attempt. */
+    /** The trial's number, which is 1 for the first {@code /check} of an attempt. */
     public int number() {
         return number;
     }
@@ -232,8 +232,8 @@ public sealed class Trial permits Case {
     }
 
     /**
-     * Gives the program that time, and more on a starved machine: see {@link Patience#pauseForProgram}. Where there is a
-     * condition, wait for it with {@link quorumbook.labs.await.Eventually} instead.
+     * Waits so that the program can run for at least that time, and longer if it is starved of CPU: see {@link Patience#pauseForProgram}.
+     * If there is a condition to wait for, use {@link quorumbook.labs.await.Eventually} instead.
      */
     public Waited pauseForProgram(Duration least, String why) throws InterruptedException {
         return bench().patience().pauseForProgram(least, why);
@@ -248,8 +248,8 @@ public sealed class Trial permits Case {
     }
 
     /**
-     * Whether a mistake has already cost this claim. That is only so while a grader gives {@link PartialCredit}. A scenario then leaves
-     * out what belongs to that claim, so that the same mistake does not fail another one.
+     * Whether this claim has already failed. That is possible only during a scoring run for {@link PartialCredit}. A scenario then skips
+     * the steps that belong to that claim, so that the same mistake does not fail another claim.
      */
     public boolean hasFailed(Claim claim) {
         return failedClaims.contains(claim.id());
@@ -260,7 +260,7 @@ public sealed class Trial permits Case {
         return passes(Stream.of(claims).map(Claim::id).toArray(String[]::new));
     }
 
-    /** The same for checks. */
+    /** Whether these checks pass on what has been recorded so far. */
     public boolean holds(Check... checks) {
         return passes(Stream.of(checks).map(Check::id).toArray(String[]::new));
     }
@@ -277,7 +277,7 @@ public sealed class Trial permits Case {
     }
 
     /**
-     * Whether each question has a readable answer. A long experiment can be left out until then.
+     * Whether each question has a valid answer. A long experiment can be skipped until then.
      *
      * @deprecated use {@link Precondition#answered}
      */
@@ -307,12 +307,16 @@ public sealed class Trial permits Case {
         record(at -> note.event(at, value, timeout));
     }
 
-    /** An empty znode that no earlier trial or experiment has touched: the given path with the trial's number appended. */
+    /**
+     * Creates an empty znode that no earlier trial or experiment has touched, and returns its path.
+     *
+     * @param givenName the name of a given value that is a path; the suffix of {@link #unique} is appended to that path
+     */
     public String freshZnode(String givenName) throws KeeperException, InterruptedException {
         return freshZnode(givenName, "");
     }
 
-    /** The same with data. */
+    /** Like {@link #freshZnode(String)}, with data. */
     public String freshZnode(String givenName, String data) throws KeeperException, InterruptedException {
         String path = unique(given(givenName.replaceFirst("^\\$", "")));
         Znodes.recreate(bench(), path, data);
@@ -326,7 +330,7 @@ public sealed class Trial permits Case {
         return new Subtree(seen);
     }
 
-    /** Opens one more ZooKeeper client of the lab's, such as for one server or one user, and closes it when the trial ends. */
+    /** Opens another ZooKeeper client for the exercise, such as for one server or one user, and closes it when the trial ends. */
     public ZooKeeper client(String connectString) throws IOException, InterruptedException {
         return Ensembles.connect(connectString, resources::push);
     }
@@ -336,7 +340,10 @@ public sealed class Trial permits Case {
         return worker(name, new DedicatedBackend(bench().programs()));
     }
 
-    /** Like {@link #worker}, but the history has its first 200 requests, so that the page of a failure shows them. A case always does that. */
+    /**
+     * Like {@link #worker}, but records the worker's first 200 requests, so that a failure's page shows them. In a case, requests are
+     * always recorded.
+     */
     public Worker tracedWorker(String name) {
         if (this instanceof Case) {
             return worker(name);

@@ -7,7 +7,10 @@ import quorumbook.labs.Check;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.History;
 
-/** Fits an exercise's checks to the trial that they judge: its revision, an error of the lab, and a charged failure. */
+/**
+ * Adapts an exercise's checks to the trial that they judge: to its revision, to an error in its scenario, and to a failure that was charged
+ * to a check.
+ */
 final class TrialChecks {
     private TrialChecks() {}
 
@@ -26,10 +29,10 @@ final class TrialChecks {
     static Check fitted(Check check, Evidence evidence, Map<String, Judge> earlierJudges) {
         Judge earlier = earlierJudges.get(check.id());
         if (earlier != null) {
-            // It fails in other ways than those that today's headlines describe.
+            // Drop the headlines, because the earlier judge fails in other ways than they describe.
             return new Check(check.id(), check.claim(), check.kind(), check.needs(), judge(check.id(), earlier));
         }
-        // The failure has ended the trial, perhaps before the check that this one needs could pass.
+        // The charged failure ended the trial, perhaps before this check's prerequisite could pass.
         return Phases.isCharged(evidence, check.id()) ? withoutPrerequisite(check) : check;
     }
 

@@ -8,7 +8,7 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.io.Unexpected;
 
-/** What a trial records about itself. Judges read it from here, so that they do not depend on the classes that run a trial. */
+/** The notes that a trial records about itself. They are declared here so that judges do not depend on the classes that run a trial. */
 final class TrialNotes {
     static final Note<String> NUMBER = Note.text(History.TRIAL);
 
@@ -32,7 +32,10 @@ final class TrialNotes {
         return END.in(history).equals(Optional.of("early"));
     }
 
-    /** A problem with the servers has a message for the learner. Anything else may be a mistake in the scenario. */
+    /**
+     * Describes why a scenario threw. A {@link ClusterException} already has a message for the learner. Any other exception may be a bug in
+     * the scenario, so the text names its line.
+     */
     static String explain(Lab lab, Exception e) {
         if (e instanceof ClusterException) {
             return String.valueOf(e.getMessage());

@@ -28,7 +28,7 @@ import quorumbook.labs.search.run.SearchSpec;
 final class TrialSearches implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TrialSearches.class);
 
-    /** The share of a processor that one more thread must get. Two fully used processors would still give it two thirds. */
+    /** A processor counts as idle if one more thread gets this share of it. On two fully used processors it would still get two thirds. */
     private static final double IDLE_SHARE = 0.85;
 
     private final Trial trial;
@@ -41,7 +41,10 @@ final class TrialSearches implements AutoCloseable {
         this.shared = newJvms();
     }
 
-    /** The checks do not know of a script's searches, so they would pass if a retry skipped one. */
+    /**
+     * Runs a script's searches, and allows a retry only of the first. The checks do not know about these searches, so they would pass if a
+     * retry skipped one.
+     */
     static void runForScript(Trial trial, List<Search> searches) throws Exception {
         try (TrialSearches own = new TrialSearches(trial)) {
             own.run(searches, search -> search == 0 && searches.get(0).claim.isPresent());
@@ -94,7 +97,7 @@ final class TrialSearches implements AutoCloseable {
         shared.close();
     }
 
-    /** Each case has a thread, also one that runs alone, so that Ctrl-C cancels it and does not interrupt it. */
+    /** Runs each case on its own thread, even a case that runs alone, so that Ctrl-C cancels the case instead of interrupting it. */
     private final class CaseThreads implements CaseExecutor {
         private final List<Search> searches;
         private final CaseFilter filter;

@@ -2,11 +2,11 @@ package quorumbook.labs.kit;
 
 import java.util.Optional;
 
-/** Guesses from two texts that should be equal what was typed differently, so that a space can be seen. */
+/** Explains why two texts that should be equal differ: shows invisible characters, and recognizes common typing mistakes. */
 public final class Typos {
     private Typos() {}
 
-    /** The text between quotes, with spaces at its ends and line ends made visible. */
+    /** The text in square brackets, with its leading and trailing spaces, line breaks and tabs made visible. An empty text is "nothing". */
     public static String visible(String text) {
         if (text.isEmpty()) {
             return Message.of("nothing");
@@ -33,7 +33,7 @@ public final class Typos {
         };
     }
 
-    /** The typing mistake that explains the difference, if a common one does. */
+    /** Describes the common typing mistake that explains the difference, or returns empty if there is none. */
     public static Optional<String> slip(String expected, String actual) {
         if (actual.stripTrailing().equals(expected) && actual.indexOf('\n') >= 0) {
             return Optional.of("a line end was stored with it");

@@ -5,7 +5,7 @@ import quorumbook.labs.LabQuestions;
 
 /** The right answer to a question if the experiment is done as the task describes. */
 record UsualResult<T>(Question<T> question, Function<Evidence, T> result) {
-    /** A missing, late or unreadable answer fails as a wrong one does. */
+    /** A judge that compares the learner's answer with this result. A missing, late or invalid answer fails too. */
     Judge judge(LabQuestions lab) {
         return evidence -> {
             if (question.answers(evidence).isEmpty()) {

@@ -26,7 +26,7 @@ public final class Verdicts {
         }
     }
 
-    /** The check holds. The text says what shows that. */
+    /** A pass. The template describes the evidence for it. */
     public static Verdict pass(String evidence, Object... arguments) {
         return Verdict.pass(Message.of(evidence, arguments));
     }
@@ -59,7 +59,7 @@ public final class Verdicts {
         return verdict;
     }
 
-    /** The same with one verdict for each item. There must be at least one. */
+    /** Like {@link #firstFailure}, with one verdict for each item. There must be at least one item. */
     public static <T> Verdict firstFailureOf(List<T> items, Function<T, Verdict> judge) {
         Verdict first = judge.apply(items.get(0));
         return items.size() == 1
@@ -67,7 +67,7 @@ public final class Verdicts {
                 : firstFailure(() -> first, () -> firstFailureOf(items.subList(1, items.size()), judge));
     }
 
-    /** Throw the result to end the current check with that verdict. */
+    /** Returns an exception that, when thrown, ends the current check with that verdict. */
     public static RuntimeException stopWith(Verdict verdict) {
         return new Stop(verdict);
     }
@@ -79,7 +79,7 @@ public final class Verdicts {
         }
     }
 
-    /** The value; without one, ends the current check as unknown. */
+    /** Returns the value, or ends the current check as unknown if there is none. */
     public static <T> T require(Optional<T> evidence, String why, Object... arguments) {
         return evidence.orElseThrow(() -> stopWith(unknown(why, arguments)));
     }

@@ -62,8 +62,8 @@ public final class Walk {
     }
 
     /**
-     * Declares an action that happens to one of the subjects of that moment, such as the live workers. List them in a fixed
-     * order. In the description, {@code {0}} is the subject, or its name if it is a {@link Worker}. This shrinks better than an
+     * Declares an action on one randomly chosen subject, such as one of the workers that are alive at that moment. List the subjects in a
+     * fixed order. In the description, {@code {0}} is the subject, or its name if it is a {@link Worker}. This shrinks better than an
      * action for each name.
      */
     public <T> WalkAction actionOnOneOf(String description, Callable<List<T>> subjects, Exercise.Step<T> action) {
@@ -105,9 +105,9 @@ public final class Walk {
     }
 
     /**
-     * The most requests of a worker between two actions that do not wait for an idle program. The default is 8. The walks use
-     * several values in turn: a small one tries the first requests of a reaction often, and a large one reaches the later ones.
-     * Include 1.
+     * Sets the maximum number of a worker's requests between two actions that do not wait for an idle program. The default is 8. With
+     * several values, the walks use them in turn: a small value often tests the first requests of the program's reaction, and a large one
+     * reaches the later requests. Include 1.
      */
     public Walk spacing(int... requests) {
         if (requests.length == 0 || IntStream.of(requests).anyMatch(each -> each < 1)) {
@@ -117,7 +117,10 @@ public final class Walk {
         return this;
     }
 
-    /** While this holds, more requests must come. A slow machine is then not mistaken for an idle program. */
+    /**
+     * Declares that the program will send more requests while the condition holds, so that a slow machine is not mistaken for an idle
+     * program.
+     */
     public Walk busyWhile(Callable<Boolean> condition) {
         walker.busyWhile(condition);
         return this;
@@ -149,9 +152,9 @@ public final class Walk {
     }
 
     /**
-     * Takes so many steps. The invariants are checked before a fifth of the steps or more.
+     * Runs the walk for that number of steps. The invariants are checked before at least a fifth of the steps.
      *
-     * @param invariants waits until the program has caught up, and states what must hold. It runs first, last, and between some steps.
+     * @param invariants waits until the program has caught up, and checks what must hold. It runs first, last, and between some steps.
      */
     public void run(int steps, Trial.Action invariants) throws Exception {
         walker.run(steps, invariants::run);

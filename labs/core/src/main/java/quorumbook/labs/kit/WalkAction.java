@@ -19,14 +19,14 @@ public final class WalkAction {
         this.effect = effect;
     }
 
-    /** It happens only while the condition holds. Shrinking removes any of the earlier actions, so state all that it needs. */
+    /** Allows the action only while the condition holds. Shrinking may remove any earlier action, so state all preconditions here. */
     public WalkAction when(Callable<Boolean> condition) {
         Callable<Boolean> earlier = isPossible;
         isPossible = () -> earlier.call() && condition.call();
         return this;
     }
 
-    /** How often its kind is chosen, compared with the other kinds. The default is 1. */
+    /** Sets how often this kind of action is chosen, relative to the other kinds. The default is 1. */
     public WalkAction weight(int relative) {
         if (relative < 1) {
             throw new IllegalArgumentException("The weight of \"%s\" must be at least 1.".formatted(id));
@@ -35,13 +35,13 @@ public final class WalkAction {
         return this;
     }
 
-    /** It happens only directly after the invariants were checked. No request is held meanwhile, so it may wait for the program. */
+    /** Allows the action only directly after the invariants were checked. No request is held then, so it may wait for the program. */
     public WalkAction whenIdle() {
         needsIdle = true;
         return this;
     }
 
-    /** Its description is left out of a failing example. For an action that records its own steps, as a {@link Model} does. */
+    /** Omits the action's description from a failing example. Use it for an action that records its own steps, as a {@link Model} does. */
     public WalkAction describesItself() {
         isShown = false;
         return this;
