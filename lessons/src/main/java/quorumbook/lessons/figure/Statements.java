@@ -18,7 +18,7 @@ import quorumbook.lessons.figure.Figure.Kind;
 import quorumbook.lessons.figure.Figure.Role;
 import quorumbook.lessons.figure.Figure.Row;
 
-/** Applies the lines of a figure that change its state. */
+/** Parses the lines of a figure that change its state, and applies them to a {@link Scene}. */
 final class Statements {
     private static final Pattern REMOVE = Pattern.compile("remove +([^:]+)");
     private static final Pattern MARK = Pattern.compile("mark +(.+?) *: *([^:]*)");
@@ -78,7 +78,7 @@ final class Statements {
         }
     }
 
-    /** A row may have a name such as "group coordinator". */
+    /** Distinguishes a group statement from a row whose name begins with "group", such as "group coordinator". */
     private boolean isGroup(Matcher group, Scene scene) {
         return switch (kind) {
             case LANES, TREE, TIMELINE -> false;
