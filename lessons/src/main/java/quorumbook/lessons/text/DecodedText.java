@@ -37,7 +37,7 @@ public record DecodedText(String text, Charset encoding) {
         return ofAnyFormat(bytes);
     }
 
-    /** For data that is passed on unparsed, and so may be HTML or RTF. */
+    /** Decodes without rejecting formats such as HTML or RTF. This is for data that is passed on unparsed. */
     public static DecodedText ofAnyFormat(byte[] bytes) throws NotTextException {
         Optional<Charset> unicode = marked(bytes).or(() -> unmarkedUtf16(bytes));
         Charset expected = unicode.orElse(UTF_8);
@@ -48,7 +48,7 @@ public record DecodedText(String text, Charset encoding) {
         return decoded.orElseThrow(() -> undecodable(bytes, expected));
     }
 
-    /** The encoding of a zip's file names, which are given one to a line. It can decode all of them. */
+    /** Returns an encoding that can decode all file names of a zip. {@code names} has one name per line. */
     public static Charset encodingOfFileNames(byte[] names) {
         return strictly(names, UTF_8).isPresent() ? UTF_8 : LegacyEncoding.ofFileNames(names);
     }
@@ -84,7 +84,7 @@ public record DecodedText(String text, Charset encoding) {
         return true;
     }
 
-    /** In UTF-16 each ASCII character has one zero byte, always on the same side. Other text has none. */
+    /** In UTF-16 each ASCII character has one zero byte, always at even or always at odd positions. Other text has no zero bytes. */
     private static Optional<Charset> unmarkedUtf16(byte[] bytes) {
         int[] zeros = new int[2];
         for (int at = 0; at < bytes.length; at++) {

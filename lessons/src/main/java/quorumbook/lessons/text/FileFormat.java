@@ -25,7 +25,7 @@ final class FileFormat {
             new Signature("\312\376\272\276", "a compiled Java class"),
             new Signature("bplist0", "a macOS property list or web archive"));
 
-    /** Office documents are zip archives, which the names of their entries tell apart. */
+    /** Office documents are zip archives, so they are recognised by the names of their entries. */
     private static final List<Signature> ZIP_ENTRIES = List.of(
             new Signature("word/document.xml", "a Word document (.docx)"),
             new Signature("xl/workbook.xml", "an Excel workbook (.xlsx)"),

@@ -10,18 +10,18 @@ import java.util.regex.Pattern;
 import org.mozilla.universalchardet.UniversalDetector;
 
 /**
- * Decodes text that is not Unicode. The detection library works on character frequencies, so it needs a few sentences. A file
- * with one non-ASCII comment or name has less, and is taken as GB18030 (which includes GBK) or Windows-1252 by its shape.
+ * Decodes text that is not Unicode. The detection library works on character frequencies, so it needs a few sentences. For a file with only
+ * one non-ASCII comment or name, a heuristic chooses between GB18030 (which includes GBK) and Windows-1252.
  */
 final class LegacyEncoding {
     private static final Charset GB18030 = Charset.forName("GB18030");
     private static final Charset GB2312 = Charset.forName("GB2312");
     private static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
 
-    /** The library's other answers are single-byte code pages, which it also reports for lists of Chinese or French names. */
+    /** The library's results that are accepted. It also reports single-byte code pages, even for lists of Chinese or French names. */
     private static final Set<String> TRUSTED = Set.of("GB18030", "BIG5", "SHIFT_JIS", "EUC-JP", "EUC-KR");
 
-    /** Western text hardly has four such bytes in a row, and the library takes some of it for Korean. */
+    /** Western text rarely has four such bytes in a row. It must not reach the library, which mistakes some of it for Korean. */
     private static final Pattern TWO_WIDE_CHARACTERS = Pattern.compile("[\\x80-\\xff&&[^\\xa0]]{4}");
 
     private static final int ENOUGH_FOR_DETECTION = 6;
@@ -51,7 +51,7 @@ final class LegacyEncoding {
                 .orElseGet(() -> Charset.forName("IBM850"));
     }
 
-    /** Reading such a file in another encoding would garble all of its valid characters. */
+    /** Whether the text is mostly valid UTF-8. Reading such a file in another encoding would garble all of its valid characters. */
     private static boolean isDamagedUtf8(String text) {
         long invalid = text.chars().filter(each -> each == '\uFFFD').count();
         long valid = text.chars().filter(each -> each > 0x7f).count() - invalid;
@@ -83,7 +83,7 @@ final class LegacyEncoding {
         return balance >= 0;
     }
 
-    /** Two accented letters in a row, as in Größe or CONCEIÇÃO, are one GB2312 character. */
+    /** Two accented Windows-1252 letters in a row, as in Größe or CONCEIÇÃO, decode to one GB2312 character. */
     private static boolean isPartOfLatinWord(String text, MatchResult run) {
         if (run.group().length() > 1) {
             return false;

@@ -17,13 +17,13 @@ public final class LimitedInput {
         if (Files.size(file) > maxBytes) {
             throw tooLarge(maxBytes);
         }
-        // A pipe or a device has no size.
+        // A pipe or a device has no size, so the limit is enforced again while reading.
         try (InputStream in = Files.newInputStream(file)) {
             return read(in, maxBytes);
         }
     }
 
-    /** The same for a stream, which stays open. */
+    /** Like {@link #read(Path, int)}, but for a stream, which stays open. */
     public static byte[] read(InputStream in, int maxBytes) throws IOException {
         byte[] bytes = in.readNBytes(maxBytes + 1);
         if (bytes.length > maxBytes) {

@@ -12,7 +12,7 @@ public final class NotTextException extends CharacterCodingException {
     private final String template;
     private final String[] details;
 
-    /** @param template a sentence without its full stop, in which {@code {0}} is the file and the details follow */
+    /** In the template, a sentence without its full stop, {@code {0}} is the file, and the following arguments are the details. */
     public NotTextException(String template, Object... details) {
         this.template = template;
         this.details = Stream.of(details).map(String::valueOf).toArray(String[]::new);
