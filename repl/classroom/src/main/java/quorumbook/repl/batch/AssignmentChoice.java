@@ -18,9 +18,9 @@ import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Term;
 
 /**
- * Finds the assignment of each download that a command was given.
+ * Determines which assignment each download from a course site belongs to.
  *
- * @param scopes of the imports that the folder has so far
+ * @param scopes the scopes of the imports that the grades folder has so far
  */
 record AssignmentChoice(GradeRequest request, List<SiteDownload> downloads, Scopes scopes) {
     /** @throws GradeRequest.UnclearException if the teacher has to name the assignment */
@@ -40,7 +40,7 @@ record AssignmentChoice(GradeRequest request, List<SiteDownload> downloads, Scop
                 : all;
     }
 
-    /** Of several assignments, those that have a download of their own are taken to be named only for the export. */
+    /** Chooses among the assignments that the teacher named. One with a download of its own is assumed to be named only for export. */
     private List<Assignment> named(SiteDownload download) {
         List<Assignment> named = request.assignments();
         Optional<Assignment> exact = download.byExactName(term());
@@ -79,7 +79,7 @@ record AssignmentChoice(GradeRequest request, List<SiteDownload> downloads, Scop
                         Message.of("It is not clear which assignment {0} was downloaded from.", download.path())));
     }
 
-    /** The first assignment without a download, if most uploads end with its work. */
+    /** Returns the first assignment that has no download yet, if it is also the last one that most uploads have work for. */
     private Optional<Assignment> nextWeek(SiteDownload download) {
         return term().assignments().stream()
                 .filter(each -> !hasOtherDownload(each, download))
@@ -109,7 +109,7 @@ record AssignmentChoice(GradeRequest request, List<SiteDownload> downloads, Scop
                         !same.contains(each) && !Collections.disjoint(scopes.named(each), assignment.exercises()));
     }
 
-    /** Names what suggests that the teacher has meant something else. */
+    /** Returns warnings about signs that the teacher meant another assignment. */
     List<String> doubts(SiteDownload download, List<String> exercises) {
         List<Assignment> chosen = term().with(exercises);
         if (chosen.isEmpty()) {

@@ -32,7 +32,7 @@ import quorumbook.repl.grading.term.Overrides;
 import quorumbook.repl.grading.term.Term;
 import quorumbook.repl.runtime.JavaLevelNotes;
 
-/** Computes the points of a class, for {@code grade} and for its page alike. After a new mark, it repeats only that learner's part. */
+/** Computes the points of a class, for {@code grade} and for its web page. After a new mark, only that learner is scored again. */
 final class ClassScorer {
     private final GradeClass group;
 
@@ -49,7 +49,7 @@ final class ClassScorer {
     private Overrides applied = Overrides.none();
     private GradebookFormat.Exercises exercises;
 
-    /** @param noticesOfRun on the command's options, and on the receipts */
+    /** {@code noticesOfRun} are the notices about the command's options and about the receipts. */
     ClassScorer(GradeClass group, Verdicts verdicts, Store store, List<String> noticesOfRun, GradeListener.Step step)
             throws IOException {
         this.group = group;
@@ -103,7 +103,7 @@ final class ClassScorer {
         }
     }
 
-    /** Also stores what new marks were given for. */
+    /** Applies the overrides. Also stores, for each new mark, which work it was given for. */
     ClassScores score(Overrides overrides) throws IOException {
         for (String learner : overrides.learnersChangedSince(applied)) {
             rows.computeIfPresent(
@@ -156,7 +156,7 @@ final class ClassScorer {
                 PointChanges.NONE);
     }
 
-    /** @param unreadable what is left to the teacher even where an earlier text still counts, until they have written a line on it */
+    /** {@code unreadable} has the uploads that the teacher has not marked yet. They are reported even if an earlier text still counts. */
     private List<String> notices(GradeClass present, List<String> focus, List<HandIn> unreadable) {
         List<String> all = new ArrayList<>(present.overrides().remarks());
         all.addAll(new ImportNotices(present, focus).all());
@@ -187,7 +187,7 @@ final class ClassScorer {
                 marked.adjustment().source());
     }
 
-    /** With a term, what a run without it has graded besides the assignments changes no total. */
+    /** With a term, drops results outside its named exercises, so that what a run without the term has graded changes no total. */
     private static List<AttemptResult> namedOnly(List<AttemptResult> stored, List<String> named, List<String> notes) {
         List<String> others = stored.stream()
                 .filter(each ->

@@ -16,12 +16,12 @@ import quorumbook.repl.grading.term.Assignment;
 /**
  * The points of a class, from the results of this run and of earlier ones.
  *
- * @param shown the results of the assigned exercises, and any others that are open
+ * @param shown the results of the assigned exercises, and any others whose points are open
  * @param notices what the teacher has to do about the files, the imports and the roster
  * @param findings what the teacher should read among this run's results
- * @param remarks all that the class report lists. Marks to check again are on its list to read instead.
- * @param marks by the id of the attempt
- * @param uncounted by the id of the result that it could replace
+ * @param remarks the remarks of the class report. Marks to check again are not among them: the report lists those as work to read.
+ * @param marks the flags of the submission review, by the id of the attempt
+ * @param uncounted work that does not count, by the id of the result that it could replace
  * @param wantsAPerson whether points are open, or a submission is unmatched, unreadable or changed since its mark
  */
 public record ClassScores(
@@ -41,7 +41,7 @@ public record ClassScores(
                 group, grades, shown, exercises, notices, findings, remarks, marks, uncounted, wantsAPerson, others);
     }
 
-    /** The same exercises, of which only those for a course site's files are current. */
+    /** Returns the exercises, with the current ones narrowed to those that are exported to a course site. */
     GradebookFormat.Exercises forSites() {
         return forSites(group, exercises);
     }
@@ -54,7 +54,7 @@ public record ClassScores(
         return new GradebookFormat.Exercises(exercises.assigned(), current, exercises.assignments());
     }
 
-    /** The exercises that this run is about: those of its downloads, or else all that it exports. */
+    /** The exercises that this run is about: those of its downloads or, if there are none, all that it exports. */
     public List<String> focus() {
         return focus(group, exercises);
     }
@@ -77,7 +77,7 @@ public record ClassScores(
                 .toList();
     }
 
-    /** By the learner's key. */
+    /** The rows of the gradebook, by the learner's key. */
     Map<String, Entry> rows() {
         return grades.entries().stream().collect(Collectors.toMap(Entry::key, entry -> entry));
     }

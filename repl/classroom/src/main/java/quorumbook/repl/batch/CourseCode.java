@@ -13,11 +13,11 @@ import quorumbook.repl.proof.Answer;
 import quorumbook.repl.proof.AnswerFolder;
 import quorumbook.repl.proof.ProofException;
 
-/** The code of an exercise that no learner has written. */
+/** The code of an exercise that comes from the course and not from a learner: starter, examples and published answers. */
 record CourseCode(Book book, LessonId exercise) {
     /**
-     * The starter, the model answer of the stage before, and the lesson's examples. Those of other lessons count if a submission contains
-     * them, since {@code /submit} includes the helpers that a program uses.
+     * Returns the starter, the model answer of the previous stage, and the lesson's examples. An example of another lesson is included if a
+     * submission contains it, since {@code /submit} includes the helpers that a program uses.
      */
     Stream<String> base(Collection<String> submissions) {
         Stream<String> start = Stream.of(
@@ -36,7 +36,7 @@ record CourseCode(Book book, LessonId exercise) {
         return book.javaExamples(lesson).stream().map(run -> run.source().strip());
     }
 
-    /** The right answers that are installed, the model answer first. Ours are public even if the course hides them. */
+    /** The right answers that are installed, the model answer first. The built-in ones are public even if the course hides them. */
     List<Answer> answers() {
         AnswerFolder folder = new AnswerFolder(book.answers(exercise), book);
         try {

@@ -16,11 +16,11 @@ import quorumbook.repl.grading.gradebook.MoodleWorksheet;
 import quorumbook.repl.grading.roster.Person;
 import quorumbook.repl.grading.roster.Roster;
 
-/** The formats of {@code --format}. Those that the grades folder already has are renewed, so that none keeps old points. */
+/** Writes the formats of {@code --format}. Formats that the grades folder already has are rewritten too, so that none has old points. */
 public record Exports(GradeRequest request, ClassScores scores, StoredAttempts attempts) {
     static final String MOODLE = "moodle";
 
-    /** @param path the file, or the folder if there are several of one kind */
+    /** One written format. {@code path} is the file, or the folder if the format has several files of one kind. */
     record Export(Path path, List<SiteFile> siteFiles) {}
 
     public static List<String> names() {
@@ -30,13 +30,13 @@ public record Exports(GradeRequest request, ClassScores scores, StoredAttempts a
         return names;
     }
 
-    /** Whether the request names that format, or the folder has it. */
+    /** Whether the request names that format, or an earlier run has written it to the grades folder. */
     public static boolean isWanted(String name, GradeRequest request) {
         return request.formats().names().contains(name)
                 || Leftovers.wasWritten(request.out().resolve(name));
     }
 
-    /** Refuses before anything is judged, so that nobody waits for a file that cannot be written. */
+    /** Throws if a gradebook lacks the student ids that it needs. It runs before judging, so the teacher does not wait in vain. */
     static void requireIds(GradeClass group) {
         for (GradebookFormat format : group.request().formats().gradebooks()) {
             List<Roster> worksheets = group.work().moodleWeeks().stream()
@@ -57,7 +57,7 @@ public record Exports(GradeRequest request, ClassScores scores, StoredAttempts a
                 group.people().all().stream().map(Person::identity).toList());
     }
 
-    /** A worksheet's students get their grades through worksheets. */
+    /** For Moodle, only the teacher's own roster is used, because students from a worksheet get their grades through worksheets. */
     private static Optional<Roster> roster(GradebookFormat format, GradeClass group) {
         return format.name().equals(MOODLE) ? group.request().roster() : group.roster();
     }
@@ -68,7 +68,7 @@ public record Exports(GradeRequest request, ClassScores scores, StoredAttempts a
                 .toList();
     }
 
-    /** A warning for each file that cannot be renewed. */
+    /** Returns a warning for each file of an earlier run that cannot be rewritten. */
     List<String> outdated() {
         return names().stream()
                 .filter(name -> Leftovers.wasWritten(request.out().resolve(name)) && !canWrite(name))

@@ -21,11 +21,11 @@ import quorumbook.repl.grading.report.PageVersion;
 import quorumbook.repl.grading.report.ReportPages;
 import quorumbook.repl.grading.rubric.Scored;
 
-/** Writes Moodle's zip of feedback pages for each assignment, and {@code moodle-feedback.zip} for the one of this run. */
+/** Writes Moodle's zip of feedback pages for each assignment, and a copy named {@code moodle-feedback.zip} for this run's assignment. */
 record FeedbackZips(ClassScores scores, ClassInfo info, StoredAttempts attempts) {
     static final String FOLDER = "moodle-feedback";
 
-    /** Returns the zip of this run's assignment, and gives its warnings. */
+    /** Writes all zips. Returns the zip of this run's assignment, and passes the warnings about it to the consumer. */
     Optional<Path> write(Path out, Consumer<String> warnings) throws IOException {
         SiteFiles files = new SiteFiles(scores);
         Map<String, Entry> rows = scores.rows();
@@ -66,7 +66,7 @@ record FeedbackZips(ClassScores scores, ClassInfo info, StoredAttempts attempts)
         return out.resolve(FOLDER).resolve(assignment + ".zip");
     }
 
-    /** By the number that Moodle knows them by. A student may have a mark without an upload. */
+    /** Returns the recipients by their number in Moodle. They include students who have a mark but no upload. */
     private Map<String, List<Entry>> recipients(MoodleWeek week, Map<String, Entry> rows) {
         GradeClass group = scores.group();
         Map<String, List<Entry>> recipients = new TreeMap<>();
@@ -86,7 +86,7 @@ record FeedbackZips(ClassScores scores, ClassInfo info, StoredAttempts attempts)
         return recipients;
     }
 
-    /** Members whose points or comments differ get a page with the verdicts alone, so that nobody reads another's mark or lateness. */
+    /** If the points or comments of a group's members differ, the page has only the verdicts, to hide their marks and lateness. */
     private Optional<MoodleFeedback.Page> page(
             String number, List<Entry> members, List<String> exercises, List<String> unreached) {
         List<Entry> graded = members.stream()

@@ -15,9 +15,12 @@ import quorumbook.repl.grading.roster.Student;
 import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Term;
 
-/** The grading worksheets of one command. */
+/** Moodle's grading worksheets that were passed to one command. */
 record GivenWorksheets(GradeRequest request, Map<Path, Roster> byPath) {
-    /** @throws IllegalArgumentException for a row that is not understood. Without a term, no time decides any point. */
+    /**
+     * @throws IllegalArgumentException for a row that cannot be parsed. A bad time is accepted without a term, where no point depends on
+     *     it.
+     */
     static GivenWorksheets read(GradeRequest request) {
         Map<Path, Roster> byPath = new LinkedHashMap<>();
         request.worksheets().forEach(file -> byPath.put(file, Roster.read(file)));
@@ -37,7 +40,7 @@ record GivenWorksheets(GradeRequest request, Map<Path, Roster> byPath) {
         return new GivenWorksheets(request, byPath);
     }
 
-    /** The exercises of each one that belongs to none of these downloads. One that only serves as a roster may have none. */
+    /** Returns the exercises of each worksheet that belongs to none of these downloads. One used only as a roster may have none. */
     Map<Path, List<String>> without(List<SiteDownload> downloads, Scopes scopes) {
         Map<Path, Roster> others = new LinkedHashMap<>(byPath);
         downloads.forEach(each -> others.keySet().removeAll(each.worksheets().keySet()));
@@ -67,7 +70,7 @@ record GivenWorksheets(GradeRequest request, Map<Path, Roster> byPath) {
         return found;
     }
 
-    /** Those of the only assignment that is named, or of the one in the file's name, or of the only one that is due. */
+    /** The exercises of the only named assignment, else of the assignment in the file's name, else of the only one that is due. */
     private Optional<List<String>> exercisesOf(Path worksheet) {
         if (request.assignments().size() <= 1) {
             return Optional.of(request.named());

@@ -35,9 +35,9 @@ import quorumbook.repl.grading.term.Overrides;
 import quorumbook.repl.grading.term.Term;
 
 /**
- * Who is in the class that is graded, what they have handed in, and what the teacher has decided.
+ * The class that is graded: its members, their hand-ins, and the teacher's overrides.
  *
- * @param added the imports of this command
+ * @param added the imports that this command adds
  * @param fileRemarks what was guessed, left out or not applied in the roster and the term's file
  */
 public record GradeClass(
@@ -57,7 +57,8 @@ public record GradeClass(
         People people = people(request, input, work);
         List<String> problems = new ArrayList<>();
         Deadlines deadlines = Deadlines.of(request.term(), people, problems::add);
-        // Without a roster, no id can tell namesakes apart.
+        // Without a roster these problems are only remarks, because there are no ids to distinguish learners with the
+        // same name.
         if (people.matching().isPresent() && !problems.isEmpty()) {
             throw new IllegalArgumentException(problems.get(0));
         }
@@ -85,7 +86,7 @@ public record GradeClass(
         }
         Optional<Roster> roster = work.participants().roster();
         Map<String, Identity> withoutWork = new HashMap<>();
-        // Without a roster, only the classroom knows who else owes the assignments.
+        // Without a roster, only the classroom knows the learners who have handed in nothing.
         if (roster.isEmpty() && !request.term().equals(Term.NONE)) {
             input.classes()
                     .forEach(each -> each.rowsWithoutWork().forEach(row -> withoutWork.put(row.key(), row.identity())));
@@ -152,7 +153,7 @@ public record GradeClass(
                 .toList();
     }
 
-    /** When each learner's first work for that assignment arrived, as far as it is known. */
+    /** The arrival time of each learner's first work for the assignment, where that time is known. */
     public Collection<ZonedDateTime> firstArrivals(Assignment assignment) {
         Map<String, ZonedDateTime> first = new HashMap<>();
         work.handIns().stream()
@@ -164,7 +165,7 @@ public record GradeClass(
         return first.values();
     }
 
-    /** The work of members of the class that does not count, where they have no other. */
+    /** Returns hand-ins of class members that do not count, for exercises in which the member has no text that counts. */
     List<HandIn> uncounted() {
         return work.uncounted().stream()
                 .filter(each -> people.owner(each.learner())

@@ -13,11 +13,11 @@ import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.term.Term;
 
 /**
- * What a command adds to the imports.
+ * The input of one {@code grade} command, which is added to the imports.
  *
- * @param intakes the submissions in it, with the exercises that it has named
- * @param learners also those of earlier runs
- * @param doubts what suggests that the teacher has meant something else
+ * @param intakes the submissions, with the exercises that the command has named
+ * @param learners the learners of this run and of earlier ones
+ * @param doubts warnings about signs that the teacher meant another assignment
  */
 public record GradeInput(
         List<Addition> additions, Intakes intakes, Learners learners, List<ClassRecords> classes, List<String> doubts) {
@@ -27,7 +27,7 @@ public record GradeInput(
         }
     }
 
-    /** Repeats the command's changes, with the present content of its worksheets. Returns the imports that it has added. */
+    /** Applies the command's withdrawals and additions, with the current content of its worksheets. Returns the added imports. */
     List<Import> applyTo(Imports imports, GradeRequest request) throws IOException {
         request.withdrawn().forEach(imports::withdraw);
         List<Import> added = new ArrayList<>();

@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.util.List;
 import quorumbook.repl.grading.store.Progress;
 
-/** Is told what a {@link GradeRun} is doing. */
+/** Receives the progress of a {@link GradeRun}. */
 public interface GradeListener {
     interface Step extends Progress {
-        /** Goes on with another part of the same step. */
+        /** Begins another part of the same step, and returns the receiver of its progress. */
         default Progress next(String part) {
             return this;
         }
@@ -17,9 +17,9 @@ public interface GradeListener {
         T run(Step step) throws IOException;
     }
 
-    /** Runs a step, which is worth showing if it takes long. */
+    /** Runs a step. The listener may show the step's name and progress if it takes long. */
     <T> T during(String step, Work<T> work) throws IOException;
 
-    /** Says what the command has changed in the imports, before anything is judged. */
+    /** Receives a description of the command's changes to the imports, before anything is judged. */
     void imported(List<String> sentences);
 }

@@ -11,7 +11,7 @@ public interface GradeOptions {
     /** @throws IllegalArgumentException for a mistake in a file */
     GradeRequest request(Book book);
 
-    /** The term's file, the rubric, the roster and the worksheets, as far as there are any. */
+    /** The term's file, the rubric, the roster and the worksheets, where the options name them. */
     List<Path> files(Term term);
 
     /**

@@ -32,8 +32,8 @@ import quorumbook.repl.grading.store.WriteFailures;
 import quorumbook.repl.i18n.Translator;
 
 /**
- * Keeps the pages, tables and exports of a grades folder in step with the points. Each has its own lock, so that a download waits for no
- * other file, and asks for the points within it, so that older points never replace newer ones.
+ * Keeps the pages, tables and exports of a grades folder up to date with the points. Each output has its own lock, so that a download does
+ * not wait for other files. The points are fetched while that lock is held, so that older points never replace newer ones.
  */
 public final class GradeOutputs {
     private final Path out;
@@ -41,14 +41,16 @@ public final class GradeOutputs {
     private final WriteFailures failures = new WriteFailures();
     private final ReportPages pages;
     private final Map<String, Output> outputs = new ConcurrentHashMap<>();
-    /** By the name of a site's format. */
+    /** The files written for course sites, by the name of the format. */
     private final Map<String, List<SiteFiles.SiteFile>> siteFiles = new ConcurrentSkipListMap<>();
 
     private volatile List<String> feedbackWarnings = List.of();
 
     /**
-     * @param files those of the formats that are not for a course site
-     * @param steps which files to import into a course site
+     * The result of writing all outputs.
+     *
+     * @param files the files of the formats that are not for a course site
+     * @param steps instructions on which files to import into a course site
      * @param warnings what the teacher has to do about the files
      * @param isComplete false if a file could not be written
      */
@@ -92,7 +94,7 @@ public final class GradeOutputs {
 
     Written write(Supplier<ClassScores> present, GradeListener.Step step) {
         List<Path> exported = new ArrayList<>();
-        // These come first, so that the class report can warn of one that failed.
+        // The exports are written first, so that the class report can warn of one that failed.
         for (String format : exports(present.get()).wanted()) {
             step.next(Message.of("writing the format {0}", format));
             export(format, present)
@@ -193,7 +195,7 @@ public final class GradeOutputs {
         }
     }
 
-    /** @throws IllegalArgumentException if that page cannot be given the present points */
+    /** @throws IllegalArgumentException if that page cannot be rewritten with the current points */
     void renewPage(Path page, Supplier<ClassScores> present) {
         writePages(present, Progress.NONE);
         failures.of(page).ifPresent(message -> {
@@ -202,7 +204,7 @@ public final class GradeOutputs {
     }
 
     /**
-     * It is written apart from the grades folder, whose copy the teacher may have edited, or have open in a spreadsheet.
+     * Creates the file in a temporary folder, because the teacher may have edited the copy in the grades folder, or have it open.
      *
      * @param name a format, or one of the {@link #changedFiles}
      */
@@ -243,13 +245,13 @@ public final class GradeOutputs {
                 new ImportList(scores.group()).all());
     }
 
-    /** Names the files that lack the present points. */
+    /** Returns a warning for each file that does not have the current points. */
     List<String> warnings(ClassScores scores) {
         return Stream.concat(exports(scores).outdated().stream(), failures.messages().stream())
                 .toList();
     }
 
-    /** What to know before a file is imported. */
+    /** Returns the instructions and warnings that the teacher should read before importing a file into a course site. */
     List<String> notes(ClassScores scores) {
         return Stream.of(
                         fromAdvice(scores, SiteAdvice::steps),
@@ -269,12 +271,13 @@ public final class GradeOutputs {
                 .or(() -> own);
     }
 
-    /** The names of wrong answers, where answers are installed beside the program. */
+    /** Loads the wrong answers by which reports name a mistake. Empty if no answers are installed in that folder. */
     static Optional<KnownMistakes> known(Path answers) {
         try {
             return Files.isDirectory(answers) ? Optional.of(KnownMistakes.in(answers)) : Optional.empty();
         } catch (IllegalArgumentException | UncheckedIOException e) {
-            // Pages on which no mistake has a name are better than no pages, after a night of grading.
+            // Go on without the names of mistakes: after a night of grading, pages without them are better than no
+            // pages.
             return Optional.empty();
         }
     }

@@ -40,7 +40,7 @@ import quorumbook.repl.grading.term.Term;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Gives a classroom the grades that its learners may see. */
+/** Releases grades and feedback to a classroom, where its learners can see them. */
 public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAttempts attempts) {
     /** Keeps a whole term's feedback within the size of one response. */
     private static final int LONGEST_TEXT = 500;
@@ -78,7 +78,7 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
         return page.done();
     }
 
-    /** Only a warning: a learner can write that claim, and must not be able to delay the grades of the class. */
+    /** This only warns: a learner can forge the claim to have passed, and must not be able to delay the grades of the class. */
     private Optional<String> lostPasses(Assignment assignment) {
         List<String> lost = scores.grades().entries().stream()
                 .flatMap(entry -> entry.of(assignment.exercises()))
@@ -141,7 +141,7 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
         return recipients;
     }
 
-    /** Two rows that claim to be one student are both unmatched. */
+    /** Matches all rows at once, so that two rows that claim to be the same student both stay unmatched. */
     private Matching matchRows(Roster roster) {
         return Matching.of(
                 roster,
@@ -150,7 +150,7 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
                         .collect(Collectors.toMap(ClassRow::key, ClassRow::identity)));
     }
 
-    /** A typed name can lead to another's work: through the roster, or by giving the key that a download had in an earlier run. */
+    /** Guards against a typed name that leads to another learner's work: through the roster, or as the key of an earlier download. */
     private boolean isOwnWork(Entry entry, ClassRow row) throws IOException {
         Set<String> texts = classroom.texts(row);
         return entry.person().sources().size() <= 1
@@ -170,7 +170,7 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
 
     /** The reason for open points is left out, since it may name other learners. */
     private Feedback.GradedExercise exercise(Scored scored, boolean isReleased) {
-        // Finding the templates reads the history and judges it again.
+        // Done only for released work, because finding the message templates reads the history and judges it again.
         List<CheckResult> checks = isReleased && scored.result().verdict() != Outcome.PASS
                 ? attempts.translatableChecks(scored.result())
                 : scored.result().checks();
@@ -202,7 +202,7 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
                 failingCase(scored.result(), receipt));
     }
 
-    /** Results without shares get none, so that feedback which was released earlier stays the same. */
+    /** A result without partial-credit shares gets no such notes, so that feedback which was released earlier stays the same. */
     private static List<Sentence> pointsOfChecks(Scored scored) {
         if (!scored.result().hasShares() || scored.result().verdict() != Outcome.FAIL) {
             return List.of();
@@ -224,7 +224,7 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
                 sentence(check.actual()));
     }
 
-    /** Of the first failed check that has a page. */
+    /** Returns the failing case of the first failed check that has a failure page. */
     private static Optional<FailingCase> failingCase(AttemptResult result, Stored receipt) {
         return result.checks().stream()
                 .filter(check -> receipt.failurePage(result.exercise(), check).isPresent())

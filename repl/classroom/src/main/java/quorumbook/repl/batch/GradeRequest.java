@@ -19,15 +19,15 @@ import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Term;
 
 /**
- * What the teacher has asked {@code grade} to do.
+ * The parsed options of one {@code grade} command.
  *
  * @param worksheets Moodle's grading worksheets
- * @param withdrawn the numbers of imports
- * @param oneEach whether each path is one learner's, also where it looks like a class
+ * @param withdrawn the numbers of the imports to withdraw
+ * @param oneEach whether each path is one learner's submission, even if it looks like a class
  * @param named the exercises to grade, in the order of the syllabus; empty for the whole course
- * @param roster the teacher's own, which is no worksheet
+ * @param roster the teacher's own roster, as opposed to a worksheet
  * @param asOf the time by which the exercises were chosen from the term; empty if the teacher has named them
- * @param acceptsChanges whether what has gone since the last run is meant to be gone
+ * @param acceptsChanges whether the teacher accepts that marks, extensions or options of the last run are missing
  */
 public record GradeRequest(
         Book book,
@@ -70,7 +70,7 @@ public record GradeRequest(
         }
     }
 
-    /** The teacher has to name the assignment. */
+    /** It is not clear which assignment a download or worksheet belongs to, so the teacher has to name it. */
     public static final class UnclearException extends IllegalArgumentException {
         private static final long serialVersionUID = 1;
 
@@ -81,13 +81,13 @@ public record GradeRequest(
             this.runs = runs;
         }
 
-        /** The submissions and the likely assignment of each run to make instead. */
+        /** The runs to suggest instead: the submissions of each, with its likely assignment. */
         public Map<List<Path>, Assignment> runs() {
             return runs;
         }
     }
 
-    /** Those that have an exercise to grade. */
+    /** The term's assignments that have an exercise to grade. */
     List<Assignment> assignments() {
         return term.with(wanted());
     }
@@ -110,7 +110,7 @@ public record GradeRequest(
         return asOf.orElseGet(Instant::now);
     }
 
-    /** What the teacher has named counts as due, except for a learner whose own due time is later. */
+    /** An assignment that the teacher has named counts as due, except for a learner whose own due time is later. */
     boolean isDue(Assignment assignment, ZonedDateTime own) {
         boolean isNamed = isNamedByTeacher() && !Collections.disjoint(assignment.exercises(), wanted());
         return own.toInstant().isBefore(now()) || (isNamed && own.isEqual(assignment.due()));

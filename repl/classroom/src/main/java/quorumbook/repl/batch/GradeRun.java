@@ -28,18 +28,18 @@ import quorumbook.repl.grading.store.WriteFailures;
 
 /** One run of {@code grade}: it imports the submissions, judges what has no verdict, computes all points and writes the outputs. */
 public record GradeRun(GradeInput input, GradeClass group, GradeListener listener) {
-    /** Gives each submission its receipt, on this machine or through a queue. */
+    /** Runs the grading tasks and stores their receipts, on this machine or through a queue. */
     public interface Judge {
         StoreLedger ledger();
 
-        /** Returns what creates results in the name of this machine. */
+        /** Returns the factory for results that are attributed to this machine. */
         Results prepare();
 
-        /** Empty if it was stopped. */
+        /** Judges the grading tasks. Returns empty if judging was stopped. */
         Optional<Judged> judge(List<Paper> papers, Results results) throws IOException, InterruptedException;
     }
 
-    /** @param standstill why other submissions were not judged, if servers could no longer be started */
+    /** The judged results. If servers could no longer be started, {@code standstill} says why the remaining tasks were not judged. */
     public record Judged(List<AttemptResult> results, Spent spent, Optional<String> standstill) {}
 
     public record Finished(
@@ -70,7 +70,7 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
         }
     }
 
-    /** The same submissions with the present imports, and with the teacher's files as that request has them. */
+    /** Returns a run of the same submissions, after reading the imports and the teacher's files of that request again. */
     GradeRun again(GradeRequest request) throws IOException {
         try {
             Imports imports = Imports.in(request.out());
@@ -85,12 +85,12 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
         return group.request();
     }
 
-    /** What this command changes in the imports. */
+    /** Describes what this command changes in the imports. */
     public List<String> describeImports() {
         return new ImportList(group).ofThisCommand();
     }
 
-    /** On the roster, the term's file and the overrides. */
+    /** The remarks about the roster, the term's file and the overrides. */
     public List<String> fileRemarks() {
         return Stream.concat(group.fileRemarks().stream(), group.overrides().remarks().stream())
                 .toList();
@@ -101,7 +101,7 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
         Store store = judge.ledger().store();
         GradeRun run = listener.during("recording the imports", step -> {
             migrate(store);
-            // The imports were read before the folder was locked.
+            // The imports were read before the folder was locked, so another run may have changed them since.
             GradeRun current = group.work().imports().areOutdated() ? again(request()) : this;
             current.save(store);
             return current;
@@ -133,7 +133,7 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
         }
     }
 
-    /** Stores what later runs need to know of this one. It comes before judging, which may be interrupted. */
+    /** Stores what later runs need to know of this one. Call it before judging, which may be interrupted. */
     void save(Store store) throws IOException {
         Learners learners = input.learners();
         Map<String, List<String>> before = Learners.in(request().out()).students();
@@ -143,13 +143,13 @@ public record GradeRun(GradeInput input, GradeClass group, GradeListener listene
         group.overrides().record(this::seen, request().out(), store);
         group.work().imports().save(store);
         for (String format : request().formats().names()) {
-            // The export itself reports a folder that cannot be written.
+            // A failure is ignored here, because the export reports a folder that cannot be written.
             Path folder = request().out().resolve(format);
             new WriteFailures().attempt(folder, () -> Leftovers.begin(folder));
         }
     }
 
-    /** A new line of the overrides is about the texts on the pages that the teacher has read, or the present ones if there were no pages. */
+    /** Finds the texts that a new override refers to: those that the earlier pages showed, or the current ones if there were none. */
     private BiFunction<Person, String, List<String>> seen() {
         Scopes scopes = new Scopes(
                 Imports.in(request().out()), request().term(), request().book().exerciseIds());

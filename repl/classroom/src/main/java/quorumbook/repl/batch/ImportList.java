@@ -20,7 +20,7 @@ record ImportList(GradeClass group) {
                 .toList();
     }
 
-    /** With the due time, so that the teacher sees how it was understood. */
+    /** Describes this command's changes. It includes the due time, so that the teacher sees how that time was parsed. */
     List<String> ofThisCommand() {
         List<String> lines = new ArrayList<>();
         group.request().withdrawn().forEach(number -> lines.add(Message.of("Import {0} is withdrawn.", number)));
@@ -48,7 +48,7 @@ record ImportList(GradeClass group) {
                         source.worksheets().get(0).name());
     }
 
-    /** The names of its assignments, or else of its exercises. */
+    /** The names of the import's assignments, or else of its exercises. */
     String subject(Import source) {
         Scopes scopes = group.work().scopes();
         List<String> exercises = source.kind() == Import.Kind.WORKSHEET ? scopes.named(source) : scopes.counted(source);

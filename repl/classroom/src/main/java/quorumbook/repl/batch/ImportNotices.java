@@ -28,9 +28,10 @@ import quorumbook.repl.grading.term.Deadlines;
 import quorumbook.repl.grading.term.Term;
 
 /**
- * What the teacher has to know about the imports, each with the next step.
+ * Creates the notices for the teacher about problems with the imports. Each notice names the next step.
  *
- * @param exercises those of this run. Notices that the teacher may never resolve are limited to them, so that they do not come every week.
+ * @param exercises the exercises of this run. Notices that the teacher may never resolve are limited to them, so that they are not repeated
+ *     every week.
  */
 record ImportNotices(GradeClass group, List<String> exercises) {
     List<String> all() {
@@ -72,7 +73,7 @@ record ImportNotices(GradeClass group, List<String> exercises) {
                         later.name(), Remarks.some(imports.onlyIn(earlier, later, term)), earlier.number()));
     }
 
-    /** One folder may hold the whole term, so naming another assignment for it replaces nothing. */
+    /** Warns of a folder that was given for a second assignment. The first import stays, since one folder may hold the whole term. */
     private Optional<String> namedTwice(Import earlier) {
         Scopes scopes = group.work().scopes();
         List<Import> folders = scopes.imports().counting().stream()
@@ -208,7 +209,10 @@ record ImportNotices(GradeClass group, List<String> exercises) {
                         all));
     }
 
-    /** Moodle knows nothing of the extensions in the term's file, and counts the seconds of the due minute. */
+    /**
+     * Reports lateness that differs from Moodle's. Two expected differences are skipped: Moodle does not know the extensions in the term's
+     * file, and it counts the seconds of the due minute as late.
+     */
     private Optional<String> otherLateness(MoodleWeek week) {
         List<Assignment> assignments = group.request().term().with(week.exercises());
         if (assignments.size() != 1 || assignments.get(0).late().percent() == 0) {

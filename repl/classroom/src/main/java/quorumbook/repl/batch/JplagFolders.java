@@ -45,7 +45,7 @@ public final class JplagFolders {
         return root;
     }
 
-    /** By the key of each result, because a person may have handed in under several. */
+    /** Returns the names by the key of each result, because a person may have handed in under several keys. */
     private static Map<String, String> names(ClassGrades grades) {
         Map<String, String> names = new TreeMap<>();
         for (Entry entry : grades.entries()) {
@@ -54,14 +54,14 @@ public final class JplagFolders {
         return names;
     }
 
-    /** A folder's name is ASCII, so that JPlag can open it in any locale. It keeps nothing of a Chinese name. */
+    /** Maps folder names to learners' names. Folder names are ASCII so that JPlag opens them in any locale, so a Chinese name is lost. */
     static String nameTable(Map<String, String> names) {
         return names.entrySet().stream()
                 .map(each -> FileName.of(each.getKey()) + "\t" + each.getValue().replaceAll("\\R|\\t", " ") + "\n")
                 .collect(Collectors.joining());
     }
 
-    /** @param programs by learner */
+    /** Writes the folders of one exercise. {@code programs} has the submitted texts by learner. */
     static List<Path> writeExercise(Path folder, CourseCode code, Map<String, String> programs) throws IOException {
         List<Path> written = new ArrayList<>();
         for (Map.Entry<String, String> each : programs.entrySet()) {

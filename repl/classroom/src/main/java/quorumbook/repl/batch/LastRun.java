@@ -33,16 +33,16 @@ import quorumbook.repl.grading.term.StateFile;
 import quorumbook.repl.grading.term.Term;
 
 /**
- * The points of a run and what they rest on, stored for the comparison with the next run.
+ * The points of a run and the facts that they depend on, stored for the comparison with the next run.
  *
- * @param rubric its path
+ * @param rubric the path of the rubric's file
  */
 record LastRun(boolean roster, boolean term, Optional<String> rubric, List<Row> rows) {
     static final StateFile<LastRun> FILE = new StateFile<>("last-run.json", LastRun.class);
 
     /**
      * @param ids see {@link quorumbook.repl.grading.roster.LastingIds}
-     * @param extensions what the term's file calls this student
+     * @param extensions the names under which the term's file lists this student's extensions
      */
     record Row(String key, List<String> ids, List<String> extensions, Map<String, Cell> exercises) {}
 
@@ -85,7 +85,7 @@ record LastRun(boolean roster, boolean term, Optional<String> rubric, List<Row> 
                 rows);
     }
 
-    /** The exercises that this run had, and in which anybody's points are now other ones. */
+    /** The exercises that this run graded, and in which any learner's points differ in the later run. */
     List<String> exercisesChangedIn(LastRun later, LastingIds ids) {
         Map<String, Row> before = new HashMap<>();
         rows.forEach(row -> ids.find(row.ids()).ifPresent(person -> before.put(person.key(), row)));
@@ -151,7 +151,7 @@ record LastRun(boolean roster, boolean term, Optional<String> rubric, List<Row> 
                 List.of());
     }
 
-    /** The grades may have been released from another folder. */
+    /** Detects from released grades that a rubric was used. They may have been released from another grades folder. */
     private static Optional<String> rubricOfRelease(GradeRequest request, List<ClassRecords> classes) {
         return classes.stream()
                 .flatMap(classroom -> request.term().assignments().stream()

@@ -11,8 +11,8 @@ import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.file.StoredFile;
 
 /**
- * What an earlier run wrote into a folder and this one did not: files of results whose receipt was deleted since. Only what a
- * list in the folder names is ours to take away; others may have put files there.
+ * Deletes the files that an earlier run wrote into a folder and this run did not, such as those of a result whose receipt was deleted. Only
+ * files that are named in the folder's list are deleted, because the user may have put other files there.
  */
 final class Leftovers {
     private static final String LIST = ".written";
@@ -23,14 +23,14 @@ final class Leftovers {
         return Files.exists(folder.resolve(LIST));
     }
 
-    /** Makes it a folder that later runs renew, even if this one is interrupted. */
+    /** Creates the folder's list if it has none, so that later runs rewrite the folder even if this run is interrupted. */
     static void begin(Path folder) throws IOException {
         if (!wasWritten(folder)) {
             remove(folder, List.of());
         }
     }
 
-    /** Takes them away, and lists what was written now for the next run. */
+    /** Deletes the listed files that are not in {@code written}, and stores {@code written} as the list for the next run. */
     static void remove(Path folder, List<Path> written) throws IOException {
         TreeSet<String> now = written.stream()
                 .map(file -> folder.relativize(file).toString())

@@ -12,7 +12,7 @@ import quorumbook.repl.grading.term.Overrides;
 import quorumbook.repl.grading.term.OverridesEditor;
 import quorumbook.repl.grading.term.OverridesEditor.Change;
 
-/** The points of a class while the teacher edits the term's file, the rubric, the roster and the overrides. */
+/** Keeps the points of a class current while the teacher edits the term's file, the rubric, the roster and the overrides. */
 final class LiveScores {
     private final GradeRun run;
     private final GradeOptions options;
@@ -25,7 +25,7 @@ final class LiveScores {
     private Optional<FilesVersion> overridesVersion = Optional.empty();
     private volatile ClassScores scores;
 
-    /** What follows from all files except the overrides. */
+    /** The state that is computed from all of the teacher's files except the overrides. */
     private record Rules(FilesVersion version, GradeClass group, ClassScorer scorer) {}
 
     LiveScores(GradeRun run, GradeOptions options, GradeRun.Finished finished, Store store) {
@@ -63,7 +63,7 @@ final class LiveScores {
         return new Rules(version, again.group(), again.scorer(verdicts, ofOptions, store, (done, all) -> {}));
     }
 
-    /** @param seen the {@link PointChanges#version} that the page has shown */
+    /** Accepts the reported losses. {@code seen} is the {@link PointChanges#version} that the page has shown. */
     synchronized void acceptChanges(String seen) throws IOException {
         if (!current().changes().version().equals(seen)) {
             throw new IllegalArgumentException(Message.of("The files have changed meanwhile. Reload this page."));
@@ -79,11 +79,12 @@ final class LiveScores {
         return scores;
     }
 
-    /** Writes the changes that the function makes of the present points, and returns them. */
+    /** Computes changes of marks from the current points with the function, writes them, and returns them. */
     synchronized List<Change> change(Function<ClassScores, List<Change>> changesOf) throws IOException {
         List<Change> changes = changesOf.apply(current());
         FilesVersion version = overridesVersion.orElseThrow();
-        // A confirmation changes none of the teacher's files.
+        // Force a reload, because confirming a mark changes none of the teacher's files and so leaves their version the
+        // same.
         overridesVersion = Optional.empty();
         new OverridesEditor(
                         run.request().out(),

@@ -18,7 +18,7 @@ import quorumbook.repl.grading.term.Mark;
 import quorumbook.repl.grading.term.MarkedWork;
 import quorumbook.repl.grading.term.OverridesEditor.Change;
 
-/** What a teacher does to the marks in the page. Each method returns its changes, which can be undone as one. */
+/** The teacher's actions on marks in the web page. Each method returns its changes, which can be undone in one step. */
 final class Marking {
     private final LiveScores live;
     private final Deque<Step> history = new ArrayDeque<>();
@@ -26,7 +26,7 @@ final class Marking {
 
     private record Step(ServedReport.Undo shown, List<Edit> edits) {}
 
-    /** @param learners for each, the {@link MarkedWork#version} that the page has shown */
+    /** A submitted form. {@code learners} maps each learner to the {@link MarkedWork#version} that the page has shown. */
     record Form(String exercise, Map<String, String> learners, Typed mark) {}
 
     record Typed(String points, String comment) {}
@@ -120,9 +120,9 @@ final class Marking {
     }
 
     /**
-     * Takes back the last change, except where someone has edited its lines since.
+     * Undoes the last change, except for the lines of the overrides that have been edited since.
      *
-     * @param seen the number of the change that the page has named
+     * @param seen the number of the change that the page has shown
      */
     synchronized List<Change> undo(int seen) throws IOException {
         if (nextUndo().filter(next -> next.number() == seen).isEmpty()) {

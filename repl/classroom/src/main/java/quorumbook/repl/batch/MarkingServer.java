@@ -72,7 +72,7 @@ public final class MarkingServer implements AutoCloseable {
         renewer.scheduleWithFixedDelay(this::renewFiles, 2, 2, TimeUnit.SECONDS);
     }
 
-    /** This takes seconds in a large class, so a mark does not wait for it. */
+    /** Rewrites the outputs if the points have changed. That takes seconds in a large class, so saving a mark does not wait for it. */
     private synchronized void renewFiles() {
         try {
             Optional<ClassScores> present = Optional.of(live.current());
@@ -198,7 +198,8 @@ public final class MarkingServer implements AutoCloseable {
                     Message.of("Nothing was taken back, because those lines of overrides.csv have been edited since."));
             return;
         }
-        // Saving has moved on to another learner, who must not get the mark that is typed next.
+        // Go back to that learner: after saving, the page has moved on to another one, who must not get the mark that
+        // is typed next.
         request.header(
                 "Location",
                 MarkingScreen.link(undone.get(0).person().key(), undone.get(0).exercise()));
@@ -262,7 +263,7 @@ public final class MarkingServer implements AutoCloseable {
         return outputs.changedWeeks(scores());
     }
 
-    /** Names the files that lack the present marks. */
+    /** Returns warnings about the files that do not have the current marks. */
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>(outputs.warnings(scores()));
         renewalProblem.ifPresent(warnings::add);
@@ -271,7 +272,7 @@ public final class MarkingServer implements AutoCloseable {
         return warnings;
     }
 
-    /** Waits until the files have the last change. */
+    /** Stops the server, and writes the last change to the files before it returns. */
     @Override
     public void close() {
         server.close();

@@ -7,13 +7,13 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.grading.intake.Intakes;
 import quorumbook.repl.grading.rubric.Scored;
 
-/** Tells a student why an autograder has found no answer. Its results are all that the student sees. */
+/** Adds notes that explain why an autograder has found no answer. The autograder's results are all that the student sees. */
 final class MissingFileNotes {
     private static final int MOST_NAMES = 12;
 
     private MissingFileNotes() {}
 
-    /** The same results. For one learner's submission, those without a text say what was expected and what arrived. */
+    /** For a single learner's submission, adds to each result without a text which files were expected and which arrived. */
     static List<Scored> addTo(List<Scored> results, GradeRequest request) throws IOException {
         boolean areAllFromThisSubmission = request.isOneSubmission() && areOfOneLearner(results);
         if (!areAllFromThisSubmission || results.stream().noneMatch(MissingFileNotes::hasNoText)) {

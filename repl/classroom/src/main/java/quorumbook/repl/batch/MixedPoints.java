@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.grading.result.AttemptResult;
 
-/** Finds the exercises in which the same mistake could have other points for two learners, because they were judged by other rules. */
+/** Finds the exercises in which the same mistake could get different points, because learners were judged by different releases. */
 final class MixedPoints {
     private MixedPoints() {}
 

@@ -29,8 +29,8 @@ final class PageMarks {
 
     /**
      * @param student see {@link LastingIds}
-     * @param mark empty if the page has removed it
-     * @param replaced the marks before it, quoted
+     * @param mark empty if the teacher has removed the mark in the page
+     * @param replaced the earlier marks that it has replaced, in the form of {@link Mark#quoted}
      */
     record Saved(List<String> student, String exercise, Optional<Mark> mark, Set<String> replaced) {
         String quoted() {
@@ -38,13 +38,13 @@ final class PageMarks {
         }
     }
 
-    /** A saved mark beside the one that the overrides have now. */
+    /** A saved mark, together with the mark that the overrides have now. */
     private record Found(Saved saved, Change change, String present) {
         boolean differs() {
             return !present.equals(saved.quoted());
         }
 
-        /** Any other difference is an edit by hand. */
+        /** A mark is lost if the overrides have none, or one that it had replaced. Any other difference is a deliberate edit. */
         boolean isLost() {
             return differs() && (present.isEmpty() || saved.replaced().contains(present));
         }

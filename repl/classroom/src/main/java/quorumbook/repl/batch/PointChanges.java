@@ -7,11 +7,11 @@ import quorumbook.labs.kit.Message;
 import quorumbook.repl.file.Sha256;
 
 /**
- * How the points of unchanged work differ from those of the last run.
+ * The differences between the points of unchanged work in this run and in the last run.
  *
- * @param differences their number, and then a sentence for each reason; empty if there are none
- * @param losses a sentence for each thing that has gone, and that the teacher has to bring back or accept
- * @param exercises those in which any points have changed since the command began, also by new work or marks
+ * @param differences a sentence with their number, and then a sentence for each reason; empty if there are none
+ * @param losses a sentence for each mark, extension or option that is missing now, which the teacher has to restore or accept
+ * @param exercises the exercises in which any points have changed since the command began, including by new work or marks
  */
 public record PointChanges(List<String> differences, List<String> losses, List<String> exercises) {
     static final PointChanges NONE = new PointChanges(List.of(), List.of(), List.of());
@@ -31,7 +31,7 @@ public record PointChanges(List<String> differences, List<String> losses, List<S
                 .filter(any -> needTheTeacher());
     }
 
-    /** What the terminal and the report begin with. */
+    /** The sentences with which the terminal output and the report begin. */
     public List<String> sentences() {
         return Stream.of(differences, losses, advice().stream().toList())
                 .flatMap(List::stream)

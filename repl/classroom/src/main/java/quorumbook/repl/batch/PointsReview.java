@@ -18,7 +18,7 @@ import quorumbook.repl.grading.rubric.Points;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.input.JavaWords;
 
-/** Finds the submissions to one exercise whose points may be far from what a reader would give. */
+/** Finds the submissions to one exercise whose points may be far from what a human grader would give. */
 record PointsReview(LessonId exercise, StoredAttempts attempts, Rubric rubric, SamePrograms programs) {
     /** About two statements. */
     private static final int LEAST_OWN_TOKENS = 25;
@@ -26,7 +26,7 @@ record PointsReview(LessonId exercise, StoredAttempts attempts, Rubric rubric, S
     private static final double HALF = 1.0 / 2;
     private static final double THIRD = 1.0 / 3;
 
-    /** The most specific reason. A late penalty plays no part. */
+    /** Returns the most specific reason to review the submission, if there is one. A late penalty is ignored. */
     Optional<SubmissionMark> of(AttemptResult result, String text) {
         if (!result.failsOrdinaryCheck() || !isRealAttempt(text)) {
             return Optional.empty();
@@ -41,7 +41,7 @@ record PointsReview(LessonId exercise, StoredAttempts attempts, Rubric rubric, S
         return isBelow(THIRD, points) ? Optional.of(SubmissionMark.FEW_POINTS) : Optional.empty();
     }
 
-    /** All members of each group of equal work whose points differ before any late penalty. Open points are not compared. */
+    /** Returns all members of each group of equal submissions whose points differ before any late penalty. Open points are skipped. */
     List<AttemptResult> unequal(Map<AttemptResult, String> texts) {
         Map<List<String>, List<AttemptResult>> groups = new HashMap<>();
         texts.forEach((result, text) -> {
@@ -64,13 +64,13 @@ record PointsReview(LessonId exercise, StoredAttempts attempts, Rubric rubric, S
                 > 1;
     }
 
-    /** Whether it stays below that fraction of the maximum, even with its open points. */
+    /** Whether the earned points are below that fraction of the maximum, even with all open points added. */
     private static boolean isBelow(double fraction, Points points) {
         return points.earned().add(points.open()).doubleValue()
                 < fraction * points.max().doubleValue();
     }
 
-    /** The starter, the lesson's examples and guesses are no work of the learner's. */
+    /** Whether the learner wrote something. The starter, the lesson's examples and predictions do not count. */
     private boolean isRealAttempt(String text) {
         Book book = attempts.book();
         if (book.asksForProgram(exercise)) {
@@ -96,7 +96,7 @@ record PointsReview(LessonId exercise, StoredAttempts attempts, Rubric rubric, S
                 .anyMatch(Checks::saysNotCallable);
     }
 
-    /** Each case has its own paths and values, so numbers do not count. A missing answer has no events. */
+    /** Numbers are ignored, because each case has its own paths and values. A missing answer has no events, and is skipped. */
     private static boolean failsForOneReason(AttemptResult result) {
         List<String> reasons = result.checks().stream()
                 .filter(check ->

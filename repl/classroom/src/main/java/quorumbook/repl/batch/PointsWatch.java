@@ -6,7 +6,7 @@ import quorumbook.repl.classroom.room.ClassRecords;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.OverridesEditor.Change;
 
-/** Compares each new state of the points with the last accepted one. So what has gone is reported until it is back, or is accepted. */
+/** Compares each new state of the points with the last accepted one, so that a loss is reported until it is restored or accepted. */
 final class PointsWatch {
     private final PageMarks pageMarks;
     private final Store store;
@@ -37,7 +37,7 @@ final class PointsWatch {
         return moveTo(now, isNews ? changes : shown, scores);
     }
 
-    /** @param compared what {@link #compare} has returned */
+    /** Accepts the losses in scores that {@link #compare} has returned. */
     synchronized ClassScores accept(ClassScores compared) throws IOException {
         pageMarks.forgetLost(compared);
         return moveTo(LastRun.of(compared), compared.changes().accepted(), compared);
@@ -52,7 +52,8 @@ final class PointsWatch {
     }
 
     synchronized void savedInPage(List<Change> changes, ClassScores before) throws IOException {
-        // While something was gone, the files may have had other changes too.
+        // While a loss was pending, the files may have had other changes too, so the next differences cannot all be
+        // attributed to the page.
         isChangedByPage = !before.changes().needTheTeacher();
         pageMarks.add(changes, before);
     }

@@ -12,14 +12,14 @@ import quorumbook.repl.grading.imports.HandIn;
 import quorumbook.repl.grading.imports.Import;
 import quorumbook.repl.grading.imports.Submitted;
 
-/** What was assumed or left out when the submissions were read. A remark stays as long as something of its upload counts. */
+/** Collects what was assumed or left out when the submissions were read. A remark is shown as long as part of its upload counts. */
 public final class Remarks {
     public static final String FILE = "remarks.txt";
     private static final int MOST_NAMES = 12;
 
     private Remarks() {}
 
-    /** Those on what cannot be graded come first. */
+    /** Returns the remarks of the class. Those about uploads that cannot be graded come first. */
     static List<String> of(GradeClass group) {
         List<HandIn> present = Stream.concat(
                         group.handIns().unreadable(), group.handIns().latest())

@@ -22,7 +22,7 @@ final class RunComparison {
     private final LastRun before;
     private final LastRun now;
     private final GradeClass group;
-    /** By the template of their reason. */
+    /** The results whose points differ, by the message template of the reason. */
     private final Map<String, List<String>> differences = new LinkedHashMap<>();
 
     private final Set<String> losses = new LinkedHashSet<>();
@@ -76,7 +76,7 @@ final class RunComparison {
         return new PointChanges(sentences, List.copyOf(losses), List.of());
     }
 
-    /** These count even if no points differ, because they also decide the points of new work. */
+    /** A missing option is a loss even if no points differ, because it also decides the points of new work. */
     private void compareOptions() {
         if (before.roster() && !now.roster()) {
             losses.add(Message.of(

@@ -9,7 +9,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.store.Store;
 
-/** The seed of a whole run, kept in its output folder: who goes on from there gives everybody the same values again. */
+/** The seed of a whole run. It is stored in the output folder, so that a later run gives every learner the same values again. */
 final class RunSeed {
     private static final String FILE = "seed";
     /** Short enough to be copied by hand. */
@@ -18,9 +18,9 @@ final class RunSeed {
     private RunSeed() {}
 
     /**
-     * The one asked for, else the one that is kept there, else a new one, since a seed that is known can be studied.
+     * Returns the requested seed, else the stored one, else a random one, because learners could prepare for a fixed default seed.
      *
-     * @param store the one that holds the folder
+     * @param store the store that has locked the folder
      */
     static long in(Path out, Store store, Optional<Long> wanted) throws IOException {
         Path file = out.resolve(FILE);

@@ -27,28 +27,28 @@ final class SamePrograms {
     /** About five lines. Shorter programs are often the same by chance. */
     private static final int LEAST_OWN_TOKENS = 60;
 
-    /** A shorter program counts if so many names that the lesson does not suggest are the same too. */
+    /** A shorter program is compared only if it has at least this many names that are not from the lesson, and they must match too. */
     private static final int LEAST_OWN_NAMES = 3;
 
-    /** Nobody writes so many words of a published comment by chance. */
+    /** This many consecutive words of a published comment do not appear in a submission by chance. */
     private static final int COMMENT_RUN = 8;
 
     private static final Pattern WORD = Pattern.compile("\\p{IsHan}|[\\p{L}\\p{N}&&\\P{IsHan}]++");
 
-    /** So many tokens in a row that the lesson also has are the lesson's. */
+    /** This many consecutive tokens that also occur in the lesson count as copied from the lesson. */
     private static final int QUOTED_RUN = 12;
 
     private static final Pattern NOT_CODE =
             Pattern.compile("(?m)^[ \\t]*+(?:(?:zk[ \\t]+[a-z]|kafka-|/[a-z]|#).*|(?:import|package) [\\w.* ]++;?)");
     private static final Pattern TOKEN = Pattern.compile("\\p{javaJavaIdentifierPart}++|\\S");
 
-    /** The runs of tokens and of words, and the single words, that every learner is given. */
+    /** The sequences of tokens and of words, and the single words, that the course provides to every learner. */
     private final Set<List<String>> provided = new HashSet<>();
 
     private final Map<List<String>, List<String>> authors = new LinkedHashMap<>();
     private final List<Published> published = new ArrayList<>();
 
-    /** @param declarations none if anyone would write this answer alike */
+    /** A published answer. {@code declarations} is empty if the answer is so short that anyone could write the same code. */
     private record Published(String name, List<List<String>> declarations, Set<List<String>> comments) {}
 
     private SamePrograms() {}
@@ -90,7 +90,7 @@ final class SamePrograms {
                         .add(author));
     }
 
-    /** The name of a published answer whose whole code, or one of whose comments, the submission has. */
+    /** Returns the name of a published answer if the submission contains its whole code, or one of its comments. */
     Optional<String> publishedIn(String submission) {
         List<String> tokens = tokens(submission);
         Set<List<String>> code = new HashSet<>(declarations(tokens));
@@ -104,7 +104,7 @@ final class SamePrograms {
                 .findFirst();
     }
 
-    /** What to compare: a long program without its names, and a short one with them. Empty if even those may agree by chance. */
+    /** The tokens to compare: a long program without its names, and a short one with them. Empty if a match could be by chance. */
     private Optional<List<String>> distinctive(List<String> tokens) {
         List<String> nameless = withoutNames(tokens);
         if (ownTokens(nameless) >= LEAST_OWN_TOKENS) {
@@ -155,7 +155,7 @@ final class SamePrograms {
         return tokens.size() - quoted.cardinality();
     }
 
-    /** The workbook puts pasted declarations among those of the starter, so their order says nothing. */
+    /** Splits the code into top-level declarations. Their order is meaningless, since the workbook mixes pasted ones into the starter. */
     private static List<List<String>> declarations(List<String> tokens) {
         List<List<String>> declarations = new ArrayList<>();
         int start = 0;
@@ -222,7 +222,7 @@ final class SamePrograms {
     }
 
     private static List<String> withoutNames(List<String> tokens) {
-        // A member that never occurs without a dot before it is a library's, and the learner cannot rename it.
+        // A member that never occurs without a dot before it belongs to a library, so the learner cannot rename it.
         Set<String> own = IntStream.range(0, tokens.size())
                 .filter(at -> at == 0 || !tokens.get(at - 1).equals("."))
                 .filter(at -> SourceVersion.isName(tokens.get(at)))
@@ -233,7 +233,7 @@ final class SamePrograms {
                 .toList();
     }
 
-    /** Tells the variable {@code size} from the method {@code size()}. */
+    /** Distinguishes the variable {@code size} from the method {@code size()}. */
     private static String symbol(List<String> tokens, int at) {
         return at + 1 < tokens.size() && tokens.get(at + 1).equals("(") ? tokens.get(at) + "(" : tokens.get(at);
     }

@@ -19,7 +19,7 @@ import quorumbook.repl.batch.SiteFiles.SiteFile;
 record SiteAdvice(ClassScores scores, List<SiteFile> files) {
     private static final int MOST_FILES = 2;
 
-    /** What is said every week. */
+    /** The instructions for importing this run's files, which are shown in every run. */
     List<String> steps() {
         List<SiteFile> current = SiteFiles.covering(scores.focus(), files);
         Stream<String> steps = current.size() <= MOST_FILES
@@ -33,7 +33,7 @@ record SiteAdvice(ClassScores scores, List<SiteFile> files) {
                 .toList();
     }
 
-    /** The zip marks each student as changed, and Moodle would then skip their grades. */
+    /** The worksheet must be uploaded first: the zip marks each student as changed, and Moodle would then skip their grades. */
     private String step(SiteFile file) {
 
         if (file.kind() != SiteFile.Kind.WORKSHEET) {
@@ -46,7 +46,7 @@ record SiteAdvice(ClassScores scores, List<SiteFile> files) {
                 : Message.of("Upload {0}.", file.path());
     }
 
-    /** Those of the files to import, and the files of other weeks whose points have changed. */
+    /** The warnings about the files to import, and about the files of other weeks whose points have changed. */
     List<String> warnings() {
         List<SiteFile> current = SiteFiles.covering(scores.focus(), files);
         Set<String> covered =
@@ -76,7 +76,7 @@ record SiteAdvice(ClassScores scores, List<SiteFile> files) {
                 .toList();
     }
 
-    /** Names the files that have these exercises' new points. */
+    /** Returns sentences that name the files with the new points of these exercises. */
     List<String> changed(List<String> exercises) {
         List<SiteFile> own = SiteFiles.covering(exercises, files);
         List<String> lines = new ArrayList<>();
@@ -106,7 +106,7 @@ record SiteAdvice(ClassScores scores, List<SiteFile> files) {
                 .toList();
     }
 
-    /** Also of the files that this run does not ask the teacher to import. */
+    /** The warnings of all files, including those that this run does not ask the teacher to import. */
     List<String> allWarnings() {
         return warningsOf(files);
     }
