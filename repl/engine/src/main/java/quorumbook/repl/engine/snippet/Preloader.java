@@ -32,7 +32,7 @@ final class Preloader {
 
     /**
      * @param current the running evaluation
-     * @param reconnected is run when the cluster changes, which outdates compiled calls
+     * @param reconnected is run when the cluster changes, which makes compiled calls outdated
      */
     Preloader(SnippetJvm jvm, Shell shell, Supplier<Optional<RunningEvaluation>> current, Runnable reconnected) {
         this.jvm = jvm;
@@ -46,7 +46,7 @@ final class Preloader {
         connections = cluster;
     }
 
-    /** Whether that variable has its value. */
+    /** Whether that predefined variable has been assigned its client. */
     boolean hasOpened(PredefinedVariable variable) {
         return opened.contains(variable);
     }
@@ -59,7 +59,7 @@ final class Preloader {
         }
     }
 
-    /** The variables that the inputs mention. A learner's variable of the same name replaces ours only for snippets. */
+    /** The predefined variables that the inputs mention. A learner's variable of the same name hides one only from snippets. */
     List<PredefinedVariable> mentionedIn(List<String> inputs) {
         List<PredefinedVariable> mentioned = new ArrayList<>();
         for (PredefinedVariable variable : Predefined.variables(applied)) {
@@ -73,9 +73,7 @@ final class Preloader {
         return mentioned;
     }
 
-    /**
-     * Declares what the source needs, and opens the predefined clients that it mentions. Returns a failure to do so.
-     */
+    /** Declares what the source needs, and opens the predefined clients that it mentions. Returns a result only if that fails. */
     Optional<Result> prepare(String source) {
         declare(source);
         for (PredefinedVariable variable : Predefined.variables(applied)) {
@@ -91,7 +89,7 @@ final class Preloader {
         return Optional.empty();
     }
 
-    /** Declares what the source may mention, and gives none of it a value. */
+    /** Declares the predefined names that the source may mention, without opening any client. */
     void declare(String source) {
         preloadOnce(Predefined.IMPORTS);
         Connections wanted = connections;
@@ -110,7 +108,7 @@ final class Preloader {
         }
     }
 
-    /** Brings back a predefined name or import, after the learner's own definition of it has been dropped. */
+    /** Restores a predefined name or import, after the learner's own definition of it has been dropped. */
     void declareAgain(String name) {
         opened.removeIf(variable -> variable.name().equals(name));
         preload(Predefined.declarations(applied).stream()

@@ -13,11 +13,11 @@ import quorumbook.repl.engine.source.SourceCompiler;
 import quorumbook.repl.input.JavaFile;
 
 /**
- * Owns what the learner's code has left running in the JVM of snippets, and ends it when that code is replaced. Only one version of a
- * program lives at a time. Callers must hold the shell's lock.
+ * Stops the threads and clients that the learner's code has left running in the snippets' JVM, when that code is replaced. Only one version
+ * of a program runs at a time. Callers must hold the shell's lock.
  */
 record RunningCode(SnippetJvm jvm, SessionState state) {
-    /** Call it when the shell has the next version. */
+    /** Stops the previous version of the program. Call it after the shell has compiled the next version. */
     void endEarlierVersion() {
         Set<String> lost = new TreeSet<>(state.dropEarlierVersion());
         Set<String> current = state.retireClasses();
@@ -27,7 +27,7 @@ record RunningCode(SnippetJvm jvm, SessionState state) {
         }
     }
 
-    /** The JVM ends next. Before that, the program runs its shutdown hooks and closes its sessions. */
+    /** Lets the program run its shutdown hooks and close its sessions, before the caller closes the JVM. */
     void endAttempt() {
         if (state.hasProgram()) {
             Set<String> others = state.classesOutsideProgram();
@@ -37,7 +37,7 @@ record RunningCode(SnippetJvm jvm, SessionState state) {
         var unused = jvm.retain(state.retireClasses());
     }
 
-    /** Returns the names of the variables that hold an object of the ended code. */
+    /** Stops all code outside the current classes, and returns the names of the variables that hold an object of the stopped code. */
     private List<String> endAllBut(Set<String> current, List<String> kept) {
         return List.of(jvm.ask(Payload.of(CommandType.END_VERSION, out -> {
                     Wire.writeList(out, current, Wire::writeText);
@@ -46,9 +46,9 @@ record RunningCode(SnippetJvm jvm, SessionState state) {
                 .split(" "));
     }
 
-    /** Call it when the file was compiled again. The files that came with it may be part of another program too. */
+    /** Stops the code of a file that was just recompiled. The files that came with it keep running, as another program may use them. */
     void endEarlierVersionOf(JavaFile file) {
-        // A submission of an earlier release may rely on the clients of a replaced class.
+        // A submission that was written for an earlier Quorumbook release may rely on the clients of a replaced class.
         if (!jvm.stopEndsProgram()) {
             return;
         }
@@ -58,7 +58,7 @@ record RunningCode(SnippetJvm jvm, SessionState state) {
         var unused = jvm.ask(Payload.of(CommandType.END_SOURCES, out -> Wire.writeList(out, classes, Wire::writeText)));
     }
 
-    /** As an event, because loading a program shows no results. */
+    /** Reports the variables that have lost their values. It uses an event, because loading a program shows no results. */
     void announceResetVariables() {
         state.notesOnResetVariables().forEach(jvm.output()::event);
     }

@@ -14,7 +14,7 @@ final class RunningEvaluation {
     private boolean finished;
     private Runnable onFinish = () -> {};
 
-    /** The first cause counts. Returns whether this was the first. */
+    /** Records a request to stop, and returns whether it is the first. Only the first cause is kept. */
     synchronized boolean requestStop(Result.Cause cause) {
         boolean first = stopRequest.isEmpty();
         stopRequest = stopRequest.or(() -> Optional.of(cause));

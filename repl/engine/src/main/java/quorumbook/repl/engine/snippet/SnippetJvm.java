@@ -29,8 +29,8 @@ import quorumbook.repl.engine.launch.KillReason;
 import quorumbook.repl.engine.launch.LifecycleLog;
 
 /**
- * The JVM that runs snippets. When it ends, a new one replaces it and loads all definitions, so that only the values of
- * variables are lost.
+ * The JVM that runs snippets. When it exits, a new JVM replaces it and loads all definitions, so that only the values of variables are
+ * lost.
  */
 final class SnippetJvm implements AutoCloseable {
     static final String DEFINITIONS_ARE_BACK =
@@ -66,7 +66,7 @@ final class SnippetJvm implements AutoCloseable {
         return output;
     }
 
-    /** Forks a JVM if there is none; does not wait for it. */
+    /** Starts a JVM if none is running, without waiting until it is ready. */
     synchronized void start() {
         if (closed || jvm.filter(ChildJvm::isAlive).isPresent()) {
             return;
@@ -85,12 +85,12 @@ final class SnippetJvm implements AutoCloseable {
         return waited;
     }
 
-    /** The processor time of the current JVM. It starts none. */
+    /** The CPU time of the current JVM, or zero if there is none. */
     Duration cpu() {
         return jvm.map(ChildJvm::cpu).orElse(Duration.ZERO);
     }
 
-    /** Sends a command to a JVM that knows all definitions. */
+    /** Sends a command. If the JVM is new, it first loads all definitions. */
     byte[] command(byte[] command) throws JvmExitedException {
         observer.accept(command);
         byte[] sent = command.clone();
@@ -125,14 +125,14 @@ final class SnippetJvm implements AutoCloseable {
         return loaded.neededFor(commands);
     }
 
-    /** Later JVMs get only these classes, and what they refer to. Returns the names of all those. */
+    /** Limits later JVMs to these classes and the classes that they refer to. Returns the names of all retained classes. */
     synchronized List<String> retain(Set<String> current) {
         Set<String> needed = new HashSet<>(current);
         repeated.forEach(each -> needed.addAll(GeneratedNames.mentionedIn(each)));
         return loaded.retain(needed);
     }
 
-    /** For a command that has nothing to do in a new JVM. The reply is empty if it has no value. */
+    /** Sends a command only if the JVM has been used, since a new JVM has nothing to do for it. Returns the reply's value, or "". */
     String ask(byte[] command) {
         Optional<ChildJvm> running;
         synchronized (this) {
@@ -142,12 +142,12 @@ final class SnippetJvm implements AutoCloseable {
                 Payload.open(running.isEmpty() ? Payload.done() : running.get().commandWithTimeout(command))) {
             return ReplyType.read(in) == ReplyType.VALUE ? Wire.readText(in) : "";
         } catch (IOException | JvmExitedException e) {
-            // Everything in that JVM has ended with it.
+            // The JVM has exited, so nothing is left in it to query or stop.
             return "";
         }
     }
 
-    /** Each later JVM repeats that invocation after the classes are defined. */
+    /** Makes each later JVM repeat that invocation after the classes are defined. */
     synchronized void repeatAfterRestart(byte[] invocation) {
         repeated.add(invocation);
     }
@@ -194,7 +194,7 @@ final class SnippetJvm implements AutoCloseable {
         jvm.ifPresent(child -> child.kill(reason));
     }
 
-    /** Ends this JVM in good order and starts another. */
+    /** Shuts this JVM down normally, and starts another. */
     synchronized void restart() {
         end();
         start();
@@ -213,7 +213,7 @@ final class SnippetJvm implements AutoCloseable {
         }
         if (!repeated.isEmpty()) {
             try {
-                // Closes the session, so that its ephemeral znodes go now and not after the session timeout.
+                // Closes the session, so that its ephemeral znodes are deleted now and not after the session timeout.
                 ending.get().commandWithTimeout(Payload.of(CommandType.CLOSE));
             } catch (JvmExitedException e) {
                 return;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import quorumbook.repl.engine.Output;
 import quorumbook.repl.engine.jvm.ClassDataArchive;
 
-/** Writes the class-data archive of the snippets' JVM, from the snippets that a learner typically runs first. */
+/** Writes the CDS archive of the snippets' JVM, from the snippets that a learner typically runs first. */
 public final class SnippetTraining {
     private static final List<String> SNIPPETS = List.of(
             "1 + 1",
@@ -38,12 +38,12 @@ public final class SnippetTraining {
                 consumer.poll(java.time.Duration.ofMillis(100));
                 consumer.close(org.apache.kafka.clients.consumer.CloseOptions.timeout(java.time.Duration.ZERO));
             }""",
-            // The first response would load this, with a hundred classes and as many lambdas.
+            // A server's first response would load this class, and with it a hundred classes and as many lambdas.
             "org.apache.kafka.common.protocol.Errors.NONE.code()");
 
     private SnippetTraining() {}
 
-    /** Writes it atomically, which takes a few seconds, and returns whether that succeeded. */
+    /** Writes the archive atomically, which takes a few seconds, and returns whether that succeeded. */
     public static boolean of(LearnerSettings settings, Path archive) throws IOException {
         List<byte[]> sent = new ArrayList<>();
         SnippetJvm jvm = new SnippetJvm(settings.spec(), new Discarded(), sent::add);

@@ -1,10 +1,9 @@
 /**
- * Evaluates what the learner types: a shell compiles it, and one agent JVM runs it. That JVM is replaced when it ends,
- * so only the values of variables are lost. The entry is {@link quorumbook.repl.engine.snippet.LearnerJava}.
+ * Evaluates what the learner types: a shell compiles it, and one agent JVM runs it. That JVM is replaced when it exits, so only the values
+ * of variables are lost. The entry point is {@link quorumbook.repl.engine.snippet.LearnerJava}.
  *
- * <p>Runs in the workbook. Any thread may call it, one at a time under its lock, except that an interrupt never waits.
- * {@code learner-clock} enforces the time limits. Closing {@code LearnerJava} closes its shell, its JVM and that
- * thread.
+ * <p>Runs in the workbook. Any thread may call {@code LearnerJava}, one at a time under its lock, except that an interrupt never waits. The
+ * thread {@code learner-clock} enforces the time limits. Closing {@code LearnerJava} closes its shell, its JVM and that thread.
  */
 @NullMarked
 package quorumbook.repl.engine.snippet;
