@@ -43,7 +43,7 @@ public final class ClassFile extends SimpleJavaFileObject {
         return bytes;
     }
 
-    /** What a compiler reads of it. */
+    /** The class file without method bodies and debug information, which a compiler does not read. */
     ByteBuffer withoutCode() {
         try {
             ClassWriter writer = new ClassWriter(0);
@@ -70,8 +70,8 @@ public final class ClassFile extends SimpleJavaFileObject {
     }
 
     /**
-     * Snippets and a check's calls may be in another package, and must reach whatever is not private. JShell also takes a class that is
-     * not public for inaccessible when it infers the type of a {@code var}.
+     * Makes everything public that is not private, because snippets and a check's calls may be in another package. JShell also treats a
+     * class that is not public as inaccessible when it infers the type of a {@code var}.
      */
     private static byte[] opened(byte[] classFile) {
         try {

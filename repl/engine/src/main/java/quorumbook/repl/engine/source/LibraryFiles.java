@@ -31,7 +31,7 @@ import quorumbook.repl.engine.source.ReleaseClasses.SignatureFile;
  */
 public final class LibraryFiles extends ForwardingJavaFileManager<StandardJavaFileManager>
         implements StandardJavaFileManager {
-    // Guarded by itself.
+    // Guarded by its own monitor.
     private static final Deque<LibraryFiles> IDLE = new ArrayDeque<>();
 
     private final Key key;
@@ -50,7 +50,7 @@ public final class LibraryFiles extends ForwardingJavaFileManager<StandardJavaFi
     }
 
     /**
-     * A jar may hold other classes for another release, so the options are part of the key.
+     * Identifies the file managers that can replace each other. It includes the options, as a jar may have other classes for each release.
      *
      * @param classPath as one string
      */
@@ -66,7 +66,7 @@ public final class LibraryFiles extends ForwardingJavaFileManager<StandardJavaFi
         }
     }
 
-    /** Reuses an idle one, or opens a new one. */
+    /** Returns an idle file manager with that key, or opens a new one. */
     public static LibraryFiles take(Key key) {
         synchronized (IDLE) {
             Optional<LibraryFiles> open =
@@ -83,7 +83,7 @@ public final class LibraryFiles extends ForwardingJavaFileManager<StandardJavaFi
                 .toList();
     }
 
-    /** Call it once, when the shell closes. A file manager that may be damaged is not reused. */
+    /** Releases the file manager for reuse, unless it may be damaged. Call it once, when the shell closes. */
     public void giveBack() {
         learnersClasses = List.of();
         programClasses.clear();
@@ -97,7 +97,7 @@ public final class LibraryFiles extends ForwardingJavaFileManager<StandardJavaFi
         }
     }
 
-    /** An interrupt during a read closes the jar's channel for all later readers. */
+    /** Whether all jars are still readable. An interrupt during a read closes the jar's channel for all later readers. */
     private boolean canBeRead() {
         Map<FileSystem, Path> oneOfEach = new HashMap<>();
         listed.forEach((from, files) -> {
@@ -133,7 +133,9 @@ public final class LibraryFiles extends ForwardingJavaFileManager<StandardJavaFi
         return file instanceof ClassFile own ? own.binaryName() : super.inferBinaryName(location, file);
     }
 
-    /** Only a module's location is not a standard one, and all modules are the JDK's. */
+    /**
+     * Whether the location holds {@code ct.sym} signature files. Every non-standard location is a module, and all modules are the JDK's.
+     */
     private boolean hasSignatures(Location location) {
         return hasOlderRelease && !(location instanceof StandardLocation);
     }
@@ -188,7 +190,7 @@ public final class LibraryFiles extends ForwardingJavaFileManager<StandardJavaFi
         }
     }
 
-    /** The compiler sets the release again for each snippet, which would clear all caches. */
+    /** Ignores an option whose value is unchanged. The compiler sets the release again for each snippet, which would clear all caches. */
     @Override
     public boolean handleOption(String option, Iterator<String> arguments) {
         if (isSupportedOption(option) != 1) {
@@ -209,7 +211,7 @@ public final class LibraryFiles extends ForwardingJavaFileManager<StandardJavaFi
         return ClassLoader.getPlatformClassLoader();
     }
 
-    /** The next shell reuses the open jars. */
+    /** Does nothing, because the next shell reuses the open jars. */
     @Override
     public void close() {}
 

@@ -69,7 +69,7 @@ public final class ReleaseClasses {
         }
     }
 
-    /** A class file without code, which javac would ignore because of its extension. */
+    /** A {@code .sig} file, which is a class file without code. It reports its kind as a class, or javac would ignore it. */
     static final class SignatureFile extends ForwardingJavaFileObject<JavaFileObject> {
         SignatureFile(JavaFileObject file) {
             super(file);

@@ -15,7 +15,7 @@ public record SnippetLine(String source, int index) {
         return source.lines().skip(index).findFirst().orElse("").strip();
     }
 
-    /** Maps a line of a class that JShell has generated. Overloaded methods share one class. */
+    /** Finds the snippet line for a line of a generated class. Overloads share one class, so the result is empty if it is ambiguous. */
     public static Optional<SnippetLine> find(Stream<SnippetWrapper> wrappers, String className, int line) {
         List<SnippetLine> found = wrappers.filter(
                         wrapper -> (className + "$").startsWith(wrapper.fullClassName() + "$"))

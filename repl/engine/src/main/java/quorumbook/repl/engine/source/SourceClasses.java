@@ -26,7 +26,7 @@ import quorumbook.repl.input.JavaFile;
 import quorumbook.repl.input.JavaSources;
 import quorumbook.repl.input.JavaWords;
 
-/** The source files of a session. It keeps their classes on JShell's class path, imported, and loaded in the learner's JVM. */
+/** The learner's source files in a shell. It keeps their classes on JShell's class path, imported, and loaded in the learner's JVM. */
 public final class SourceClasses {
     private final JShell shell;
     private final SourceCompiler compiler;
@@ -60,11 +60,11 @@ public final class SourceClasses {
     }
 
     /**
-     * What it needs of its shell.
+     * The operations that {@link SourceClasses} needs from its shell.
      *
      * @param load replaces all classes of source files in the learner's JVM
-     * @param preload evaluates a snippet of ours
-     * @param evaluate evaluates a snippet of the learner's
+     * @param preload evaluates a generated snippet
+     * @param evaluate evaluates one of the learner's snippets
      * @param notes tells the learner what happened to an earlier input
      */
     public record Callbacks(
@@ -138,12 +138,14 @@ public final class SourceClasses {
                 .toList();
     }
 
-    /** The same for other files, which may use them. */
+    /** The errors that other files, which may use the source files, have in that release of Java. */
     public List<Diagnostic<? extends JavaFileObject>> errorsIn(int release, List<JavaFileObject> others) {
         return others.isEmpty() ? List.of() : compiler.checking(release).javac(others, new ArrayList<>());
     }
 
-    /** Empty for classes in a script that may use its snippets. JShell has to take those. */
+    /**
+     * Compiles and loads source files. Returns empty if JShell must evaluate them instead, as for a script's classes that use its snippets.
+     */
     public Optional<Result> define(String input, JavaSources sources) {
         SourceSet added = new SourceSet(input, sources);
         List<String> names = added.names();
@@ -155,7 +157,8 @@ public final class SourceClasses {
             return Optional.empty();
         }
         if (!outcome.errors().isEmpty()) {
-            // JShell skips an import that fails, so a released submission could have one that it does not use.
+            // JShell skips an import that fails, so a submission for an earlier release may have an unused import that
+            // does not compile.
             boolean onlyImportsFail = sources.files().size() == 1
                     && !first.usesWorkbookClass()
                     && outcome.errors().stream().allMatch(CompileProblem::isInAnImport);
@@ -175,7 +178,7 @@ public final class SourceClasses {
                                 set.first().name(), first.name())));
         replace(replaced, List.of(entry));
         if (isInScript) {
-            // A script's imports also hold for the snippets after its classes.
+            // A script's imports also apply to the snippets after its classes.
             first.imports().forEach(callbacks.evaluate());
         }
         boolean isNew = setsOf(replaced, added::replaces).isEmpty();
@@ -190,7 +193,7 @@ public final class SourceClasses {
                 .toList();
     }
 
-    /** Adds to the entry each earlier input that still compiles with it, and tells of the others. */
+    /** Adds to the entry each earlier input that still compiles with it, and tells the learner that the others were removed. */
     private Entry join(List<SourceSet> earlier, Entry latest, List<Entry> replaced) {
         Entry joined = latest;
         for (int index = earlier.size() - 1; index >= 0; index--) {
@@ -211,7 +214,7 @@ public final class SourceClasses {
         return joined;
     }
 
-    /** Such as a {@code zk} that the script has declared itself. javac would bind the name to ours. */
+    /** Whether the input uses a predefined name, such as {@code zk}, that the script has redeclared. javac would use the predefined one. */
     private boolean usesRedefinedName(String input) {
         return Stream.concat(shell.variables(), shell.methods())
                 .filter(each ->
@@ -228,7 +231,7 @@ public final class SourceClasses {
                 .map(file -> new SnippetLine(file.text(), line - 1));
     }
 
-    /** Removes the files that came with that type, and tells whether there were any. */
+    /** Removes the files that were loaded with that type, and returns whether there were any. */
     public boolean remove(String name) {
         List<Entry> replaced = declaring(List.of(name));
         if (replaced.isEmpty()) {
@@ -280,7 +283,7 @@ public final class SourceClasses {
                 .toList();
     }
 
-    /** An import of a class that is gone would break every snippet. Importing again also recompiles the snippets that use it. */
+    /** An import of a removed class would break every snippet. Importing it again also recompiles the snippets that use it. */
     private void replace(List<Entry> old, List<Entry> added) {
         List<ImportSnippet> imports = shell.imports()
                 .filter(each -> old.stream().anyMatch(entry -> entry.isImportedBy(each)))
@@ -297,8 +300,8 @@ public final class SourceClasses {
     }
 
     /**
-     * JShell reads the classes of its own package anew for each snippet. Only a new compiler forgets the others. That is avoided where possible,
-     * because each rejected snippet retains the compiler that has rejected it.
+     * JShell rereads the classes of its own package for each snippet, but only a new compiler rereads those of other packages. A new
+     * compiler is avoided where possible, because each rejected snippet retains the compiler that rejected it.
      */
     private void renewCompilerIfNeeded() {
         Set<ByteBuffer> current = classesWithout(List.of()).stream()

@@ -24,10 +24,10 @@ import quorumbook.repl.input.JavaFile;
 
 /** Compiles source files with javac, in memory. It runs no annotation processor, and reads only the libraries. */
 public record SourceCompiler(LibraryFiles libraries, List<String> options) {
-    /** Files without a package are compiled into JShell's, since no snippet could name a class of the unnamed package. */
+    /** The package of JShell's snippets. Files without a package are compiled into it, since a snippet cannot use the unnamed package. */
     public static final String SNIPPET_PACKAGE = "REPL";
 
-    /** @param mayNeedSnippets whether a name is missing or declared twice, which a script may put right before or after */
+    /** @param mayNeedSnippets whether a name is missing or declared twice, which the script's other snippets may correct */
     record Outcome(List<ClassFile> classes, List<CompileProblem> errors, boolean mayNeedSnippets) {}
 
     /** The files get the predefined imports and names. */
@@ -56,8 +56,8 @@ public record SourceCompiler(LibraryFiles libraries, List<String> options) {
     }
 
     /**
-     * One that only finds the errors for that release of Java, also those after a syntax error. It skips flow analysis, which would
-     * blame other lines for the exceptions of a missing method.
+     * A compiler that only finds the errors for that release of Java, including those after a syntax error. It skips flow analysis, which
+     * would report errors in other lines for the exceptions of a missing method.
      */
     public SourceCompiler checking(int release) {
         return new SourceCompiler(
@@ -87,7 +87,7 @@ public record SourceCompiler(LibraryFiles libraries, List<String> options) {
         return errors;
     }
 
-    /** One that reports every member's errors. Normally javac skips the flow analysis of a class that has another error. */
+    /** A compiler that reports every member's errors. Normally javac skips the flow analysis of a class that has another error. */
     SourceCompiler thorough() {
         return new SourceCompiler(
                 libraries,
@@ -95,7 +95,7 @@ public record SourceCompiler(LibraryFiles libraries, List<String> options) {
                         .toList());
     }
 
-    /** For a caller that analyzes these files itself. */
+    /** Creates a javac task, for a caller that analyzes these files itself. */
     public JavacTask task(List<? extends JavaFileObject> units, DiagnosticCollector<JavaFileObject> diagnostics) {
         return task(units, libraries, diagnostics);
     }
@@ -124,7 +124,7 @@ public record SourceCompiler(LibraryFiles libraries, List<String> options) {
                                 .matches("compiler\\.err\\.(?:cant\\.resolve.*|doesnt\\.exist|duplicate\\.class)")));
     }
 
-    /** A file with our imports on the line of its package declaration, so that line numbers stay. */
+    /** A file with the predefined imports added on the line of its package declaration, so that line numbers do not change. */
     private static final class Unit extends SimpleJavaFileObject {
         private final JavaFile file;
         private final int packageEnd;
