@@ -7,7 +7,7 @@ import quorumbook.labs.kit.Message;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Output;
 
-/** One consumer or program in a JVM of its own. */
+/** One consumer or program that runs in the background, in its own JVM. */
 final class BackgroundJob {
     private static final long BETWEEN_INTERRUPTS_MILLIS = 100;
 
@@ -33,7 +33,7 @@ final class BackgroundJob {
         DaemonThreads.start("background-job-edits", this::stopAfterEdit);
     }
 
-    /** Any editor may save the file at any time. */
+    /** Polls the program's file, because any editor may save it at any time, and stops the job when the file has changed. */
     private void stopAfterEdit() {
         try {
             while (thread.isAlive() && !process.isOutdated()) {
@@ -57,10 +57,10 @@ final class BackgroundJob {
         return thread.isAlive();
     }
 
-    /** Returns when the job has ended, also on an interrupted thread. One that does not react is killed. */
+    /** Stops the job and waits until it has ended, even if this thread is interrupted. A job that does not react is killed. */
     void stop() {
         boolean interrupted = false;
-        // Repeatedly, because a tool that is still starting cannot be interrupted.
+        // Interrupt repeatedly, because a tool that is still starting cannot be interrupted.
         while (thread.isAlive()) {
             synchronized (this) {
                 process.interrupt();

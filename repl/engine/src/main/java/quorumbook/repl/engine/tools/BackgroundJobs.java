@@ -12,14 +12,14 @@ import quorumbook.repl.engine.Output;
 
 /** The consumers and programs that were started with {@code &}, by their numbers. */
 public final class BackgroundJobs implements AutoCloseable {
-    /** Each one is a JVM. */
+    /** The limit is low because each job has its own JVM. */
     private static final int MOST = 4;
 
     private static final Duration WAIT_AFTER_SCRIPT = Duration.ofSeconds(10);
 
     private final Output screen;
 
-    /** It is changed under the lock, and read without. A job that has ended stays while it has hidden lines. */
+    /** Changed under this object's lock, and read without it. A job that has ended stays here while it has hidden lines. */
     private final Map<Integer, BackgroundJob> jobs = new ConcurrentSkipListMap<>();
 
     private int lastNumber;
@@ -29,7 +29,7 @@ public final class BackgroundJobs implements AutoCloseable {
     }
 
     /**
-     * Returns the job's number at once.
+     * Starts a job, and returns its number at once.
      *
      * @throws IllegalArgumentException if it cannot be started; the message is for the learner
      */
@@ -68,7 +68,7 @@ public final class BackgroundJobs implements AutoCloseable {
         jobs.values().forEach(job -> job.output().showHiddenLines());
     }
 
-    /** Tells whether that job was running. */
+    /** Stops that job, and returns whether it was running. */
     public synchronized boolean stop(int number) {
         Optional<BackgroundJob> job = Optional.ofNullable(jobs.get(number)).filter(BackgroundJob::isRunning);
         job.ifPresent(BackgroundJob::stop);

@@ -17,14 +17,14 @@ import org.apache.commons.cli.ParseException;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.input.Pipeline;
 
-/** {@code grep [-c] [-i] [-v] [-w] [-A|-B|-C N] [-E|-F] [-e] PATTERN}, with Java's regular expressions underneath. */
+/** The filter {@code grep [-c] [-i] [-v] [-w] [-A|-B|-C N] [-E|-F] [-e] PATTERN}. It translates the pattern to a Java regex. */
 final class Grep implements LineFilter {
     /** In grep's basic syntax these are operators only after a backslash, which is the reverse of Java's rule. */
     private static final Pattern REVERSED = Pattern.compile("\\\\([|+?(){}])|\\\\.|([|+?(){}])");
 
     private static final Pattern POSIX_CLASS = Pattern.compile("\\[:(\\w)(\\w+):]");
 
-    /** A submission's pattern runs in the grader's JVM, and some patterns take exponential time. */
+    /** Limits the matcher's work, because a submission's pattern runs in the grader's JVM, and some patterns take exponential time. */
     private static final long STEPS_PER_CHARACTER = 1000;
 
     private final Pattern pattern;

@@ -15,13 +15,13 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Output;
 
 /**
- * Shows a job's output in whole lines, after the job's number. Repeats are folded, and what it prints gets a few rows after each input, so
- * that the input's answer stays in view. A script gets every printed line.
+ * Shows a job's output in whole lines, each prefixed with the job's number. Repeated lines are suppressed, and the job may print only a few
+ * rows after each input, so that the input's result stays on the screen. A script gets every printed line.
  */
 final class JobOutput implements Output {
     private static final int LONGEST_LINE = 1 << 16;
 
-    /** A job ends as a whole, so nothing of it is used again. */
+    /** Notices that a job omits. They are about reusing a stopped program, and a stopped job is never reused. */
     private static final List<String> ONLY_FOR_THE_PROMPT =
             List.of(Notice.FIELDS_RESET.template(), Notice.CLIENTS_CLOSED.template());
 
@@ -49,7 +49,7 @@ final class JobOutput implements Output {
     private boolean hasOverflowed;
     private boolean hasHiddenLines;
 
-    /** @param times since the job's last new line */
+    /** @param times how often the line has appeared since the job last printed a new line */
     private record Seen(long times, long nanos) {}
 
     JobOutput(int number, Output screen, LongSupplier nanoTime) {
@@ -72,11 +72,12 @@ final class JobOutput implements Output {
         }
     }
 
-    /** It is shown also when there is no room. */
+    /** A failure is shown even if the job has used up its rows. */
     @Override
     public void failure(String text) {
         if (text.matches(".*\n")) {
-            // Splitting a message of ours into lines would lose its template.
+            // Quorumbook's own messages can be translated only as the same String object, so a single line is not
+            // split.
             screen.err(Texts.of("[{0}] {1}", number, text));
         } else {
             text.lines().map(this::numbered).forEach(screen::err);
@@ -102,7 +103,7 @@ final class JobOutput implements Output {
         return hasHiddenLines;
     }
 
-    /** Shows the latest printed lines, if any line had no room. */
+    /** Shows the latest printed lines, if any line was hidden. */
     synchronized void showHiddenLines() {
         if (hasHiddenLines) {
             screen.out(String.join("", latest));
@@ -149,7 +150,7 @@ final class JobOutput implements Output {
         hasHiddenLines = true;
     }
 
-    /** After an input, a line that comes again may be the job's reaction to it. */
+    /** Gives the job new rows after each input. It also forgets recent lines, because a repeated line may be a reaction to the input. */
     private void followInputs() {
         if (input != screen.inputCount()) {
             input = screen.inputCount();
@@ -161,7 +162,9 @@ final class JobOutput implements Output {
         }
     }
 
-    /** A leader reports the same token ten times a second, and the user of a lock reports the same three steps. */
+    /**
+     * Whether the line is a repeat to suppress. A leader reports the same token ten times a second, and a lock's user the same three steps.
+     */
     private boolean folds(String line) {
         long now = nanoTime.getAsLong();
         recent.values().removeIf(seen -> now - seen.nanos() > REPEAT_NANOS);
@@ -169,7 +172,8 @@ final class JobOutput implements Output {
             recent.clear();
         }
         if (!recent.containsKey(line)) {
-            // A line that recurs between new ones, such as a separator, belongs to them.
+            // A line that recurs between new lines, such as a separator, is not a repeat, so a new line resets all
+            // counts.
             recent.replaceAll((any, seen) -> new Seen(0, seen.nanos()));
         }
         long times = recent.getOrDefault(line, new Seen(0, now)).times() + 1;
@@ -181,7 +185,7 @@ final class JobOutput implements Output {
         return isFolding;
     }
 
-    /** Many programs read a line only to keep running, so it waits until the job is stopped. */
+    /** Blocks until the job is stopped, because many programs read a line only to keep running. */
     @Override
     public Optional<String> line(String prompt) {
         try {

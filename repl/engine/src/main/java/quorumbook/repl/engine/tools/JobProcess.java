@@ -1,11 +1,11 @@
 package quorumbook.repl.engine.tools;
 
-/** What a background job runs, in a JVM of its own. */
+/** The program or tool that a background job runs, in its own JVM. */
 public interface JobProcess extends AutoCloseable {
-    /** Returns when it has ended. */
+    /** Runs the process, and returns when it has ended. */
     void run() throws InterruptedException;
 
-    /** Asks it to end, as Ctrl-C does. Another thread calls this repeatedly. */
+    /** Asks the process to stop, as Ctrl-C does. Another thread calls this repeatedly. */
     void interrupt();
 
     /** Whether the learner has edited the program that it runs. */

@@ -13,8 +13,8 @@ import quorumbook.labs.cluster.PortRange;
 import quorumbook.labs.kit.Message;
 
 /**
- * Replaces the addresses that tutorials use, in a tool's arguments, with those of the lab's servers. A server of the user's own may
- * listen at such an address, so no tool may connect to it.
+ * Replaces the addresses that tutorials use, in a tool's arguments, with the addresses of the exercise's servers. The user's own server may
+ * listen at a tutorial's address, so no tool may connect to it.
  */
 public final class LabAddresses {
     /** Some tools take an option with one dash, or any unique prefix of it; kafka-cluster also has -b and -C. */
@@ -26,17 +26,17 @@ public final class LabAddresses {
 
     private LabAddresses() {}
 
-    /** A chroot path at the end stays. */
+    /** Replaces the addresses in a ZooKeeper connect string. A chroot path at the end is kept. */
     public static String inConnectString(String typed, String ensemble) {
         int path = typed.contains("/") ? typed.indexOf('/') : typed.length();
         return replace(typed.substring(0, path), ensemble) + typed.substring(path);
     }
 
     /**
-     * A controller's listener cannot be reached from outside a container or from the sandbox, so its usual address becomes the
-     * brokers', which forward the requests.
+     * Replaces the addresses in a Kafka tool's arguments. A controller's usual address becomes the brokers', which forward its requests,
+     * because its listener cannot be reached from outside a container or from the sandbox.
      *
-     * @param tell gets a sentence for each change that the learner could notice
+     * @param tell receives a sentence for each change that the learner could notice
      */
     public static List<String> inKafkaArguments(List<String> typed, String brokers, Consumer<String> tell) {
         List<String> arguments = new ArrayList<>();
@@ -87,7 +87,7 @@ public final class LabAddresses {
                 .collect(Collectors.joining(","));
     }
 
-    /** A port of the lab or a host name with a number means that server, and any other usual address means all of them. */
+    /** Resolves one address. A server's real port or a numbered host name means that server. Any other usual address means all servers. */
     private static Stream<String> meant(String address, List<String> servers) {
         Optional<UsualAddress> found = UsualAddress.of(address);
         if (found.isEmpty()) {
@@ -95,8 +95,8 @@ public final class LabAddresses {
         }
         UsualAddress usual = found.get();
         String local = "127.0.0.1:" + usual.port();
-        // The playground's first server has the usual port, which stands for the whole cluster unless it is typed as
-        // shown.
+        // The playground's first server listens on the usual port. That port means the whole cluster, unless the
+        // server's address is typed exactly.
         boolean isDrawn = usual.isLocal() && usual.port() >= PortRange.ANY.first();
         if (servers.contains(address) || (isDrawn && servers.contains(local))) {
             return Stream.of(local);

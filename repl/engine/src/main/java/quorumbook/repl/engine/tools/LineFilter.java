@@ -9,16 +9,16 @@ import java.util.regex.Pattern;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.input.Pipeline;
 
-/** A program after a {@code |}: it takes a tool's output line by line, as the output arrives. */
+/** A command after a {@code |}. It processes a tool's output line by line, as the output arrives. */
 interface LineFilter {
     Pattern COUNT = Pattern.compile("(?:-n ?|-|--lines=)(\\d{1,9})");
 
     void accept(String line, Consumer<String> next);
 
-    /** The tool has ended. */
+    /** Called when the tool has exited, so that the filter can emit its remaining lines. */
     default void end(Consumer<String> next) {}
 
-    /** Whether it needs no more lines. */
+    /** Whether the filter needs no more lines, like {@code head} after its last line. */
     default boolean isSatisfied() {
         return false;
     }

@@ -13,7 +13,7 @@ import quorumbook.lessons.text.NotTextException;
 import quorumbook.repl.engine.Output;
 import quorumbook.repl.input.Pipeline;
 
-/** The tools' output. While a pipeline runs, their standard output goes through its filters and into its file. */
+/** The {@link Output} of the command-line tools. During a pipeline, it sends standard output through the filters and into the file. */
 public final class Pipes implements Output {
     private final Output screen;
     private final ToolFiles files;
@@ -31,9 +31,9 @@ public final class Pipes implements Output {
     }
 
     /**
-     * The lines that the pipeline gives its tool, if it gives any.
+     * The lines of standard input that the pipeline supplies to its tool, if any.
      *
-     * @throws IllegalArgumentException if its file cannot be read
+     * @throws IllegalArgumentException if the input file cannot be read
      */
     public Optional<List<String>> input(Pipeline pipeline) {
         return pipeline.input().or(() -> pipeline.inputFile().map(this::read));
@@ -49,6 +49,8 @@ public final class Pipes implements Output {
     }
 
     /**
+     * Runs the tool with the pipeline's filters and output file, and returns its exit status.
+     *
      * @param whenSatisfied is run once if {@code head} has all its lines
      * @throws IllegalArgumentException if a filter is unknown or fails, or the file cannot be written
      */
@@ -84,7 +86,7 @@ public final class Pipes implements Output {
     private static void write(Writer file, String text) {
         try {
             file.write(text);
-            // The file of a background job is read while the job runs.
+            // Flush, because the learner may read a background job's file while the job runs.
             file.flush();
         } catch (IOException e) {
             throw new UncheckedIOException(why(e), e);
@@ -136,7 +138,7 @@ public final class Pipes implements Output {
         screen.connectionEvent(sentence);
     }
 
-    /** One pipeline's filters. Text arrives on the thread that reads the tool's JVM, which must not get an exception. */
+    /** One pipeline's filters. Text arrives on the thread that reads from the tool's JVM, so a failure is saved and thrown at the end. */
     private static final class Flow {
         private final List<LineFilter> filters;
         private final Consumer<String> sink;

@@ -16,7 +16,7 @@ import quorumbook.lessons.text.LimitedInput;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.input.Pipeline.OutputFile;
 
-/** The files that {@code <} and {@code >} name. */
+/** Reads and writes the files that a command line names after {@code <} and {@code >}. */
 public interface ToolFiles {
     String read(String name) throws IOException;
 
@@ -26,7 +26,7 @@ public interface ToolFiles {
     final class OfThisMachine implements ToolFiles {
         private static final int MAX_MEGABYTES = 16;
 
-        /** For code that is trusted. */
+        /** Use it only for trusted code. */
         public OfThisMachine() {}
 
         @Override
@@ -43,14 +43,14 @@ public interface ToolFiles {
         }
     }
 
-    /** For a submission in the sandbox: it can read back what it has written, and touches no file of the grader's. */
+    /** In-memory files for a submission in the sandbox, which can read what it has written, but cannot touch the grader's files. */
     final class InMemory implements ToolFiles {
         private static final int MAX_CHARACTERS = 1 << 20;
 
         private final Map<String, StringWriter> files = new HashMap<>();
         private int written;
 
-        /** Empty at first. */
+        /** Starts without any files. */
         public InMemory() {}
 
         @Override
