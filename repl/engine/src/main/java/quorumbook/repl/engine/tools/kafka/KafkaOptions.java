@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What {@code --help} of each of Kafka's tools lists, for completion: words that say what to do, then options. Left out are
- * the brokers' addresses, which are filled in, and what is deprecated.
+ * The subcommands and options that {@code --help} lists for each of Kafka's tools, for completion. It omits deprecated options, and the
+ * options for the brokers' addresses, which are added automatically.
  */
 final class KafkaOptions {
     private static final Map<String, List<String>> OF = Map.ofEntries(

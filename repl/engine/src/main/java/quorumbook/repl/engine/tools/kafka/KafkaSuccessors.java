@@ -23,7 +23,7 @@ final class KafkaSuccessors {
             "kafka.coordinator.transaction.TransactionLog$TransactionLogMessageFormatter",
                     TOOLS + "consumer.TransactionLogMessageFormatter");
 
-    /** By the name of the script, or the simple name of its class. */
+    /** The replacement of each removed tool, by the name of its script or the simple name of its class. */
     private static final Map<String, String> REMOVED_TOOLS = Map.of(
             "kafka-consumer-offset-checker", "kafka-consumer-groups --describe",
             "ConsumerOffsetChecker", "kafka-consumer-groups --describe",
@@ -61,7 +61,7 @@ final class KafkaSuccessors {
         return Optional.empty();
     }
 
-    /** For an option that a tool has refused. */
+    /** Advice for an option that a tool has rejected, if Kafka has removed that option. */
     static Optional<String> ofOption(String option) {
         return switch (option) {
             case "--zookeeper", "--broker-list", "--authorizer", "--authorizer-properties" ->

@@ -9,15 +9,15 @@ import java.util.stream.Stream;
 /**
  * One of Kafka's command-line tools.
  *
- * @param name as its script is called
- * @param mainClass what the script runs
- * @param address the option that takes the brokers' addresses; empty if it works on files
+ * @param name the name of its script, without the extension
+ * @param mainClass the class that the script runs
+ * @param address the option that takes the brokers' addresses; empty if the tool works on files
  */
 record KafkaTool(String name, String mainClass, String address) {
     private static final String BROKERS = "--bootstrap-server";
     private static final String TOOLS = "org.apache.kafka.tools.";
 
-    /** All that are offered, sorted by name. The main classes are those of Kafka's scripts. */
+    /** All available tools, sorted by name. The main classes are the same as in Kafka's scripts. */
     static final List<KafkaTool> ALL = List.of(
             new KafkaTool("kafka-acls", TOOLS + "AclCommand", BROKERS),
             new KafkaTool("kafka-broker-api-versions", TOOLS + "BrokerApiVersionsCommand", BROKERS),
@@ -55,21 +55,21 @@ record KafkaTool(String name, String mainClass, String address) {
         return name.replaceFirst("^.*[/\\\\]", "").replaceFirst("\\.(sh|bat)$", "");
     }
 
-    /** By its name, also as it is called in the folder of the download: {@code bin/kafka-topics.sh}. */
+    /** Finds a tool by its name, or by its script's path in Kafka's download, such as {@code bin/kafka-topics.sh}. */
     static Optional<KafkaTool> named(String name) {
         String plain = plainName(name);
         return ALL.stream().filter(tool -> tool.name.equals(plain)).findFirst();
     }
 
     /**
-     * Whether nothing of it runs on once it has returned by itself; that is known of the two that most exercises want. The
-     * producer is closed by its shutdown hook, which is run then.
+     * Whether the tool leaves nothing running after a normal exit. That is known only for the two tools that most exercises use. The
+     * producer closes its client in a shutdown hook, which is run at that exit.
      */
     boolean closesItsClient() {
         return name.equals("kafka-topics") || name.equals("kafka-console-producer");
     }
 
-    /** Whether it only reads, and goes on until it is stopped. */
+    /** Whether the tool is a consumer, which only reads, and runs until it is stopped. */
     boolean isConsumer() {
         return name.endsWith("-consumer");
     }
@@ -78,7 +78,7 @@ record KafkaTool(String name, String mainClass, String address) {
         return name.equals("kafka-reassign-partitions") || name.equals("kafka-acls");
     }
 
-    /** Whether the tool asks brokers, and the arguments do not say which. */
+    /** Whether the tool needs the brokers' addresses, and the arguments do not give them. */
     boolean lacksAddress(List<String> arguments) {
         boolean addressedAlready = arguments.stream()
                 .anyMatch(argument -> argument.matches("(?:--?boot|-[bC](?![a-z]+-)|bootstrap\\.servers=).*")
@@ -87,24 +87,24 @@ record KafkaTool(String name, String mainClass, String address) {
         return !address.isEmpty() && !addressedAlready && !asksForHelp;
     }
 
-    /** The arguments, with the brokers' addresses where the tool wants them and none are given. */
+    /** Adds the brokers' addresses to the arguments, if the tool needs them and they are missing. */
     List<String> addressed(List<String> arguments, String brokers) {
         if (brokers.isEmpty() || !lacksAddress(arguments)) {
             return arguments;
         }
         List<String> all = new ArrayList<>(arguments);
         if (takesSubcommand()) {
-            // kafka-cluster takes the option after the word that says what to do, the others before or after.
+            // kafka-cluster accepts the option only after its subcommand. The other tools also accept it before.
             int at = mainClass.endsWith("ClusterTool") ? 1 : 0;
             all.addAll(Math.min(at, all.size()), Arrays.asList(address, brokers));
         } else {
-            // In front: behind an option that lacks its value they would be taken for that.
+            // Add the address first. After an option that lacks its value, it would be parsed as that value.
             all.addAll(0, Arrays.asList(address, brokers));
         }
         return all;
     }
 
-    /** The arguments for where nobody presses Ctrl-C: who would read for ever ends when no more has come for 5 s. */
+    /** Gives a console consumer a timeout of 5 s without records, for runs in which no user can press Ctrl-C. */
     List<String> endingByItself(List<String> arguments) {
         boolean readsForEver = List.of("kafka-console-consumer", "kafka-console-share-consumer")
                         .contains(name)
@@ -112,13 +112,14 @@ record KafkaTool(String name, String mainClass, String address) {
         if (!readsForEver) {
             return arguments;
         }
-        // One that counts its records usually gets them, and waits longer. On a blocked partition it never does.
+        // With --max-messages it usually gets its records and exits, so it may wait longer. On a blocked partition it
+        // never gets them.
         boolean counts = arguments.stream().anyMatch(each -> each.startsWith("--max-messages"));
         return Stream.concat(Stream.of("--timeout-ms", counts ? "15000" : "5000"), arguments.stream())
                 .toList();
     }
 
-    /** Those tools take options of their own before a word that says what to do. */
+    /** Whether the tool's arguments include a subcommand, such as {@code describe}. */
     private boolean takesSubcommand() {
         return List.of("ClusterTool", "FeatureCommand", "MetadataQuorumCommand", "TransactionsCommand").stream()
                 .anyMatch(mainClass::endsWith);

@@ -37,8 +37,8 @@ import quorumbook.repl.input.ShellCommand;
 import quorumbook.repl.input.ShellWords;
 
 /**
- * Kafka's command-line tools by their own names and flags, run in one JVM that stays warm, with the brokers' addresses
- * filled in. A tool's exit ends the tool and nothing else. One at a time; {@link #interrupt} from any thread.
+ * Runs Kafka's command-line tools, with their usual names and options, in one reused JVM, and adds the brokers' addresses. A tool's
+ * {@code System.exit} ends only that tool. One tool runs at a time, and any thread may call {@link #interrupt}.
  */
 public final class KafkaTools implements AutoCloseable {
     private static final int HEAP_MEGABYTES = 256;
@@ -59,7 +59,7 @@ public final class KafkaTools implements AutoCloseable {
     private volatile boolean stopped;
     private volatile boolean enough;
     private volatile Optional<ToolsJvm> jvm = Optional.empty();
-    /** Whether something of a tool that has returned may still run in the JVM, and write to another's cluster. */
+    /** Whether a finished tool may have left a client running in the JVM. It could write to the cluster of the JVM's next user. */
     private volatile boolean leftovers;
 
     private KafkaTools(Supplier<JvmSpec> spec, WarmTools warm, Output output) {
@@ -69,38 +69,40 @@ public final class KafkaTools implements AutoCloseable {
     }
 
     /**
-     * Starts nothing yet.
+     * Creates the tools without starting a JVM.
      *
-     * @param classPath the jars of Kafka's server line-up, which has the tools
+     * @param classPath the jars of Kafka's server, which include the tools
      */
     public static KafkaTools open(List<Path> classPath, Output output) {
         return open(() -> classPath, Optional.empty(), WarmTools.none(), output);
     }
 
     /**
-     * As above, with a class-data archive, used if it is there.
+     * Creates the tools with a CDS archive, which is used if the file exists.
      *
-     * @param classPath looked up when the first tool is run: most exercises need none
-     * @param archive made from the same class path
-     * @param warm has the JVM of whoever used the tools last, and gets it back
+     * @param classPath is resolved only when the first tool runs, because most exercises need no tool
+     * @param archive created from the same class path
+     * @param warm supplies the JVM of the previous user of the tools, and receives this JVM at the end
      */
     public static KafkaTools open(
             Supplier<List<Path>> classPath, Optional<Path> archive, WarmTools warm, Output output) {
         return new KafkaTools(() -> spec(classPath.get(), archive), warm, output);
     }
 
-    /** As above, with the tools' JVM started there: files and addresses that a stranger names are then that place's own. */
+    /**
+     * Creates tools whose JVM the launcher starts. In a sandbox, the files and addresses that a submission names are then the sandbox's.
+     */
     public static KafkaTools open(Supplier<List<Path>> classPath, JvmLauncher launcher, Output output) {
         return new KafkaTools(() -> spec(classPath.get(), Optional.empty()).on(launcher), WarmTools.none(), output);
     }
 
-    /** Makes that archive and tells whether it is there; for a thread that has a few seconds. */
+    /** Writes the tools' CDS archive, which takes a few seconds, and returns whether that succeeded. */
     public static boolean rehearse(List<Path> classPath, Path archive) throws IOException {
         Path impatience = Files.createTempFile("quorumbook-tools", ".properties");
         try {
             Files.writeString(impatience, "default.api.timeout.ms=1000\nrequest.timeout.ms=500\n");
             List<byte[]> commands = Stream.of(
-                            // Reaches nobody, and needs almost all that a tool needs.
+                            // This command reaches no broker, but loads almost all classes that a tool needs.
                             "kafka-topics --list --bootstrap-server 127.0.0.1:1 --command-config " + impatience,
                             "kafka-console-producer --help",
                             "kafka-console-consumer --help")
@@ -120,12 +122,12 @@ public final class KafkaTools implements AutoCloseable {
         return new JvmSpec(JvmSpec.ownJavaHome(), classPath, HEAP_MEGABYTES, archive, options);
     }
 
-    /** The same tools in another JVM, so that one of them can run beside these. */
+    /** Creates the same tools with their own JVM, so that one of them can run at the same time as these. */
     public KafkaTools inAnotherJvm(Output other) {
         return new KafkaTools(spec, WarmTools.none(), other);
     }
 
-    /** The brokers that tools are pointed at from now on; empty where there are none. */
+    /** Sets the brokers that later tools connect to. The string is empty if the cluster has no brokers. */
     public void connect(String bootstrapServers) {
         brokers = bootstrapServers;
     }
@@ -145,14 +147,15 @@ public final class KafkaTools implements AutoCloseable {
         return KafkaOptions.of(tool);
     }
 
-    /** Runs a line that begins with a tool's name, with what it reads if that is typed below; returns its exit status. */
+    /** Runs a command that starts with a tool's name, and returns its exit status. The text may include the tool's standard input. */
     public int run(String line) throws InterruptedException {
         return run(ShellCommand.of(line));
     }
 
-    /** The same for a line that is already taken apart. */
+    /** Runs a command that is already parsed, and returns its exit status. */
     public int run(ShellCommand command) throws InterruptedException {
-        // A shell would take the backslashes of bin\windows\kafka-topics.bat for escapes.
+        // Remove the folders of a path like bin\windows\kafka-topics.bat, because shell parsing would treat its
+        // backslashes as escapes.
         List<String> words = ShellWords.of(command.words().strip().replaceFirst("^\\S*\\\\(?=kafka-)", ""));
         Optional<KafkaTool> tool = words.isEmpty() ? Optional.empty() : KafkaTool.named(words.get(0));
         boolean prompts = tool.filter(each -> each.name().equals("kafka-console-producer"))
@@ -209,7 +212,7 @@ public final class KafkaTools implements AutoCloseable {
         }
     }
 
-    /** Nobody wants more of the running tool's output: a consumer is stopped, and any other tool finishes its work. */
+    /** Called when no more output is needed, as after {@code head}. A consumer is stopped, and any other tool finishes its work. */
     public void outputIsEnough() {
         if (current.filter(KafkaTool::isConsumer).isPresent()) {
             enough = true;
@@ -217,19 +220,19 @@ public final class KafkaTools implements AutoCloseable {
         }
     }
 
-    /** The lines that somebody typed to the last tool while it ran. */
+    /** The lines that the user typed as input to the last tool. */
     public List<String> typed() {
         return List.copyOf(input.typed());
     }
 
-    /** The same, and they are forgotten: the next command line may be refused before it has a tool. */
+    /** Returns the {@link #typed} lines and clears them, because a command line that is refused early would not replace them. */
     public List<String> takeTyped() {
         List<String> lines = typed();
         input = ToolInput.given(List.of());
         return lines;
     }
 
-    /** Does to the running tool what Ctrl-C does in a shell, and ends its JVM if that is not enough. Does not wait. */
+    /** Stops the running tool as Ctrl-C does in a shell, and kills its JVM if it does not stop in time. Does not wait. */
     public boolean interrupt() {
         Optional<ChildJvm> child = jvm.map(ToolsJvm::jvm);
         if (!running || child.isEmpty()) {

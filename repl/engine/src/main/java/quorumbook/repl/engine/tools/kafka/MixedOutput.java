@@ -2,7 +2,7 @@ package quorumbook.repl.engine.tools.kafka;
 
 import java.util.function.Consumer;
 
-/** Separates the standard output of a tool that prints its error there too: the error and its stack trace come last. */
+/** Splits the standard output of a tool that also prints its error there. Everything from the error's first line on is error output. */
 final class MixedOutput {
     private final Consumer<String> results;
     private final Consumer<String> errors;

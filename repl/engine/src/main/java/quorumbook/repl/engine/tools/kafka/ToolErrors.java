@@ -9,10 +9,10 @@ import quorumbook.labs.kit.Message;
 import quorumbook.labs.text.Texts;
 import quorumbook.lessons.Nearest;
 
-/** What one run of a tool says on standard error, in sentences: Kafka's tools print a stack trace for a typing mistake. */
+/** Shortens the standard error of one run of a tool to its messages, because Kafka's tools print a stack trace even for a typo. */
 final class ToolErrors {
     private static final Pattern FRAME = Pattern.compile("\t+(at |\\.\\.\\. \\d+ more).*");
-    /** What a trace begins with: exceptions, each in the message of the one before. */
+    /** The first line of a stack trace. It may name several exceptions, each in the message of the previous one. */
     private static final Pattern THROWN = Pattern.compile("(?:Exception in thread \"[^\"]*\" |Caused by: |Error: )?"
             + "(?:(?:[a-z]\\w*\\.)+([A-Z][\\w$]*)(?:: |$))+(.*)");
 
@@ -41,12 +41,14 @@ final class ToolErrors {
         this.tool = tool;
     }
 
-    /** The learner has asked for the table of options, which otherwise pushes an error off the screen. */
+    /**
+     * Lets the table of options through, for a learner who asked for help. Otherwise it is hidden, as it pushes an error off the screen.
+     */
     synchronized void showOptions() {
         showsOptions = true;
     }
 
-    /** What is to be shown of the lines that the text completes. */
+    /** Takes the next piece of standard error, and returns the text to show for the lines that it completes. */
     synchronized String of(String text) {
         List<String> shown = new ArrayList<>();
         String rest = begun + text;
@@ -55,11 +57,11 @@ final class ToolErrors {
             rest = rest.substring(end + 1);
         }
         begun = rest;
-        // Joined in this way, our own sentences can still be translated.
+        // Texts.join, unlike String.join, keeps Quorumbook's own sentences translatable.
         return Texts.join("", shown);
     }
 
-    /** The last line, if the tool has not ended it. */
+    /** The text to show for the last line, if that line has no line break. */
     synchronized String end() {
         return begun.isEmpty() ? "" : of("\n");
     }
@@ -90,7 +92,8 @@ final class ToolErrors {
             return position(position.group(1), position.group(2));
         }
         if (unknown.matches()) {
-            // What follows is a trace, or a hundred lines of help that push this one off the screen.
+            // Hide the rest, which is a stack trace or a hundred lines of help that would push this line off the
+            // screen.
             over = true;
             return Message.of(
                     "{0} is not a recognized option. {1}\n", unknown.group(1), meant("--" + unknown.group(1)));

@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What a tool reads.
+ * The standard input of a tool.
  *
- * @param next the next line; empty when there are no more
- * @param typed those that a person has typed so far, if one is asked
+ * @param next supplies the next line; empty at the end of the input
+ * @param typed the lines that the user has typed so far; empty if the input is not interactive
  */
 record ToolInput(Supplier<Optional<String>> next, List<String> typed) {
     static ToolInput given(List<String> lines) {
@@ -19,7 +19,7 @@ record ToolInput(Supplier<Optional<String>> next, List<String> typed) {
         return new ToolInput(() -> rest.hasNext() ? Optional.of(rest.next()) : Optional.empty(), List.of());
     }
 
-    /** @param person asked for each line */
+    /** @param person reads one line from the user */
     static ToolInput asked(Supplier<Optional<String>> person) {
         List<String> typed = Collections.synchronizedList(new ArrayList<>());
         Supplier<Optional<String>> next = () -> {

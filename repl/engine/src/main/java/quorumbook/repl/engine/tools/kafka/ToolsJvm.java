@@ -9,7 +9,7 @@ import quorumbook.repl.engine.jvm.JvmListener;
 import quorumbook.repl.engine.launch.JvmSpec;
 import quorumbook.repl.engine.launch.LifecycleLog;
 
-/** A JVM for Kafka's tools, and whoever speaks to it now: it may outlive them. */
+/** A JVM for Kafka's tools, with a replaceable listener, so that another {@link KafkaTools} can reuse the JVM. */
 final class ToolsJvm implements JvmListener {
     private volatile JvmListener listener;
     private volatile Optional<ChildJvm> started = Optional.empty();
@@ -28,7 +28,7 @@ final class ToolsJvm implements JvmListener {
         }
     }
 
-    /** From now on that one hears what it says. */
+    /** Sends the JVM's later output to that listener. */
     ToolsJvm heardBy(JvmListener next) {
         listener = next;
         return this;

@@ -4,22 +4,22 @@ import java.util.Optional;
 import quorumbook.repl.engine.jvm.ChildJvm;
 
 /**
- * The JVM of Kafka's tools between two users: to start one and to load a tool's classes takes far longer than most tools
- * run. Only one in which nothing of the last user's runs on is to be given back.
+ * Caches one idle JVM of Kafka's tools, because starting a JVM and loading a tool's classes takes far longer than most tools run. A JVM may
+ * be returned here only if its last user has left nothing running in it.
  */
 public final class WarmTools implements AutoCloseable {
     // Guarded by this.
     private Optional<ToolsJvm> idle = Optional.empty();
     private boolean closed;
 
-    /** Keeps none: what is given back is ended. */
+    /** A cache that stores nothing: it closes every JVM that is returned to it. */
     static WarmTools none() {
         WarmTools none = new WarmTools();
         none.close();
         return none;
     }
 
-    /** The one that was given back, if it still lives. */
+    /** Removes the idle JVM from the cache, and returns it if it is still alive. */
     synchronized Optional<ToolsJvm> take() {
         Optional<ToolsJvm> warm = idle.filter(each -> each.jvm().isAlive());
         idle = Optional.empty();
