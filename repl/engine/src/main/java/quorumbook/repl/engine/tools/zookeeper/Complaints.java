@@ -2,7 +2,7 @@ package quorumbook.repl.engine.tools.zookeeper;
 
 import quorumbook.repl.engine.Output;
 
-/** Tells what zkCli's commands complain of from what else they print on standard error. */
+/** Separates the errors of zkCli's commands from the other text that they print on standard error. */
 final class Complaints {
     private final Output output;
     private boolean made;
@@ -11,10 +11,10 @@ final class Complaints {
         this.output = output;
     }
 
-    /** Takes whole lines. */
+    /** Handles text from standard error, which must consist of whole lines. */
     void said(String lines) {
         if (lines.startsWith("Created ") || lines.startsWith("absolute path is ")) {
-            // Good news; zkCli has it there so that scripts can throw it away.
+            // These lines report success. zkCli prints them on standard error so that scripts can discard them.
             output.out(lines);
             return;
         }

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.Set;
 import quorumbook.labs.text.Texts;
 
-/** What a stranger's {@code zk} command may not do, since it runs in this JVM: only what is listed may be done. */
+/** Restricts the {@code zk} commands of an untrusted submission to an allowlist, because they run in this JVM and not in the sandbox. */
 final class Confinement {
-    /** None of these opens a file of this machine. What is missing: reconfig, which can read one; see {@link ZkReconfig}. */
+    /** None of these opens a local file. {@code reconfig} is not listed because it can read one; see {@link ZkReconfig}. */
     private static final Set<String> ALLOWED = Set.of(
             "addWatch",
             "addauth",
@@ -41,7 +41,7 @@ final class Confinement {
 
     private Confinement() {}
 
-    /** Why that command is not run, if it is not. */
+    /** The reason for refusing the command, or empty if it may run. */
     static Optional<String> refusal(List<String> words, String addresses) {
         if (words.get(0).equals("-server") && words.size() > 2) {
             return elsewhere(words.get(1), addresses).or(() -> refusal(words.subList(2, words.size()), addresses));

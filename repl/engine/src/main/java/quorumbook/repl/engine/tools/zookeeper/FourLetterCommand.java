@@ -10,26 +10,26 @@ import quorumbook.labs.observe.FourLetterWords;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Output;
 
-/** {@code zk srvr [SERVER…]} and ZooKeeper's other four-letter words. They need no session, so they use up no zxid. */
+/** Runs {@code zk srvr [SERVER…]} and ZooKeeper's other four-letter words. They need no session, so they do not consume a zxid. */
 final class FourLetterCommand {
-    /** Those that only read. */
+    /** The commands that only read. */
     static final List<String> WORDS =
             List.of("conf", "cons", "dirs", "dump", "isro", "mntr", "ruok", "srvr", "stat", "wchc", "wchp", "wchs");
 
-    /** Not for a submission: {@code envi} describes the grader's machine, and the others reset statistics. */
+    /** The commands that a submission may not use: {@code envi} describes the grader's machine, and the others reset statistics. */
     static final List<String> PROMPT_ONLY = List.of("crst", "envi", "srst");
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private FourLetterCommand() {}
 
-    /** {@code stat /path} is zkCli's own command. */
+    /** Whether the words are a four-letter command. {@code stat /path} is not one: it is zkCli's own {@code stat}. */
     static boolean isOne(List<String> words) {
         return (WORDS.contains(words.get(0)) || PROMPT_ONLY.contains(words.get(0)))
                 && (!words.get(0).equals("stat") || words.stream().skip(1).noneMatch(word -> word.matches("[/-].*")));
     }
 
-    /** Asks the named servers, or all. Tells whether each one answered. */
+    /** Sends the command to the named servers, or to all if none is named. Returns whether every server answered. */
     static boolean run(List<String> words, String ensemble, Output output) {
         List<String> addresses = List.of(ensemble.split(","));
         Map<NodeId, Endpoint> all = new LinkedHashMap<>();
@@ -55,7 +55,8 @@ final class FourLetterCommand {
             if (answer == null) {
                 output.err(Texts.of("{0} does not answer. /cluster shows whether it runs.\n", server));
             } else {
-                // With the server's name on every line, "| grep Mode" still says whose mode it is.
+                // Every line gets the server's name, so that the output of "| grep Mode" still shows which server has
+                // which mode.
                 String prefix = asked.size() > 1 ? server + ": " : "";
                 answer.lines().forEach(line -> output.out(prefix + line + "\n"));
             }

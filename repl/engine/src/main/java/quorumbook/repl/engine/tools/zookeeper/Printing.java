@@ -5,7 +5,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
-/** A stream to print on whose lines go to a consumer of text as they are completed, and the rest when it is closed. */
+/** A {@link PrintStream} that passes complete lines to a consumer, and any remaining text when it is closed. */
 final class Printing extends PrintStream {
     private final Consumer<String> consumer;
     private final Lines lines;
@@ -26,7 +26,7 @@ final class Printing extends PrintStream {
         lines.giveAll(consumer);
     }
 
-    /** Collects bytes up to the end of a line, so that no character is given in halves. */
+    /** Buffers bytes up to the end of a line, so that a multi-byte character is never split. */
     private static final class Lines extends ByteArrayOutputStream {
         private final Consumer<String> consumer;
 

@@ -5,8 +5,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Captures what one thread prints to {@code System.out} and {@code System.err}. ZooKeeper's {@code AclParser} and quota commands
- * print there and ignore the streams that they are given, so a learner's text would reach the terminal of whoever grades it.
+ * Captures what one thread prints to {@code System.out} and {@code System.err}. ZooKeeper's {@code AclParser} and quota commands print
+ * there and ignore the streams that they are given, so a learner's text would otherwise reach the teacher's terminal.
  */
 final class StrayPrints implements AutoCloseable {
     private static final ThreadLocal<StrayPrints> CAPTURED = new ThreadLocal<>();
@@ -34,7 +34,7 @@ final class StrayPrints implements AutoCloseable {
         return prints;
     }
 
-    /** The streams are never put back, because other grading jobs may be using them. */
+    /** The original streams are never restored, because other grading tasks may be using the capturing ones. */
     private static synchronized void install() {
         if (!(System.out instanceof Capturing)) {
             System.setOut(new Capturing(System.out));
@@ -52,7 +52,7 @@ final class StrayPrints implements AutoCloseable {
         }
     }
 
-    /** Those classes only call {@code println}. A screen calls {@code print}, which only {@link #allTo} captures. */
+    /** ZooKeeper's classes only call {@code println}. Quorumbook's own output uses {@code print}, which only {@link #allTo} captures. */
     private static final class Capturing extends PrintStream {
         private final PrintStream real;
 

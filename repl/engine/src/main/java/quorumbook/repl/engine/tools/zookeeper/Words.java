@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A command line in words, as ZooKeeper's shell takes it. */
+/** Splits a command line into words in the same way as ZooKeeper's shell. */
 final class Words {
-    // The two patterns of ZooKeeperMain.MyCommandOptions, which keeps them to itself.
+    // These two patterns are copied from ZooKeeperMain.MyCommandOptions, where they are not accessible.
     private static final Pattern ZK_WORD = Pattern.compile("\\s*([^\"']\\S*|\"[^\"]*\"|'[^']*')\\s*");
     private static final Pattern ZK_QUOTED = Pattern.compile("^(['\"])(.*)(\\1)$");
 
     private Words() {}
 
-    /** As zkCli reads a line: quotes hold a word together when they surround all of it. */
+    /** Quotes group a word only if they surround all of it, as in zkCli. */
     static List<String> ofZk(String line) {
         List<String> words = new ArrayList<>();
         Matcher matcher = ZK_WORD.matcher(line);

@@ -13,11 +13,11 @@ import java.util.stream.Collectors;
 import org.apache.zookeeper.cli.CliCommand;
 import org.apache.zookeeper.cli.CommandFactory;
 
-/** What zkCli can do: its commands with their options. */
+/** Lists zkCli's commands with their options. */
 final class ZkCommands {
     private static final Pattern OPTION = Pattern.compile("(?<=^|[\\s\\[|])-[A-Za-z]+");
 
-    /** Commands of the shell itself, which need no server. */
+    /** The commands that the shell handles without a server, each with the synopsis of its arguments. */
     private static final Map<String, String> OF_THE_SHELL = Map.of(
             "connect", "host:port", "history", "", "redo", "cmdno", "printwatches", "on|off", "quit", "", "help", "");
 
@@ -36,7 +36,7 @@ final class ZkCommands {
         return new TreeSet<>(options.keySet());
     }
 
-    /** A fresh one, since a command keeps what it parsed. */
+    /** A new instance of the server command of that name. An instance cannot be reused, since it stores the arguments that it parsed. */
     Optional<CliCommand> ofServers(String name) {
         return Optional.ofNullable(ofServers.get(name)).map(CommandFactory::getInstance);
     }
@@ -54,7 +54,7 @@ final class ZkCommands {
                 .toList();
     }
 
-    /** Every command with its options, one a line, as zkCli lists them. */
+    /** Every command with its options, one per line, as zkCli lists them. */
     String usage() {
         return options.entrySet().stream()
                 .map(each -> ("\t" + each.getKey() + " " + each.getValue()).stripTrailing() + "\n")

@@ -9,14 +9,14 @@ import java.util.function.Consumer;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.tools.LabAddresses;
 
-/** Brings a {@code zk} command from an older tutorial up to date, and points out the words that zkCli drops silently. */
+/** Translates a {@code zk} command from an older tutorial to the current syntax, and warns about words that zkCli silently ignores. */
 final class ZkDialect {
     private static final Map<String, List<String>> RENAMED =
             Map.of("rmr", List.of("deleteall"), "ls2", List.of("ls", "-s"));
 
     private ZkDialect() {}
 
-    /** @param tell gets a sentence for each thing that was changed */
+    /** @param tell receives a sentence for each change */
     static List<String> translate(List<String> typed, String ensemble, Consumer<String> tell) {
         List<String> words = new ArrayList<>(typed);
         if (words.size() > 1 && List.of("connect", "-server").contains(words.get(0))) {
@@ -34,7 +34,7 @@ final class ZkDialect {
         return words;
     }
 
-    /** What to do in place of a command that a shell or another data store has. Spelling would suggest the wrong one. */
+    /** Advice for a command of a Unix shell or another data store. A suggestion by similar spelling would name the wrong command. */
     static Optional<String> insteadOf(String command) {
         return Optional.ofNullable(
                 switch (command.toLowerCase(Locale.ROOT)) {
@@ -60,7 +60,7 @@ final class ZkDialect {
         return Texts.of("Use zk {0}.", command);
     }
 
-    /** Whether {@code create} would take the second word of a value for an ACL, and refuse it. */
+    /** Whether {@code create} would parse the second word of an unquoted value as an ACL, and reject it. */
     static boolean takesValueForAcl(List<String> words) {
         List<String> operands =
                 words.stream().dropWhile(word -> !word.startsWith("/")).toList();
@@ -71,7 +71,7 @@ final class ZkDialect {
                 && !operands.get(2).contains(":");
     }
 
-    /** A sentence if the command has more words after its value, and these are probably not meant as zkCli takes them. */
+    /** A warning if the command has more words after its value, which zkCli probably does not interpret as the learner intends. */
     static Optional<String> surplusWords(List<String> words) {
         List<String> operands = new ArrayList<>();
         for (int at = 1; at < words.size(); at++) {

@@ -25,10 +25,10 @@ import quorumbook.labs.kit.Message;
 import quorumbook.repl.input.ZkFileLine;
 
 /**
- * Runs ZooKeeper's own tools on the snapshots and transaction logs of the lab's servers. A data folder may be inside a container, so
+ * Runs ZooKeeper's own tools on the snapshots and transaction logs of the exercise's servers. A data folder may be inside a container, so
  * the tools read copies.
  *
- * @param copies the folder for them; empty in the sandbox, where files are not printed
+ * @param copies the folder for the copies; empty in the sandbox, where files are not printed
  */
 public record ZkFileTools(Attempt attempt, Optional<Path> copies) {
     private static final String FOLDER = "version-2/";
@@ -120,7 +120,7 @@ public record ZkFileTools(Attempt attempt, Optional<Path> copies) {
             if (output.isEmpty()) {
                 throw unreadable(file, e);
             }
-            // What comes before the damage in a log is worth seeing.
+            // Keep the output so far, because the part of a log before the damage is still useful.
             output.add(String.valueOf(unreadable(file, e).getMessage()));
         }
         return output;

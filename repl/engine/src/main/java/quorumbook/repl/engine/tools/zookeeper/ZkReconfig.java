@@ -22,7 +22,7 @@ record ZkReconfig(Bench bench) {
     int run(List<String> typed, Shell shell) throws InterruptedException {
         Cluster cluster = bench.cluster();
         List<String> words = ReconfigArguments.of(cluster).translate(typed);
-        // A script gets here sooner than the person who typed it, perhaps before a new server has caught up.
+        // A script runs faster than a person types, so a new server may not have caught up yet. Wait for it.
         NodeId leader = MembersProbe.await(cluster)
                 .observation()
                 .leader()

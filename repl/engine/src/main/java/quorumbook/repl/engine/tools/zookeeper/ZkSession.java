@@ -21,7 +21,7 @@ import org.apache.zookeeper.proto.RequestHeader;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.io.DaemonThreads;
 
-/** The session behind the {@code zk} command: as zkCli's, it lives on between commands, and ephemeral znodes with it. */
+/** The ZooKeeper session of the {@code zk} command. As in zkCli, the session and its ephemeral znodes persist between commands. */
 final class ZkSession implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 10_000;
     private static final Duration LONGEST_CLOSE = Duration.ofSeconds(1);
@@ -36,14 +36,15 @@ final class ZkSession implements AutoCloseable {
         this.addresses = addresses;
         this.events = events;
         ZKClientConfig configuration = new ZKClientConfig();
-        // A server that is paused in the middle of a request must not hold the prompt for ever.
+        // A server that is paused in the middle of a request must not block the prompt forever.
         configuration.setProperty(ZKClientConfig.ZOOKEEPER_REQUEST_TIMEOUT, Integer.toString(TIMEOUT_MILLIS));
-        // The lab's servers know no accounts; the client would look up the name of their address for each session.
+        // The exercise's servers do not use SASL. With it enabled, the client would do a reverse DNS lookup for each
+        // session.
         configuration.setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "false");
         this.client = new Client(addresses, this::happened, configuration);
     }
 
-    /** Begins to connect; does not wait. */
+    /** Starts to connect, without waiting for the connection. */
     static ZkSession open(String addresses, Consumer<WatchedEvent> events) throws IOException {
         return new ZkSession(addresses, events);
     }
@@ -60,14 +61,14 @@ final class ZkSession implements AutoCloseable {
         return !closed && client.getState().isAlive();
     }
 
-    /** Tells whether a server gave this session an id within that time. */
+    /** Waits until a server has established the session, and returns whether that happened in time. */
     boolean awaitConnected(Duration longest) throws InterruptedException {
         return connected.await(longest.toMillis(), TimeUnit.MILLISECONDS) && isAlive();
     }
 
     /**
-     * Tells whether a server answered a request within that time: a session that was connected to a server which has ended
-     * finds itself another one first. Once the session is over there is nothing to wait for.
+     * Waits until a server answers a request, and returns whether that happened in time. If its server has stopped, the client first has to
+     * connect to another one. Returns true at once if the session has ended.
      */
     boolean awaitServed(Duration longest) throws InterruptedException {
         return Eventually.holds(longest, () -> !isAlive() || isServed());
@@ -94,13 +95,14 @@ final class ZkSession implements AutoCloseable {
     }
 
     /**
-     * Ends the session, its ephemeral znodes at once, and tells whether a server has said so within that time. If none has,
-     * both may live on until the session's timeout.
+     * Closes the session, which deletes its ephemeral znodes at once, and returns whether a server confirmed that in time. If none did, the
+     * session and its znodes may remain until the session timeout.
      */
     boolean end(Duration longest) throws InterruptedException {
         closed = true;
         CompletableFuture<Boolean> said = new CompletableFuture<>();
-        // Afterwards the client tidies up for a tenth of a second, which nobody needs to wait for.
+        // Use another thread, because the client then cleans up for a tenth of a second, and the caller need not wait
+        // for that.
         Thread closing = DaemonThreads.start("zk-session-closing", () -> closeClient(said));
         try {
             return said.get(longest.toMillis(), TimeUnit.MILLISECONDS);
@@ -110,7 +112,7 @@ final class ZkSession implements AutoCloseable {
         }
     }
 
-    /** As {@link #end}, for whoever leaves: waits for a second at most. */
+    /** Like {@link #end}, but waits for at most a second and ignores the result. */
     @Override
     public void close() {
         try {
@@ -124,7 +126,7 @@ final class ZkSession implements AutoCloseable {
         try {
             said.complete(client.endSession());
         } catch (InterruptedException e) {
-            // Nobody waits any more; what the client has open is closed all the same.
+            // The caller has stopped waiting. The client's resources are still closed below.
             said.complete(false);
         }
         try {
@@ -134,7 +136,7 @@ final class ZkSession implements AutoCloseable {
         }
     }
 
-    /** The client's own way to close does not tell whether a server has heard of it. */
+    /** Adds a way to close the session that reports whether a server confirmed it, which ZooKeeper's own {@code close} does not. */
     private static final class Client extends ZooKeeperAdmin {
         // reconfig needs the admin client, as in zkCli.
         Client(String addresses, Watcher watcher, ZKClientConfig configuration) throws IOException {
