@@ -9,13 +9,17 @@ import quorumbook.repl.workbook.web.StageView;
 
 /** The page of a lesson's recorded run, in one language. */
 public record RunPage(Location location, String title, RecordedRun run, List<Caption> captions) {
-    /** @param from the id of its first frame; it lasts until the next caption */
+    /**
+     * A caption, which is shown until the next one begins.
+     *
+     * @param from the id of its first frame
+     */
     public record Caption(long from, String text) {}
 
     /**
-     * A comment in the script is the caption of the inputs below it. It is left out if the run was recorded with other inputs.
+     * Builds the page. A comment in the script is the caption of the inputs below it, unless the run was recorded with other inputs.
      *
-     * @param script translated, and with the run's values
+     * @param script translated, and with the run's given values filled in
      */
     static RunPage of(Location location, String title, RecordedRun run, String script) {
         Deque<RecordedRun.Input> inputs = new ArrayDeque<>(run.inputs());
@@ -40,7 +44,7 @@ public record RunPage(Location location, String title, RecordedRun run, List<Cap
         return new RunPage(location, title, run, captions);
     }
 
-    /** The state that the first caption leads to. Nothing has happened yet in the first frame. */
+    /** The state to show first: the last one under the first caption, because nothing has happened yet in the first frame. */
     public StageView opening() {
         long end = captions.size() > 1 ? captions.get(1).from() : 0;
         return run.stages().stream()

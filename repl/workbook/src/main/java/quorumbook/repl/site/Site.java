@@ -19,7 +19,7 @@ import quorumbook.repl.site.data.ExampleRecorder;
 import quorumbook.repl.site.data.LessonData;
 
 /**
- * What all pages know of the course.
+ * The data about the course that all pages of the site share.
  *
  * @param repository the address from which a visitor can clone Quorumbook
  * @param outputs by lesson, in the order of the syllabus: a value for each placeholder, and the outputs that are still valid
@@ -43,7 +43,7 @@ public record Site(
         return new Site(book, repository, book.languages().tags(), outputs);
     }
 
-    /** In English, with their placeholders. */
+    /** The lessons in English, with their placeholders not filled in. */
     List<Lesson> lessons() {
         return outputs.keySet().stream().map(book::lesson).toList();
     }

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 public record SiteFolder(Path root) {
     private static final String LIST = ".quorumbook-site";
 
-    /** @throws FileAlreadyExistsException before anything is written, if a file is in the way that is not of an earlier site */
+    /** @throws FileAlreadyExistsException before anything is written, if a file would be overwritten that an earlier run did not write */
     public void write(Map<String, String> files) throws IOException {
         Path list = root.resolve(LIST);
         Set<String> ours = new TreeSet<>(Files.exists(list) ? Files.readAllLines(list) : List.of());
@@ -23,7 +23,7 @@ public record SiteFolder(Path root) {
                 throw new FileAlreadyExistsException(root.resolve(path).toString());
             }
         }
-        // Listed first, so that a run that is stopped can be repeated.
+        // Write the list before the files, so that an interrupted run can be repeated.
         ours.addAll(files.keySet());
         Files.createDirectories(root);
         Files.write(list, ours);

@@ -33,7 +33,7 @@ public final class SiteRenderer {
     private final Site site;
     private final SortedMap<String, String> files = new TreeMap<>();
 
-    /** @param lesson the one that {@code failure} is of, or else the first */
+    /** @param lesson the lesson that {@code failure} belongs to, or else the first lesson */
     public record FrontPage(Location location, LessonId lesson, Optional<FailureExample.Shown> failure) {}
 
     public record Reference(Location location, ReferencePage content) {}
