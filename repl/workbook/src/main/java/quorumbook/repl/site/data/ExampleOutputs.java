@@ -9,9 +9,9 @@ import quorumbook.lessons.Lesson;
 import quorumbook.repl.i18n.Translator;
 
 /**
- * What a lesson's {@code run} blocks printed in one attempt.
+ * The output of a lesson's {@code run} blocks in one attempt.
  *
- * @param values those of that attempt, which the lesson's text must show too
+ * @param values the given values of that attempt, which the lesson's text must show too
  */
 public record ExampleOutputs(int version, Map<String, String> values, List<Example> examples) {
     public static final int VERSION = 1;
@@ -19,8 +19,10 @@ public record ExampleOutputs(int version, Map<String, String> values, List<Examp
     static final ExampleOutputs NONE = new ExampleOutputs(VERSION, Map.of(), List.of());
 
     /**
+     * One example and its output.
+     *
      * @param source as the lesson has it, with its placeholders
-     * @param output the lines by language; a language is left out if it has the English ones
+     * @param output the lines by language; a language is left out if its lines equal the English ones
      */
     public record Example(String source, Map<String, List<String>> output) {
         public Example {
@@ -41,7 +43,7 @@ public record ExampleOutputs(int version, Map<String, String> values, List<Examp
         examples = List.copyOf(examples);
     }
 
-    /** The examples before the first that has changed. A later one may depend on what that one did. */
+    /** The examples before the first one whose source has changed. Later examples may depend on the effects of the changed one. */
     public List<Example> validFor(Lesson lesson) {
         List<Block.Run> runs = lesson.runs();
         return IntStream.range(0, Math.min(runs.size(), examples.size()))

@@ -25,17 +25,17 @@ import quorumbook.repl.proof.MachineNames;
 import quorumbook.repl.runtime.Program;
 import quorumbook.repl.runtime.Station;
 
-/** Types the examples of one lesson after another on real servers, which it reuses where it can. It runs no check. */
+/** Runs the examples of lessons on real servers, and stores their output. It reuses the servers where it can, and runs no check. */
 public final class ExampleRecorder implements AutoCloseable {
     /** Fixed, so that a new recording changes only the output that has changed. */
     public static final long SEED = 4711;
 
     private static final Duration INPUT_TIMEOUT = Duration.ofSeconds(90);
 
-    /** A watch fires after the input that caused it has returned. */
+    /** How long to wait for more output, because a watch fires after the input that caused it has returned. */
     private static final Duration QUIET = Duration.ofMillis(200);
 
-    /** A lesson may rely on what the servers do while its text is read, such as deleting an empty container. */
+    /** Simulates the time to read a paragraph. A lesson may rely on what the servers do meanwhile, such as deleting an empty container. */
     private static final Duration READING = Duration.ofSeconds(1);
 
     private static final int MAX_QUIET_WAITS = 10;
@@ -60,7 +60,7 @@ public final class ExampleRecorder implements AutoCloseable {
      * Replaces the lesson's stored data.
      *
      * @return the examples that reported an error, which the lesson may intend
-     * @throws ClusterException if the servers failed or an input did not end; the stored output then stays
+     * @throws ClusterException if the servers failed or an input timed out; the stored output is then unchanged
      */
     public List<String> record(Lesson lesson) throws IOException, InterruptedException {
         LessonData data = new LessonData(lesson);
@@ -156,7 +156,7 @@ public final class ExampleRecorder implements AutoCloseable {
         }
     }
 
-    /** Nothing more is stored. Call it when the program begins to end its servers, which makes examples fail. */
+    /** Prevents any further output from being stored. Call it when shutdown begins, because stopping the servers makes examples fail. */
     public void stop() {
         stopped = true;
     }

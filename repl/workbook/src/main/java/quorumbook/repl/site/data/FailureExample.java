@@ -19,8 +19,9 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The failing case on the front page. Most of a wrong answer is right, and the student's edition has no answers. So the author
- * chooses the lines that may be shown, and the history is copied without the text of any other line.
+ * The failing case that the site's front page shows. It must not reveal the solution: most of a wrong answer is correct code, and the
+ * student edition has no answers. So the author chooses the lines that may be shown, and the text of all other lines is removed from the
+ * copied history.
  */
 public record FailureExample(Book book, LessonData data) {
     private static final String RECORDING = "// recording:";
@@ -28,7 +29,7 @@ public record FailureExample(Book book, LessonData data) {
     /** @param introduction plain text, which may be empty */
     public record Shown(String introduction, FailurePage page) {}
 
-    /** In the current language. Empty if the lesson has none, or if today's checks do not fail on it. */
+    /** In the current language. Empty if the lesson has no example, or if the current checks do not fail on it. */
     public Optional<Shown> shown() {
         return book.failureExcerpt(data.lesson().id()).flatMap(excerpt -> {
             List<String> lines = Translator.current()
@@ -66,7 +67,7 @@ public record FailureExample(Book book, LessonData data) {
                         "%s.failure.jsh:1: the file must begin with '%s NAME', where NAME is a wrong answer that has a recording."
                                 .formatted(data.lesson().id(), RECORDING)));
         List<String> shown = source.get().lines().map(String::strip).toList();
-        // Where the threads waited would name code that is not shown.
+        // Drop the thread observations, because they would name code that is not shown.
         List<Event> events = history.events().stream()
                 .filter(event -> !(event instanceof Event.ThreadSeen))
                 .toList();

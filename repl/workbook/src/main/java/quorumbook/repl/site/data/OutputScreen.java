@@ -12,7 +12,7 @@ import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.PageWriter;
 
-/** Keeps what an example prints, and lays it out as a terminal of 80 columns does, in each language. Thread-safe. */
+/** Collects the output of an example, and formats it in each language as a terminal of 80 columns does. Thread-safe. */
 final class OutputScreen implements Screen {
     private static final int MAX_LINES = 60;
 

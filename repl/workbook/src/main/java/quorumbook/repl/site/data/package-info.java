@@ -1,4 +1,4 @@
-/** Records and reads what the site shows of real servers. The files lie beside each lesson. It knows nothing of HTML. */
+/** Records and reads the output of real servers that the site shows. The files are stored beside each lesson. This package has no HTML. */
 @NullMarked
 package quorumbook.repl.site.data;
 
