@@ -9,12 +9,11 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
 /**
- * What to tell a learner whose progress does not follow the syllabus, because lessons were added or reordered after they
- * began. Moving on always opens the next lesson of the syllabus, so without these notes they would miss some lessons and
- * repeat others.
+ * Notes for a learner whose progress does not follow the syllabus, because lessons were added or reordered after they began. {@code /next}
+ * always opens the next lesson of the syllabus, so without these notes they would miss some lessons and repeat others.
  */
 record CourseOrderNotes(Syllabus syllabus, Standing standing) {
-    /** Names the earlier lessons of the track that were never opened. Only at the end of a chapter, so as not to nag. */
+    /** Lists the earlier lessons of the track that were never opened. It does so only at the end of a chapter, to avoid repetition. */
     Page onLeaving(LessonId id) {
         String missed = syllabus.tracks().stream()
                 .filter(track -> track.chapters().stream().anyMatch(chapter -> endsWith(chapter, id)))

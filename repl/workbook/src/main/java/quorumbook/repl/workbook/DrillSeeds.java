@@ -6,12 +6,12 @@ import java.util.stream.LongStream;
 import quorumbook.labs.kit.Causes;
 
 /**
- * Chooses the seed of a drill's next attempt, so that the learner meets a solved cause only after all others are solved.
+ * Chooses the seed of a drill's next attempt, so that a cause that the learner has solved recurs only after all others are solved.
  *
  * @param passed the seeds of the attempts that have passed
  */
 record DrillSeeds(Causes causes, Set<Long> passed) {
-    /** That seed, or a close one if its cause is solved and another is not. */
+    /** Returns the seed, or a nearby one if the seed's cause is solved and another cause is not. */
     long preferringUnsolved(long seed) {
         Set<String> solved = passed.stream().map(causes::drawnBy).collect(Collectors.toSet());
         return LongStream.iterate(seed, previous -> causes.seedAfter(previous, seed))

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Java that writes files as they are now, to be typed where the {@code folder} is another one. */
+/** Generates Java inputs that recreate files in the given {@code folder}, for an attempt that has a different folder. */
 final class FilesInJava {
     private static final String WRITE = """
             void write(String name, String... lines) throws Exception {
@@ -16,7 +16,7 @@ final class FilesInJava {
 
     private FilesInJava() {}
 
-    /** @param files the text of each, by its name below the folder */
+    /** @param files the text of each file, by its path relative to the folder */
     static List<String> written(Map<String, String> files) {
         Stream<String> calls = files.entrySet().stream()
                 .map(file -> Stream.concat(

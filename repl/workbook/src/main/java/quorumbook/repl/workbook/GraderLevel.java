@@ -13,11 +13,11 @@ import quorumbook.repl.runtime.ClassPaths;
 import quorumbook.repl.runtime.OwnLibraries;
 import quorumbook.repl.runtime.SandboxRestrictions;
 
-/** Warns of what works on the learner's machine and not on the grader's: newer Java, other libraries, and what a sandbox restricts. */
+/** Warns about code that works on the learner's machine but not in the grader: newer Java, other libraries, and sandbox restrictions. */
 public final class GraderLevel {
     private GraderLevel() {}
 
-    /** Empty if there is no such line. */
+    /** The warnings for a submission; an empty page if there are none. */
     public static Page warning(Book book, LessonId exercise, String submission) {
         Page.Writing page = Page.writing();
         OwnLibraries.usedBy(submission)

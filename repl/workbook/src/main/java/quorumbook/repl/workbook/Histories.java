@@ -19,8 +19,8 @@ import quorumbook.labs.history.HistoryFile;
 import quorumbook.labs.history.HistoryFormatException;
 
 /**
- * What the checks saw, a file of JSON lines for each, so that a verdict can be judged again: {@code
- * <track>/<name>/<time>-<seed>.jsonl}. The newest of each exercise are kept.
+ * Stores the history of each check, so that it can be judged again. Each is a JSON Lines file, {@code <track>/<name>/<time>-<seed>.jsonl}.
+ * Only the newest files of each exercise are retained.
  */
 final class Histories {
     static final int KEPT = 20;
@@ -39,7 +39,7 @@ final class Histories {
         return new Histories(folder);
     }
 
-    /** Keeps the history that this report rests on; returns its file. */
+    /** Stores the report's history, deletes the oldest files of the exercise, and returns the new file. */
     Path keep(Report report) throws IOException {
         Path own = Files.createDirectories(
                 folder.resolve(report.lab().track()).resolve(report.lab().name()));
@@ -47,7 +47,7 @@ final class Histories {
         try {
             HistoryFile.write(file, report.lab().toString(), report.history());
         } catch (FileAlreadyExistsException e) {
-            return file; // two checks in one millisecond have seen the same
+            return file; // Two checks within one millisecond have the same history.
         }
         for (Path old : newestFirst(own).stream().skip(KEPT).toList()) {
             Files.deleteIfExists(old);
@@ -55,7 +55,7 @@ final class Histories {
         return file;
     }
 
-    /** The newest history that passes today's checks. */
+    /** The newest history that passes the current checks. */
     Optional<History> latestPass(Lab lab) throws IOException {
         Path own = folder.resolve(lab.id().track()).resolve(lab.id().name());
         for (Path file : Files.isDirectory(own) ? newestFirst(own) : List.<Path>of()) {

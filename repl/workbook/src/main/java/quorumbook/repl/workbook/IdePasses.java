@@ -10,7 +10,7 @@ import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.file.AnswerNote;
 import quorumbook.repl.input.JavaSources;
 
-/** Passes of an IDE's tests. Another process writes them, often while the workbook is open. */
+/** Records that an exercise has passed in an IDE's tests. This runs in a separate process, often while the workbook is open. */
 public final class IdePasses {
     private static final String WORDS = "pass in the IDE";
 
@@ -26,12 +26,14 @@ public final class IdePasses {
         boolean hasOpenedAnswer = Standing.of(journal.readFrom(0).entries()).hasOpenedAnswer(exercise.toString());
         String header =
                 Submission.header(lab, seed) + (hasOpenedAnswer ? AnswerNote.OPENED : AnswerNote.NOT_OPENED).line();
-        // Marked files count their lines from their marks. In any other source, a header above it would shift them.
+        // With file marks, line numbers count from each mark. Without them, a header at the top would shift the line
+        // numbers.
         String work = JavaSources.of(source).filter(JavaSources::isMarked).isPresent()
                 ? header + source
                 : source + "\n" + header;
         Solutions solutions = Solutions.in(Optional.of(journal.beside("solutions")));
-        // Otherwise each run of a changed class would leave a numbered copy of the solution before.
+        // Adopt the stored solutions first. Otherwise each run of a changed class would leave a numbered copy of the
+        // previous solution.
         solutions.adopt();
         solutions.keep(exercise, work + new PromptVerdict(true, List.of(), List.of()).line());
         journal.append(Standing.entry("checked", exercise.toString(), WORDS));

@@ -15,12 +15,12 @@ import quorumbook.repl.file.FolderLock;
 import quorumbook.repl.file.StoredFile;
 
 /**
- * What the learner did, a line each, only ever appended: {@code time TAB kind TAB lesson TAB words}. A crash loses at most
- * the line that was being written; such a torn line is skipped when reading and closed off before the next is written. Two
- * workbooks may write at once.
+ * An append-only log of the learner's actions, with lines of the form {@code time TAB kind TAB lesson TAB details}. A crash loses at most
+ * the line that was being written. Such an incomplete line is skipped when reading, and terminated before the next line is written. Two
+ * workbooks may write at the same time.
  */
 public final class Journal {
-    /** Behind a line that lacks its end: with more fields than a line has it is none, wherever it was torn off. */
+    /** Terminates an incomplete line. The tabs give it too many fields, so it is never parsed as an entry, wherever it was cut off. */
     private static final String TORN = "\t\t\t\t\n";
 
     private final Path file;
@@ -34,7 +34,7 @@ public final class Journal {
         return new Journal(file);
     }
 
-    /** What is kept beside the journal under that name. */
+    /** The path of a file or folder in the same folder as the journal. */
     Path beside(String name) {
         return file.resolveSibling(name);
     }
@@ -42,10 +42,10 @@ public final class Journal {
     /**
      * One line.
      *
-     * @param kind {@code opened}, {@code step}, {@code position}, {@code checked}, {@code hint}, {@code skipped}, {@code answer}, {@code path},
-     *     {@code quiz}
+     * @param kind {@code opened}, {@code step}, {@code position}, {@code checked}, {@code hint}, {@code skipped}, {@code answer},
+     *     {@code path}, {@code quiz} and others
      * @param lesson the lesson's id
-     * @param words what else there is to say, without tabs and line breaks
+     * @param words details that depend on the kind; tabs and line breaks are replaced by spaces
      */
     public record Entry(Instant at, String kind, String lesson, String words) {
         public Entry {
@@ -72,12 +72,12 @@ public final class Journal {
     /** @param end the offset at which the next line begins */
     record Lines(List<Entry> entries, int end) {}
 
-    /** Every whole line, oldest first. */
+    /** The entries of all complete lines, oldest first. */
     public List<Entry> read() throws IOException {
         return readFrom(0).entries();
     }
 
-    /** The whole lines from that offset on. */
+    /** The complete lines from that byte offset on. */
     Lines readFrom(int offset) throws IOException {
         if (!Files.exists(file) || (offset > 0 && Files.size(file) == offset)) {
             return new Lines(List.of(), offset);
@@ -95,9 +95,10 @@ public final class Journal {
         return new Lines(entries, end);
     }
 
-    /** Appends one line and sees it on the disk. */
+    /** Appends one line, and syncs it to the disk. */
     public void append(Entry entry) throws IOException {
-        // A lock on the journal itself would be released whenever a reader in this process closes it.
+        // Lock the folder, because a lock on the journal itself would be released whenever a reader in this process
+        // closes the file.
         FolderLock.holding(beside("").toAbsolutePath(), () -> write(entry));
     }
 

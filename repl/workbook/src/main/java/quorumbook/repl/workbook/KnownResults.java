@@ -8,11 +8,11 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.repl.attempt.Submission;
 
-/** The three ways in which a learner at the prompt finds out the answer to a question, so that it is no longer a prediction. */
+/** Detects that a learner at the prompt has already seen the result of a question, so that their answer is no longer a prediction. */
 final class KnownResults {
     private KnownResults() {}
 
-    /** They have run the lesson's experiment. */
+    /** The result is known if the input was the lesson's experiment for the question. */
     static void afterInput(Attempt attempt, Reading reading, String input) {
         Map<String, String> values = attempt.given().values();
         String typed = Submission.particular(input, values).replaceAll("\\s+", " ");
@@ -23,7 +23,10 @@ final class KnownResults {
         });
     }
 
-    /** They have run their own. If the servers cannot tell, the answer counts as a prediction. */
+    /**
+     * The result is known if the servers show that the learner has run an experiment of their own. If that cannot be determined, the answer
+     * counts as a prediction.
+     */
     static void beforeAnswer(Attempt attempt, String question) throws InterruptedException {
         try {
             if (attempt.lab().isExperimentDone(attempt.bench(), question)) {
@@ -36,7 +39,7 @@ final class KnownResults {
         }
     }
 
-    /** A check has run the experiments, and has told them that an answer is wrong. */
+    /** The results are known if a check has run the experiments, and has reported an answer as wrong. */
     static void afterCheck(Attempt attempt, Report report) {
         List<Event> evidence = report.judged().stream()
                 .flatMap(judged -> report.evidence(judged).stream())

@@ -11,17 +11,16 @@ import quorumbook.repl.workbook.program.LessonDefinitions;
 import quorumbook.repl.workbook.program.ProgramStore;
 
 /**
- * Everything that is kept about a learner from lesson to lesson, and the link that shares some of it with a class. Besides the files in
- * docs/contributing/formats.md, the data folder has these:
- *
+ * All stored data of a learner, and the link that shares some of it with a class. Besides the files in docs/contributing/formats.md, the
+ * data folder has these:
  * <ul>
- *   <li>{@code programs/TRACK/.NAME.jsh.start} is the text that a program's file began with. While the two are equal, we may renew the file.
- *   <li>{@code definitions/TRACK/NAME.jsh} of a programming exercise, and the copies of opened files in {@code NAME.jsh.opened/}, are from
- *       releases up to 1.3.0. They give the program's file its first text, and stay unchanged.
- *   <li>{@code .lock} in a folder is locked while a file there is read and replaced.
- *   <li>{@code .open} is locked by each open workbook. Without file locks, every start keeps copies as if another workbook were open.
- *   <li>{@code failure.html} and {@code feedback/} have pages of failing cases.
- *   <li>{@code history} has the typed lines, and {@code language} the last choice for all courses.
+ * <li>{@code programs/TRACK/.NAME.jsh.start} is the initial text of a program's file. While the two are equal, the file may be regenerated.
+ * <li>{@code definitions/TRACK/NAME.jsh} of a programming exercise, and the copies of opened files in {@code NAME.jsh.opened/}, are from
+ * releases up to 1.3.0. They provide the initial text of the program's file, and are never changed.
+ * <li>{@code .lock} in a folder is locked while a file there is read and replaced.
+ * <li>{@code .open} is locked by each open workbook. Without file locks, every start keeps copies as if another workbook were open.
+ * <li>{@code failure.html} and {@code feedback/} have pages of failing cases.
+ * <li>{@code history} has the typed lines, and {@code language} has the language that was chosen last, for all courses.
  * </ul>
  */
 record LearnerData(
@@ -33,8 +32,8 @@ record LearnerData(
         ClassroomLink classroom,
         Presence presence) {
     /**
-     * @param journal the other files are stored beside it; if empty, they stay in memory
-     * @param temporary where programs are without a journal, since an editor needs a file
+     * @param journal the other files are stored beside it; if empty, the data is held in memory
+     * @param temporary the folder for programs if there is no journal, because an editor needs a file
      */
     static LearnerData open(Book book, Optional<Journal> journal, Path temporary, SessionHost host) {
         Screen screen = host.screen();

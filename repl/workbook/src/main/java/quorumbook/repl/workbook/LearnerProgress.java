@@ -18,14 +18,14 @@ import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.quiz.QuizAnswer;
 
-/** Writes the learner's progress as it happens, and tells how far they have come. Says so while it cannot write. */
+/** Writes the learner's progress to the journal, and maintains its summary. It warns the learner if the journal cannot be written. */
 final class LearnerProgress {
     private final Optional<Journal> journal;
     private final Screen screen;
     private final Standing standing = Standing.of(List.of());
     private final Queue<Journal.Entry> unwritten = new ArrayDeque<>();
 
-    /** This workbook's entries that are in the standing already, and are skipped when they are read back. */
+    /** This workbook's own entries that the summary already includes. They are skipped when they are read back from the journal. */
     private final List<Journal.Entry> notReadBack = new ArrayList<>();
 
     private int offset;
@@ -37,7 +37,7 @@ final class LearnerProgress {
         this.screen = screen;
     }
 
-    /** Without a journal it remembers as long as it lives. */
+    /** Without a journal, progress is held only in memory. */
     static LearnerProgress of(Optional<Journal> journal, Screen screen) {
         try {
             LearnerProgress progress = new LearnerProgress(journal, screen);
@@ -72,10 +72,10 @@ final class LearnerProgress {
         }
     }
 
-    /** A check has come to that report. */
+    /** Records the verdict of a check, and stores its history. */
     void checked(LessonId lesson, Report report) {
         write("checked", lesson, report.ordinary().outcome().name().toLowerCase(Locale.ROOT));
-        // A line of its own, which earlier releases ignore.
+        // The extended check's verdict gets a separate line, which earlier releases ignore.
         report.extended()
                 .ifPresent(judged -> write("extended", lesson, judged.verdict().word()));
         if (journal.isEmpty()) {
@@ -97,7 +97,10 @@ final class LearnerProgress {
                 : Histories.in(journal.get().beside("attempts")).latestPass(lab);
     }
 
-    /** Earlier releases resume at the lesson of the last line. So the line names the open lesson, and its words the question's. */
+    /**
+     * Records a quiz answer. Earlier releases resume at the lesson of the last line, so the entry names the open lesson, and the question's
+     * lesson is in its details.
+     */
     void answered(QuizAnswer answer) {
         write(new Journal.Entry(
                 answer.at(), QuizAnswer.KIND, openLesson.or(standing::latest).orElse(""), answer.words()));
@@ -110,7 +113,7 @@ final class LearnerProgress {
         write(Standing.entry(kind, lesson.toString(), words));
     }
 
-    /** What could not be written before is written first, in its order: a disk that is full is not so for ever. */
+    /** Entries that failed earlier are written first, in their order, because a full disk may have space again. */
     private void write(Journal.Entry entry) {
         standing().add(entry);
         if (journal.isEmpty()) {

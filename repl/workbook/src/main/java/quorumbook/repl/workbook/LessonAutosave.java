@@ -38,7 +38,7 @@ final class LessonAutosave {
         savedInputs = 0;
     }
 
-    /** The lines may be handed in after a restart, without being restored. */
+    /** Saves the inputs with the verdict's line, because they may be handed in after a restart without being restored. */
     void saveVerdict(String line) {
         if (!lesson.isSolved()
                 && lesson.program().isEmpty()
@@ -56,7 +56,10 @@ final class LessonAutosave {
         }
     }
 
-    /** The inputs are restored with the journal's last seed, and another workbook may have opened the lesson with another. */
+    /**
+     * {@code /restore} uses the journal's last seed. So this records the seed again if another workbook has opened the lesson with a
+     * different one.
+     */
     private void saveUnfinished(String inputs) {
         if (data.progress()
                 .standing()
@@ -75,7 +78,7 @@ final class LessonAutosave {
         return HandInLines.withEndMarks(lines, lesson.session().typed(), Map.of());
     }
 
-    /** An unreadable folder must not keep the learner in this lesson. It stays on the disk. */
+    /** The attempt's files; empty if they cannot be read. That must not prevent leaving the lesson, and the folder remains on the disk. */
     Map<String, String> readableFiles() {
         try {
             return lesson.files();

@@ -16,7 +16,7 @@ public final class LessonHandIn {
     private final OpenLesson lesson;
     private final LearnerData data;
 
-    /** The work as it was checked last, and what the check said about it. */
+    /** The work that was checked last, with its verdict. */
     private Optional<Checked> checked = Optional.empty();
 
     private record Checked(String work, PromptVerdict verdict) {}
@@ -33,7 +33,7 @@ public final class LessonHandIn {
                 : submission(SubmissionInputs.of(lesson));
     }
 
-    /** The same, with that version of the program. */
+    /** Like {@link #submission()}, with that version of the program. */
     public String submission(ProgramSource code) {
         return withMarks(new ProgramSubmission(
                         lesson.program().orElseThrow(),

@@ -21,8 +21,8 @@ import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.program.LearnerProgram;
 
 /**
- * Moves between lessons and their steps. Reading never ends an unfinished attempt: that attempt keeps the cluster, and the
- * session of the lesson on the screen starts only when the learner runs something there and agrees.
+ * Moves between lessons and their steps. Only reading another lesson never ends an unfinished attempt, which keeps the cluster. The session
+ * of the shown lesson starts only when the learner runs something there, and agrees to end that attempt.
  */
 public final class LessonNavigator {
     private static final String WELCOME_BACK =
@@ -136,7 +136,7 @@ public final class LessonNavigator {
         return visit(id, step, false);
     }
 
-    /** @param returns whether a finished lesson also opens at its last step and with its last values */
+    /** @param returns whether even a finished lesson opens at its last step and with its last given values */
     private Page visit(LessonId id, OptionalInt step, boolean returns) {
         Optional<OpenLesson> unfinished =
                 suspended.or(() -> Optional.of(current).filter(OpenLesson::hasUnfinishedWork));
@@ -226,7 +226,7 @@ public final class LessonNavigator {
         current.setEarlierInputs(earlier);
     }
 
-    /** Starts it again with new values, and returns the step with those. */
+    /** Starts the exercise again with new given values, and returns the current step with those values. */
     public Page retry() {
         long seed = seeds.getAsLong();
         return restart(
@@ -242,7 +242,7 @@ public final class LessonNavigator {
     }
 
     private Page restart(long seed) {
-        current.session().lab(); // refuses a lesson without servers
+        current.session().lab(); // Throws if the lesson has no servers.
         Page page = open(current.id(), seed, current.reading().step());
         data.unfinished().archive(current.id());
         return page;
@@ -255,7 +255,9 @@ public final class LessonNavigator {
                 || data.programs().of(id).filter(LearnerProgram::hasOwnCode).isPresent();
     }
 
-    /** The latest attempt at any exercise as a file to hand in, also one of an earlier start. It opens no lesson, and starts no server. */
+    /**
+     * The latest attempt at an exercise as a file to hand in, even if it is from an earlier start. Opens no lesson and starts no server.
+     */
     public Optional<String> work(LessonId id) throws InterruptedException {
         Optional<String> inputs = data.unfinished().of(id);
         Optional<OpenLesson> open = Stream.concat(Stream.of(current), suspended.stream())
@@ -323,7 +325,7 @@ public final class LessonNavigator {
                 : Page.empty();
     }
 
-    /** A script is told but not asked, since its next line is no answer. */
+    /** Ends the suspended attempt after a confirmation. A script only gets the warning, because its next line would not be an answer. */
     private void endSuspended() {
         if (suspended.isEmpty()) {
             return;

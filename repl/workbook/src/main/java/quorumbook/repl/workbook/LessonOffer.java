@@ -19,7 +19,7 @@ public final class LessonOffer {
         this.lesson = lesson;
     }
 
-    /** What Enter runs or begins on an empty line. */
+    /** The input that Enter runs, or fills in to be completed, on an empty line. */
     public Optional<String> line() {
         AttemptSession session = lesson.session();
         Reading reading = lesson.reading();
@@ -50,7 +50,7 @@ public final class LessonOffer {
         return needsServers() ? Optional.of("/task") : next;
     }
 
-    /** Some checks start the servers themselves, so it also matters whether the task asks the learner to do that. */
+    /** Whether the learner still has to start the servers. Some checks start them, so the task must also mention {@code /start}. */
     private boolean needsServers() {
         AttemptSession session = lesson.session();
         boolean areAllDown = session.observation()
@@ -75,7 +75,7 @@ public final class LessonOffer {
         return wasOffered;
     }
 
-    /** The check to offer after an edit: the extended one, from the learner's request for it until it passes. */
+    /** The check to offer after an edit. Once the learner has requested the extended check, that one is offered until it passes. */
     public String checkCommand() {
         return worksOnExtended ? "/check extended" : "/check";
     }

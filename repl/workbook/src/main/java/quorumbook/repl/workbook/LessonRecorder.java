@@ -95,8 +95,8 @@ final class LessonRecorder implements SessionListener {
 
     @Override
     public void inputEnded() {
-        // The live page's editor must know what an example has just defined.
-        // A learner who resumes may also check without seeing the task first.
+        // Prepare the compiler now, because the live page's editor needs what an example has just defined, and because
+        // a learner who resumes may run a check without viewing the task first.
         lesson.program()
                 .filter(any -> lesson.session().screen().isAttended())
                 .ifPresent(LearnerProgram::prepareCompiler);

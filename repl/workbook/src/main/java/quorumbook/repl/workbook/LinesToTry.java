@@ -30,7 +30,7 @@ public record LinesToTry(String markdown) {
                 : block;
     }
 
-    /** The end of the text if it has no such section. */
+    /** The index at which the section begins, or the length of the text if it has no such section. */
     public static int start(String text) {
         int heading = Math.max(
                 text.indexOf("## " + HEADING + "\n"),
@@ -44,7 +44,7 @@ public record LinesToTry(String markdown) {
      * @param text Markdown, which says what should happen
      */
     public record TryStep(String text, String lines) {
-        /** The code spans after the first "should" of an English text. The output of the lines is to have each. */
+        /** The code spans after the first "should" of an English text. Each must appear in the output of the lines. */
         public List<String> promised() {
             return CODE_SPAN
                     .matcher(text.replaceFirst("(?s).*?(should|$)", ""))

@@ -5,7 +5,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.page.Span;
 
-/** How the mark of a lesson is shown. */
+/** Formats the status of a lesson, such as "solved" or "tried", for display. */
 public final class Marks {
     private Marks() {}
 

@@ -30,7 +30,7 @@ public final class OpenLesson {
     private final LessonAutosave autosave;
     private Optional<String> earlierInputs = Optional.empty();
 
-    /** From a check that passes until one that fails, whatever is typed in between. */
+    /** Set when a check passes, and cleared only when a later check fails. */
     private boolean isSolved;
 
     /** @param beforeStart see {@link SessionListener#beforeStart} */
@@ -130,7 +130,7 @@ public final class OpenLesson {
         earlierInputs = inputs;
     }
 
-    /** Where to read on; empty unless the extended check has just failed, and the lesson has such a part. */
+    /** Points to the lesson's section "In production". Empty unless the extended check has just failed and the lesson has that section. */
     public Optional<String> repairAdvice() {
         return session.latestReport()
                 .filter(report -> teachesRepair && report.isSolved() && report.outcome() == Verdict.Outcome.FAIL)
@@ -140,7 +140,7 @@ public final class OpenLesson {
                                 : "The lesson's part \"In production\" teaches the repair. /next leads there."));
     }
 
-    /** Those of the inputs that {@code /restore} may run. */
+    /** Filters the inputs to those that {@code /restore} may run. */
     public List<String> restorable(List<String> inputs) {
         return edits.map(each -> each.restorable(inputs)).orElse(inputs);
     }
@@ -169,7 +169,7 @@ public final class OpenLesson {
                 .orElse(Map.of());
     }
 
-    /** This lesson's Java definitions. A started session first gets those of an earlier start. */
+    /** This lesson's Java definitions. If the session has started, this first waits until those of an earlier start are restored. */
     List<String> definitions() throws InterruptedException {
         if (session.isStarted() && data.definitions().areWaiting(id())) {
             session.awaitReady();
@@ -177,12 +177,15 @@ public final class OpenLesson {
         return data.definitions().of(id());
     }
 
-    /** Files that are handed in for that lesson say so from now on. */
+    /** Records that the learner has seen the lesson's answer. Later hand-ins for that lesson state this. */
     public void noteAnswerOpened(LessonId lesson) {
         data.progress().write("answer", lesson, "");
     }
 
-    /** Tells the class. A failure is stored too, because a class notices only a count of checks that is higher than before. */
+    /**
+     * Reports a compilation to the class. A failure is also written to the journal, because the server notices only a count of checks that
+     * is higher than before, even after a restart.
+     */
     public void noteCompilation(boolean succeeded) {
         if (succeeded) {
             data.classroom().progress().compiled(id());
@@ -202,7 +205,7 @@ public final class OpenLesson {
         notePosition();
     }
 
-    /** Earlier releases read only the step. */
+    /** Records both the step number and the {@link Position}, because earlier releases read only the number. */
     void notePosition() {
         note("step", Integer.toString(reading.step()));
         note("position", reading.position());

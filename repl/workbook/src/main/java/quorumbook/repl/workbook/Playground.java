@@ -61,7 +61,7 @@ public final class Playground implements AutoCloseable {
         session = host.start(lab, 0);
     }
 
-    /** The standard ports that the cluster wanted, whether it got them or not. */
+    /** The standard ports of the cluster's nodes, whether or not they were free. */
     public static List<StandardPort> standardPorts(ClusterSpec spec) {
         return spec.nodes().stream()
                 .map(NodeSpec::id)
@@ -69,7 +69,7 @@ public final class Playground implements AutoCloseable {
                 .toList();
     }
 
-    /** Keeps other programs off the standard ports of servers that are down, until {@link #freePorts}. */
+    /** Binds the standard ports of servers that are down, so that no other program takes them before {@link #freePorts}. */
     public void occupyPorts() {
         Optional<Cluster> ready = session.attemptNow().map(Attempt::cluster);
         ready.ifPresent(cluster -> standardPorts(cluster.spec()).stream()
@@ -84,7 +84,7 @@ public final class Playground implements AutoCloseable {
         occupiedPorts.clear();
     }
 
-    /** Ends its clients, then its servers. */
+    /** Stops the playground's clients, then its servers. */
     @Override
     public void close() {
         try (station) {

@@ -14,7 +14,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.PracticeCluster;
 
 /**
- * Names a step by what it asks for, because its number changes when an author adds or moves prose. A position is {@code task},
+ * Identifies a step of a lesson by its content, because its number changes when an author adds or moves prose. A position is {@code task},
  * {@code end}, or the number of examples and predictions before the step.
  */
 final class Position {
@@ -40,9 +40,9 @@ final class Position {
     }
 
     /**
-     * The step at which a lesson opens again.
+     * The step at which a lesson is resumed.
      *
-     * @param isBuiltIn whether we know which steps the lesson had when the journal stored only their numbers
+     * @param isBuiltIn whether the lesson is built in. Only for those can a step number from an earlier release be converted to a position.
      */
     static int stepIn(Lesson lesson, Standing standing, boolean isBuiltIn) {
         String id = lesson.id().toString();
@@ -54,7 +54,7 @@ final class Position {
                 .orElse(number);
     }
 
-    /** Continued on new servers, that experiment would seem to show that a confirmed write is lost. */
+    /** The welcome lesson restarts from its beginning. Resumed on new servers, its experiment would seem to lose a confirmed write. */
     private static boolean isInFirstExperiment(String lesson, String position) {
         return lesson.equals(PracticeCluster.WELCOME.toString()) && !position.equals(END);
     }

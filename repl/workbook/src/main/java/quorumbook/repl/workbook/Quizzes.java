@@ -16,7 +16,7 @@ import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.quiz.QuizAnswer;
 import quorumbook.repl.workbook.quiz.ReviewSchedule;
 
-/** Tells which questions a learner may be asked and which are due, and stores the answers. */
+/** Determines which quiz questions are unlocked and which are due for review, and stores the answers. */
 public final class Quizzes {
     private final Book book;
     private final LearnerData data;
@@ -31,7 +31,7 @@ public final class Quizzes {
         this.clock = clock;
     }
 
-    /** Questions may give an exercise away, so they wait for its pass. Those of a lesson without one wait until it is opened. */
+    /** Questions may reveal the solution, so they are unlocked when the exercise has passed, or when a lesson without one is opened. */
     public boolean isUnlocked(LessonId lesson) {
         return isUnlocked(lesson, data.progress().standing());
     }

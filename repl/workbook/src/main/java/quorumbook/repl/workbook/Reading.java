@@ -21,9 +21,9 @@ import quorumbook.repl.page.Part;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.program.Examples;
 
-/** The lesson that is open, with the values of this attempt in its text, and how far it has been read. */
+/** The text of the open lesson with this attempt's given values, the current step, and the example that Enter offers next. */
 public final class Reading {
-    /** One input may be a variation of the example. After two, the learner has moved on. */
+    /** After this many other inputs, the examples are no longer offered. A single input may be only a variation of the example. */
     private static final int INPUTS_TO_DECLINE = 2;
 
     private static final String TASK_HEADING = "Your turn";
@@ -36,7 +36,7 @@ public final class Reading {
     private volatile int furthestStep;
     private volatile int offer;
     private volatile Optional<Translated> translated = Optional.empty();
-    /** The offers of the steps that were left, so that going back does not ask for an example twice. */
+    /** The index of the offered input in each step that was left, so that going back does not offer an example twice. */
     private final Map<Integer, Integer> earlierOffers = new HashMap<>();
 
     private int inputsSinceOffer;
@@ -74,7 +74,7 @@ public final class Reading {
         return Position.of(steps, step);
     }
 
-    /** Turns to the next or an earlier step; tells whether there was one. */
+    /** Moves by that number of steps. Returns false, without moving, if there is no such step. */
     boolean turn(int by) {
         int wanted = step + by;
         if (wanted < 0 || wanted >= steps.size()) {
@@ -89,8 +89,8 @@ public final class Reading {
     }
 
     /**
-     * The step's next example or unanswered question; {@code /next} after the last, unless the lesson waits for its check. All
-     * unanswered questions of the lesson come before {@code /check}.
+     * The input that Enter offers: the step's next example or unanswered question. After the last of them it is {@code /next}, or
+     * {@code /check} if the step has the task. All unanswered questions of the lesson are offered before {@code /check}.
      */
     Optional<String> offered(Predicate<String> isAnswered) {
         List<String> unanswered = english.blocks().stream()
@@ -111,7 +111,7 @@ public final class Reading {
                 .or(() -> next);
     }
 
-    /** By question: the last of the examples that follow it without prose between. */
+    /** The experiment of each question, by the question's id: the last of the examples that directly follow the question. */
     Map<String, String> experiments() {
         Map<String, String> experiments = new HashMap<>();
         Optional<String> question = Optional.empty();
@@ -161,7 +161,7 @@ public final class Reading {
                         .filter(each -> each.isSaved() && each != Command.PREDICT)
                         .isPresent();
         if (remaining.contains(text)) {
-            // The check stays on offer, because it may have failed.
+            // Keep offering /check, because it may have failed.
             offer += remaining.indexOf(text) + (text.equals("/check") ? 0 : 1);
             inputsSinceOffer = 0;
         } else if (isWork && ++inputsSinceOffer >= INPUTS_TO_DECLINE) {
@@ -246,7 +246,7 @@ public final class Reading {
         return steps.isEmpty() ? List.of() : Step.of(lesson).get(step).blocks();
     }
 
-    /** @param from how many characters of the Markdown are left out, with the figures among them */
+    /** @param from how many characters at the start of the Markdown are left out, together with any figures there */
     private static Page page(String title, List<Block> blocks, int from) {
         List<Part> parts = new ArrayList<>();
         StringBuilder text = new StringBuilder(title);

@@ -9,17 +9,17 @@ import java.util.Optional;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.file.LessonFiles;
 
-/** The submission with which each exercise passed last: a file for each, so that it can be handed in at any time. */
+/** Stores the last passing submission of each exercise in a file, so that it can be handed in at any time. */
 public final class Solutions {
     private final Optional<LessonFiles> files;
-    /** What is in no file: there is no folder, or it could not be written. */
+    /** The solutions that are only in memory, because there is no folder or their file could not be written. */
     private final Map<LessonId, String> unwritten = new HashMap<>();
 
     private Solutions(Optional<Path> folder) {
         this.files = folder.map(LessonFiles::new);
     }
 
-    /** Those in that folder, which need not exist; without one they are remembered as long as this lives. */
+    /** The solutions in that folder, which need not exist. Without a folder, they are held only in memory. */
     static Solutions in(Optional<Path> folder) {
         return new Solutions(folder);
     }
@@ -30,9 +30,9 @@ public final class Solutions {
     }
 
     /**
-     * Takes the place of the one before. If another workbook wrote that one, a copy of it stays.
+     * Replaces the stored solution. If another workbook wrote the old one, a copy of it is retained.
      *
-     * @throws IOException if it could not be written: it is remembered, and written with the next
+     * @throws IOException if the file could not be written; the solution then stays in memory, and the next call writes it
      */
     public void keep(LessonId exercise, String submission) throws IOException {
         unwritten.put(exercise, submission);

@@ -12,7 +12,7 @@ import java.util.Set;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.workbook.quiz.QuizAnswer;
 
-/** How far the learner has come: the journal, folded. */
+/** A summary of the learner's progress, computed from the entries of the {@link Journal}. */
 public final class Standing {
     static final String NOT_COMPILED = "not-compiled";
 
@@ -27,14 +27,14 @@ public final class Standing {
     private Optional<String> latest = Optional.empty();
     private boolean followsCorePath;
 
-    /** How far one lesson has come. */
+    /** The progress in one lesson. */
     public record Lesson(int step, long seed, Mark mark, int tries, int hints) {
         private static Lesson untouched() {
             return new Lesson(0, 0, Mark.OPENED, 0, 0);
         }
     }
 
-    /** The best that a lesson has come to. */
+    /** The best status that a lesson has reached, in ascending order. */
     public enum Mark {
         OPENED,
         TRIED,
@@ -74,7 +74,7 @@ public final class Standing {
                 .isPresent();
     }
 
-    /** For a pass that the journal lacks. */
+    /** Marks a lesson as solved although the journal has no pass for it. */
     void markSolved(LessonId id) {
         Lesson was = lessons.getOrDefault(id.toString(), Lesson.untouched());
         lessons.put(id.toString(), new Lesson(was.step, was.seed, Mark.PASSED, Math.max(1, was.tries), was.hints));
@@ -106,7 +106,7 @@ public final class Standing {
         return followsCorePath;
     }
 
-    /** When this happens: an entry of now, with no words. */
+    /** Creates a journal entry with the current time. */
     static Journal.Entry entry(String kind, String lesson, String words) {
         return new Journal.Entry(Instant.now(), kind, lesson, words);
     }

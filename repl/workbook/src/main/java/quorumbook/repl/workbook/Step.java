@@ -6,16 +6,16 @@ import java.util.regex.Pattern;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 
-/** As much of a lesson as is read at once: prose, and what is to be done after it. */
+/** The part of a lesson that is shown at once: prose, followed by the examples, questions or task that it introduces. */
 public record Step(List<Block> blocks) {
-    /** A question such as "Question 2, for step 4" is answered during the task, and not where it stands. */
+    /** Matches a question such as "Question 2, for step 4". It is answered during the task, so its own step does not offer it. */
     private static final Pattern FOR_A_STEP = Pattern.compile("(?i)\\bstep \\d");
 
     public Step {
         blocks = List.copyOf(blocks);
     }
 
-    /** Cuts a lesson behind each group of blocks that ask for something. */
+    /** Splits a lesson after each group of blocks that ask the learner to do something. */
     public static List<Step> of(Lesson lesson) {
         List<Step> steps = new ArrayList<>();
         List<Block> current = new ArrayList<>();
@@ -55,7 +55,7 @@ public record Step(List<Block> blocks) {
         return offers;
     }
 
-    /** It ends with a space, so the prompt waits for the rest of the line. */
+    /** The beginning of the command that answers a question. It ends with a space, so the prompt waits for the rest of the line. */
     static String answerTo(String question) {
         return "/predict " + question + " ";
     }

@@ -17,8 +17,8 @@ final class SubmissionInputs {
     private SubmissionInputs() {}
 
     /**
-     * What was typed or, where files are judged, Java that writes them. The grader starts without definitions, so this
-     * lesson's come first, with those of other lessons that they use.
+     * The typed inputs or, if the exercise judges files, Java that writes those files. The grader starts without definitions, so the inputs
+     * are preceded by this lesson's definitions, and by those of other lessons that they use.
      */
     static List<String> of(OpenLesson lesson) throws InterruptedException {
         Map<String, String> files = lesson.files();

@@ -18,17 +18,17 @@ import quorumbook.repl.input.SolutionFiles;
 import quorumbook.repl.workbook.program.Starter;
 
 /**
- * A lesson's task as Markdown for a reader who has only a source file. It leaves out how to try a program at the prompt, and adds
- * the questions and tables that the lesson has shown earlier. It goes by code spans and punctuation, so it works in any language.
+ * Adapts a lesson's task for a reader who has only a source file, as Markdown. It leaves out how to try a program at the prompt, and adds
+ * the questions and SQL tables that the lesson has shown earlier. It relies on code spans and punctuation, so it works in any language.
  *
  * @param lesson in the current language
- * @param methods those that the learner is to write
+ * @param methods the names of the methods that the learner has to write
  */
 public record TaskText(Lesson lesson, String solutionClass, String testClass, List<String> methods) {
     public static final Starter.Tasks FOR_STARTERS =
             new Starter.Tasks(each -> Reading.task(each).plainText(), TaskText::rules);
 
-    /** Its translation is the word that lessons use. A paragraph without a translation has the English. */
+    /** Text that mentions the prompt is recognised by this phrase or its translation. An untranslated paragraph has the English phrase. */
     private static final String PROMPT = "the prompt";
 
     private static final Pattern PART = Pattern.compile("(?ms)^```.*?^```$|\\S.*?(?=\n\\s*\n|\\z)");
@@ -92,7 +92,9 @@ public record TaskText(Lesson lesson, String solutionClass, String testClass, Li
                 .toList();
     }
 
-    /** A last paragraph with a colon introduces the experiment that follows in the lesson. */
+    /**
+     * The question with the comment that answers it. A last paragraph that ends in a colon is dropped, because it introduces an example.
+     */
     private static String withAnswerLine(Block.Predict question) {
         return question.question().strip().replaceFirst("\n\n.*[:\\uFF1A]$", "") + "\n\n"
                 + code(SolutionFiles.COMMAND + " /predict " + question.id() + " …");
@@ -111,11 +113,15 @@ public record TaskText(Lesson lesson, String solutionClass, String testClass, Li
                 .collect(Collectors.joining("\n"));
     }
 
-    /** A paragraph that begins with the prompt goes on with it. A list item may have a requirement after that. */
+    /**
+     * Removes the text about the prompt. If the first sentence is about the prompt, the whole paragraph is dropped, except in a list item,
+     * where a requirement may follow.
+     */
     private static String adaptedParagraph(String paragraph) {
         Matcher item = LIST_ITEM.matcher(paragraph);
         String marker = item.matches() ? item.group(1) : "";
-        // A tool's command may be part of the task, so it counts only beside another sign of the prompt.
+        // A zk command may be part of the task, so it is left out only if the paragraph also refers to the prompt in
+        // another way.
         Predicate<String> isLeftOut =
                 clause -> needsPrompt(clause) || (clause.contains("`zk ") && needsPrompt(paragraph));
         List<String> sentences = matches(SENTENCE, paragraph.substring(marker.length()))
@@ -125,7 +131,7 @@ public record TaskText(Lesson lesson, String solutionClass, String testClass, Li
         return text.isEmpty() || (marker.isEmpty() && sentences.get(0).isEmpty()) ? "" : marker + text;
     }
 
-    /** Ends the sentence before its first such clause. */
+    /** Ends the sentence before the first clause that is to be left out. */
     private static String cut(String sentence, Predicate<String> isLeftOut) {
         String kept = matches(CLAUSE, sentence).takeWhile(isLeftOut.negate()).collect(Collectors.joining());
         return kept.equals(sentence)
@@ -157,7 +163,7 @@ public record TaskText(Lesson lesson, String solutionClass, String testClass, Li
                 || CODE_SPAN.matcher(text).results().anyMatch(span -> isPromptCommand(span.group(1)));
     }
 
-    /** A class can have the saved commands as comments, and the project has its own way to edit and to check. */
+    /** Whether the command works only at the prompt. A class can have saved commands as comments, and the IDE replaces /edit and /check. */
     private static boolean isPromptCommand(String line) {
         return Command.in(line)
                 .filter(command -> !command.isSaved() && !line.equals("/check") && !line.equals("/edit"))

@@ -27,7 +27,7 @@ import quorumbook.repl.runtime.Program;
 import quorumbook.repl.workbook.program.LearnerProgram;
 import quorumbook.repl.workbook.program.ProgramStore;
 
-/** What a learner has at the prompt: the lessons, their stored data, and perhaps a playground. */
+/** The state of a learner at the prompt: the lessons, the stored data, and the playground if one is running. */
 public final class Workbook implements AutoCloseable {
     private static final AtomicInteger COUNT = new AtomicInteger();
 
@@ -44,11 +44,11 @@ public final class Workbook implements AutoCloseable {
     private volatile Optional<Playground> playground = Optional.empty();
 
     /**
-     * Opens no lesson yet.
+     * Creates a workbook without opening a lesson.
      *
-     * @param journal where progress is stored, if it is
-     * @param seeds the seed of each new attempt
-     * @param clusters is called on a background thread, when a lesson needs servers
+     * @param journal where progress is stored; empty to store nothing
+     * @param seeds supplies the seed of each new attempt
+     * @param clusters called on a background thread when a lesson needs servers
      */
     public Workbook(
             Program program,
