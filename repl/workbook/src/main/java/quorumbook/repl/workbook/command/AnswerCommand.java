@@ -14,7 +14,7 @@ import quorumbook.repl.page.Tone;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.program.LearnerProgram;
 
-/** Shows our answer to the exercise. In a project, it also chooses the code that a stage continues. */
+/** Shows the model answer of the exercise. In a project, it also chooses the code with which a stage starts. */
 final class AnswerCommand implements CommandHandler<Workbook> {
 
     private static final String PREVIOUS = "previous";

@@ -29,7 +29,7 @@ import quorumbook.repl.workbook.web.BrowserLauncher;
 final class CheckAndSaveCommand implements CommandHandler<Workbook> {
     private static final String DETAILS = "details";
 
-    /** Also takes the spelling of the sub-command's option. */
+    /** Accepts {@code extended}, and also {@code --extended} as on the command line. */
     static boolean asksForExtended(Words words) {
         return List.of(ExtendedCheck.ID, "--" + ExtendedCheck.ID).contains(words.first());
     }
@@ -41,7 +41,8 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
 
     @Override
     public Reply run(Workbook workbook, Words words) throws Exception {
-        // A script's other words are ignored. But a misspelt request must not end in a pass that looks extended.
+        // Unknown arguments in a script are ignored. But a misspelt "extended" must not give a pass that looks like an
+        // extended one.
         if (!asksForExtended(words) && words.all().stream().anyMatch(word -> word.matches("(?i)-*ex.*"))) {
             return Reply.refused(Message.of(
                     "/check does not take \"{0}\". Type /check, /check details or /check extended.", words.text()));
@@ -118,7 +119,7 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
                 .then(extendedAdvice(workbook, report))
                 .then(workbook.openProgram().map(LearnerProgram::editedNote).orElse(Page.empty()))
                 .then(report.isSolved() ? DueDates.extendedReminder(workbook, lesson.id()) : Page.empty());
-        // An exercise that was solved from another program leaves no work here.
+        // There is no work to save if the exercise was solved from another program.
         Optional<String> work = repeats
                 ? Optional.empty()
                 : checkedWork.call().map(text -> lesson.handIn().noteVerdict(text, report));

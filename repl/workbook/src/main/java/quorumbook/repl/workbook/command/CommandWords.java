@@ -9,12 +9,12 @@ import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.workbook.Workbook;
 
-/** The words that each command takes from a person. In scripts and hand-ins, surplus words are ignored, so that old ones run. */
+/** Validates the arguments that a person types after a command. Scripts and hand-ins ignore extra arguments, so that old ones still run. */
 final class CommandWords {
     private static final String FILE = "[^-].*";
     private static final List<String> HELP = List.of("--help", "-h");
 
-    /** These pass their words on, so a later {@code -h} is not for us. */
+    /** These commands forward their arguments, so a {@code -h} among other arguments is not a request for help. */
     private static final List<Command> PASSING_ON = List.of(Command.OPEN, Command.SYSTEM, Command.SEARCH, Command.ASK);
 
     private static final List<Command> ON_THE_OPEN_LESSON =
@@ -22,7 +22,7 @@ final class CommandWords {
 
     private CommandWords() {}
 
-    /** A regular expression for the words, with single spaces. Every command may also be typed without any. */
+    /** A regular expression for the arguments, joined by single spaces. Every command may also be typed without arguments. */
     private static String accepted(Command command, Workbook workbook) {
         return switch (command) {
             case NEXT, BACK, SKIP, HINT, RESET, RETRY, REVIEW, PROGRESS, VARS, LIST, FEEDBACK, LEAVE, EXIT -> "";
@@ -56,7 +56,7 @@ final class CommandWords {
                 : words.all().stream().anyMatch(HELP::contains);
     }
 
-    /** Empty if the command takes these words. */
+    /** The error message for invalid arguments; empty if the command accepts them. */
     static Optional<String> refusal(Command command, Words words, Workbook workbook) {
         String text = String.join(" ", words.all()).replaceFirst("(^| )(//|# ).*", "");
         if (text.isEmpty() || text.matches(accepted(command, workbook))) {

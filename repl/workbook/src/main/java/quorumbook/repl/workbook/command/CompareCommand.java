@@ -34,7 +34,7 @@ import quorumbook.repl.workbook.quiz.OtherSolution;
 import quorumbook.repl.workbook.quiz.ProgramComparison;
 import quorumbook.repl.workbook.quiz.RecordedAnswers;
 
-/** Shows a solved exercise's solution, what it went through, and other right answers. */
+/** Shows the learner's solution of a solved exercise, the cases that it has passed, and other right answers. */
 final class CompareCommand implements CommandHandler<Workbook> {
     private static final String ALL = "--all";
     private static final int USUALLY_SHOWN = 2;
@@ -105,7 +105,7 @@ final class CompareCommand implements CommandHandler<Workbook> {
         return page.done();
     }
 
-    /** A stored solution may have every input of the attempt, because a grader repeats them all. */
+    /** Extracts the code to show from a stored solution, which may contain every input of the attempt because a grader repeats them all. */
     private static String passedVersion(Workbook workbook, Lesson lesson, Lab lab, String solution) {
         String code = SubmittedProgram.of(solution).code();
         List<String> inputs = new InputReader(workbook.session().interpreters()::isUnfinished).split(code);
@@ -135,7 +135,7 @@ final class CompareCommand implements CommandHandler<Workbook> {
         return ParsedInput.texts(own);
     }
 
-    /** A stored input may have gained a semicolon, and braces around the name of a given value. */
+    /** Normalises an input for comparison, because storing it may have added a semicolon, or braces around the name of a given value. */
     private static String withoutPunctuation(String input) {
         return input.replaceAll("[\\s;{}]", "");
     }

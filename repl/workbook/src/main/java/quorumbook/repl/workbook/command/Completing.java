@@ -17,9 +17,9 @@ import quorumbook.repl.input.ZkFileLine;
 import quorumbook.repl.page.Suggestion;
 import quorumbook.repl.workbook.Workbook;
 
-/** Ways to go on from the cursor: commands and what they take, given values, and what the three languages know. */
+/** Computes tab completions: commands and their arguments, given values, and the names of ZooKeeper's shell, Kafka's tools and Java. */
 final class Completing {
-    /** A given value's name that is being typed, {@code $ro} or <code>${ro</code>, wherever in a word it begins. */
+    /** Matches the beginning of a given value's name before the cursor, such as {@code $ro} or <code>${ro</code>, even inside a word. */
     private static final Pattern NAME = Pattern.compile("\\$(\\{?)([A-Za-z][A-Za-z0-9]*)?$");
 
     private static final Set<String> TAKE_A_TOPIC = Set.of("--topic", "--topic-list", "--input-topic");
@@ -101,7 +101,7 @@ final class Completing {
                 .map(entry -> new Suggestion(
                         begun.start(),
                         "$" + begun.group(1) + entry.getKey() + end,
-                        // A path may go on.
+                        // A path is not complete, because the learner may append a child's name.
                         !entry.getValue().startsWith("/"),
                         "",
                         entry.getValue()))
@@ -120,7 +120,7 @@ final class Completing {
         return paths(begun, word);
     }
 
-    /** Asks for the children of the znode that is meant; what was typed for it, such as {@code $root}, stays. */
+    /** Suggests the children of the typed znode. A given value in the typed path, such as {@code $root}, stays unexpanded. */
     private List<Suggestion> paths(String begun, int word) {
         int slash = begun.lastIndexOf('/');
         if (slash < 0) {
@@ -161,7 +161,7 @@ final class Completing {
         if (wantsTopic(typed)) {
             return beginningWith(Topics.of(workbook.session()).stream(), begun, word);
         }
-        // Some tools are told what to do by a word, once: kafka-metadata-quorum describe.
+        // Some tools take a single subcommand, such as kafka-metadata-quorum describe.
         List<String> verbs =
                 options.stream().filter(option -> !option.startsWith("-")).toList();
         boolean isValue = typed.get(typed.size() - 1).startsWith("-");

@@ -65,7 +65,7 @@ final class CoreCommand implements CommandHandler<Workbook> {
         return exercises(workbook).filter(id -> !workbook.standing().isSolved(id));
     }
 
-    /** What is left to do after the last lesson of the path. */
+    /** Says what is left to do after the last lesson of the core path. */
     static Page ending(Workbook workbook) {
         Syllabus syllabus = workbook.book().syllabus();
         List<String> unsolved = unsolved(workbook).map(syllabus::shortName).toList();
@@ -85,7 +85,7 @@ final class CoreCommand implements CommandHandler<Workbook> {
         return page.done();
     }
 
-    /** Explains the mark in a list of lessons. */
+    /** Explains the asterisk that marks the core path in a list of lessons. */
     static Page legend(Workbook workbook) {
         if (workbook.book().syllabus().core().isEmpty()) {
             return Page.empty();
