@@ -9,7 +9,7 @@ import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.WorkerGroup;
 
-/** Each record is processed or parked in a dead-letter topic, also across a crash. A transient error is retried. */
+/** Each record is processed or parked (written to a dead-letter topic), even across a crash. A transient error is retried. */
 public final class DeadLetters extends Exercise {
     /** More than the usual limits of three, five or ten retries. */
     private static final int LONG_OUTAGE = 12;
