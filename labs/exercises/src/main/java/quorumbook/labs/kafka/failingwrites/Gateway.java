@@ -12,9 +12,10 @@ import quorumbook.labs.kit.Application;
 import quorumbook.labs.kit.ApplicationLog;
 import quorumbook.labs.kit.TopicService;
 
-/** The application: it gets one meter reading in each round, and keeps those that the broker refuses for the next. */
+/** The drill's application. It gets one meter reading in each round, and retries refused readings in the next round. */
 final class Gateway implements Application.Client {
-    // Both are a little below what the ticket says, so that a limit of exactly that much is enough.
+    // The size and the age are slightly below the values in the incident ticket, so that limits of exactly those values
+    // are enough.
     private static final String SAMPLES = " 230".repeat(450);
     private static final Duration AGE = Duration.ofHours(6).minusMinutes(5);
 
@@ -31,7 +32,7 @@ final class Gateway implements Application.Client {
         return received - written;
     }
 
-    /** How many readings the topic holds with another timestamp than they were sent with. */
+    /** How many readings the topic stores with a different timestamp than they were sent with. */
     long restamped() {
         return restamped;
     }
