@@ -15,7 +15,7 @@ import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.Worker;
 
-/** The scenarios for {@code readAll}, each on a topic that the lab has filled. An instance stands for one call. */
+/** The scenarios for {@code readAll}, each on a topic that the trial has filled. An instance represents one call. */
 final class ReadAllScenarios {
     static final String KEEPS_POLLING = "readAll polls until it has all {0} values";
 
@@ -32,7 +32,7 @@ final class ReadAllScenarios {
     private final Worker consumer;
     private final String group;
 
-    /** What the lab wrote to the topic during the call. */
+    /** The values that the trial wrote to the topic during the call. */
     private List<String> late = List.of();
 
     private ReadAllScenarios(Case run, String topic, List<String> expected, Worker consumer, String group) {
@@ -70,7 +70,8 @@ final class ReadAllScenarios {
         ReadAllScenarios reading = filled(run, "filled", List.of("coffee", "tea", "tea"), run.worker("consumer"));
         reading.start();
         int returned = reading.sortedWithoutLate(reading.awaitValues()).size();
-        // A failure that named the values would mark the commit as its cause.
+        // Report only counts. If the failure named the values, the counterexample would wrongly mark the commit as the
+        // cause.
         run.expect(
                 returned == reading.expected.size(),
                 "readAll returns {0} values, of which two are equal",
@@ -79,7 +80,7 @@ final class ReadAllScenarios {
                 returned);
     }
 
-    /** Finds values, a count, a consumer or a group that is kept from one call to the next. */
+    /** Detects a program that keeps values, a count, a consumer or a group from one call to the next. */
     static void severalCalls(Case run) throws Exception {
         ReadAllScenarios first = filled(run, 2);
         first.start();
@@ -148,7 +149,8 @@ final class ReadAllScenarios {
     private List<String> awaitValues() throws Exception {
         run.bench().patience().staysQuiet(LATE_AFTER, this::hasEnded);
         if (!hasEnded()) {
-            // A consumer that began at the end would wait for ever. With these it returns, and shows where it began.
+            // A consumer that began at the end would wait forever. With these records it returns, and its result shows
+            // where it began.
             late = values("late" + expected.size(), expected.size());
             run.step(
                     "readAll is still running, so the lab writes more records",
@@ -186,7 +188,8 @@ final class ReadAllScenarios {
 
     private void expectAllValues() throws Exception {
         List<String> values = awaitValues();
-        // A failure that named the values would mark the commit as its cause.
+        // Report only counts. If the failure named the values, the counterexample would wrongly mark the commit as the
+        // cause.
         run.expect(
                 values.size() >= expected.size(),
                 KEEPS_POLLING,

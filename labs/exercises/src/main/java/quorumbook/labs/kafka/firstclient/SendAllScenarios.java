@@ -17,14 +17,14 @@ import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.probe.TopicProbe;
 
-/** The scenarios for {@code sendAll}. An instance stands for one call, with a topic of its own. */
+/** The scenarios for {@code sendAll}. An instance represents one call, with a topic of its own. */
 final class SendAllScenarios {
     private static final int COUNT = 4;
 
     /** Over half of the default batch.size, so that each record needs a request of its own. */
     static final String PADDING = " ".repeat(9_000);
 
-    /** A request is delayed for this much longer than a whole call took, which outlasts any sleep in it. */
+    /** A request is delayed by the duration of a whole call plus this time, which is longer than any sleep in the program. */
     private static final Duration EXTRA_DELAY = Duration.ofSeconds(3);
 
     private final Case run;
@@ -86,7 +86,7 @@ final class SendAllScenarios {
         }
     }
 
-    /** Only a delayed request shows reliably that a program does not wait, so without one its records get time to arrive. */
+    /** Without a delayed request, the records get time to arrive, because only a delay shows reliably that a program does not wait. */
     private List<String> awaitRecords() throws Exception {
         run.bench()
                 .patience()
@@ -98,7 +98,7 @@ final class SendAllScenarios {
 
     private void expectRecords(List<String> found) {
         List<String> values = expected.stream().map(SendAllScenarios::value).toList();
-        // Wrong keys have already cost the first claim.
+        // If the first claim has already failed, compare only the count, so that wrong keys are not penalized twice.
         boolean hasEnough = run.hasFailed(FirstClient.SENT)
                 && found.size() >= values.stream().distinct().count();
         run.expect(

@@ -20,7 +20,7 @@ import quorumbook.labs.kit.Worker;
 import quorumbook.labs.probe.TopicProbe;
 
 /**
- * Finds a {@code sendAll} that waits only for its last record. A request has one batch of each partition, so the only record of the
+ * Detects a {@code sendAll} that waits only for its last record. A request has one batch of each partition, so the only record of the
  * second partition is acknowledged while most records of the first are still in the producer's buffer.
  */
 final class TwoPartitionsScenario {
@@ -60,7 +60,7 @@ final class TwoPartitionsScenario {
         // A program may throw after a time limit of its own.
         if (producer.end().isPresent() && producer.awaitReturnOrThrow().end() == Event.CallEnd.RETURNED) {
             producer.kill();
-            // Wrong keys have already cost the first claim, and a retry may write a record twice.
+            // Compare only the count: wrong keys already fail the first claim, and a retry may write a record twice.
             long stored = TopicProbe.log(run.bench(), topic).entries().size();
             run.expect(stored >= keys.size(), ALL_STORED, "some of them are missing", keys.size());
         }
