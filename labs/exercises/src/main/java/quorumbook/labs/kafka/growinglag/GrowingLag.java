@@ -32,7 +32,7 @@ import quorumbook.labs.kit.TopicService;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.WorkerGroup;
 
-/** A consumer group is stuck on one partition. The checks read what the application has billed, since skipping also ends a lag. */
+/** A consumer group is stuck on one partition. The checks read what the application has billed, since skipping records also removes lag. */
 public final class GrowingLag extends Drill {
     /** With Kafka's limit of 15 minutes, an open transaction would end while the learner works. */
     private static final KRaft BROKER = KRaft.combined(1)
@@ -116,7 +116,7 @@ public final class GrowingLag extends Drill {
     }
 
     private static List<Event> inspect(Bench bench) throws Exception {
-        // The offsets come first: an order that is billed in between must not count as skipped.
+        // Read the offsets first, so that an order that is billed between the two reads does not count as skipped.
         Map<TopicPartition, OffsetAndMetadata> offsets = bench.admin()
                 .listConsumerGroupOffsets(bench.given().value("group"))
                 .partitionsToOffsetAndMetadata()

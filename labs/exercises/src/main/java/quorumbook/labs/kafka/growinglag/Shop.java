@@ -37,7 +37,7 @@ final class Shop implements Application.Client {
     private final String topic;
     private final Map<String, RecordMetadata> unbilled = new HashMap<>();
 
-    /** Reading one of these again is what at-least-once delivery allows, and not the learner's doing. */
+    /** Billed but uncommitted orders. At-least-once delivery allows reading them again, so that is not the learner's mistake. */
     private final Set<String> uncommitted = new HashSet<>();
 
     private final Set<String> committed = new HashSet<>();
