@@ -40,8 +40,8 @@ final class UnevenLogs {
     private UnevenLogs() {}
 
     /**
-     * Below min.insync.replicas the high watermark stands still (KIP-966), so this state lasts as long as the learner likes. kafka3
-     * is killed and not paused: after an unclean shutdown it is not eligible, so only kafka2 can win the election.
+     * Below min.insync.replicas the high watermark does not advance (KIP-966), so this state lasts until the learner acts. kafka3 is killed
+     * and not paused: after an unclean shutdown it is not eligible, so only kafka2 can win the election.
      */
     static void setUp(Bench bench) throws ExecutionException, InterruptedException {
         String topic = bench.given().value("trades");
@@ -54,7 +54,8 @@ final class UnevenLogs {
             Replication.write(one, topic, ON_KAFKA2 - COMMITTED);
             bench.note(partition.awaitLogEnd(ON_KAFKA2));
             Replication.inflict(bench, new Fault.Pause(NodeId.kafka(2)));
-            // By the time it has left the ISR, its last fetch has been answered without the next records.
+            // By the time kafka2 has left the ISR, its last fetch has been answered, so the next records cannot reach
+            // it.
             partition.awaitIsr();
             Replication.write(one, topic, ON_KAFKA1 - ON_KAFKA2);
         }
