@@ -2,14 +2,14 @@ package quorumbook.labs.kafka.idempotence;
 
 import java.time.Duration;
 
-/** Decides how long requests are lost. It finds short time limits in the program's own code, which no setting shows. */
+/** Decides how long requests are lost. The outage detects short time limits in the program's own code, which no setting reveals. */
 final class Outage {
     static final Duration LENGTH = Duration.ofSeconds(11);
 
-    /** Counting attempts finds a low limit of retries on a slow machine too. */
+    /** The outage also lasts for this many attempts, so that a low retry limit is detected on a slow machine too. */
     private static final int MIN_ATTEMPTS = 12;
 
-    /** A producer with a long back-off may be right. */
+    /** Ends the outage even after few attempts, because a producer with a long back-off may be correct. */
     private static final Duration MAX_LENGTH = Duration.ofSeconds(20);
 
     private int attempts;

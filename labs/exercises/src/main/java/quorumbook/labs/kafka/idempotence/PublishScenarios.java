@@ -92,7 +92,7 @@ final class PublishScenarios {
         producers.forEach(this::expectToKeepTrying);
     }
 
-    /** The outage is far shorter than the task's two minutes, so the settings have to show the rest. */
+    /** The outage is far shorter than the task's two minutes, so the settings must show that the producer would keep trying. */
     private void expectToKeepTrying(ClientSettings settings) {
         String expected = "the producer would keep trying for two minutes";
         long timeout = settings.number("delivery.timeout.ms").orElseThrow();
@@ -121,7 +121,7 @@ final class PublishScenarios {
         return this;
     }
 
-    /** Only a held reply shows reliably that a program does not wait, so its records get time to arrive. */
+    /** Gives the records time to arrive, because only a held reply shows reliably that a program does not wait. */
     private PublishScenarios awaitRecords() throws InterruptedException {
         run.bench()
                 .patience()
@@ -130,8 +130,8 @@ final class PublishScenarios {
     }
 
     /**
-     * Once returning early has cost its own check, the lab waits in the program's place. Otherwise a producer that is still
-     * retrying would race with the next call, and with the reading of the topic.
+     * If the check for returning early has already failed, waits for the records on the program's behalf. Otherwise a producer that is
+     * still retrying would race with the next call, and with the reading of the topic.
      */
     private PublishScenarios excuseEarlyReturn() throws Exception {
         if (run.hasFailed(Idempotence.WAITS)) {
