@@ -76,7 +76,7 @@ public final class KRaftMigration extends Exercise {
         return EditableSettings.KRAFT_MIGRATION;
     }
 
-    /** The task relies on {@code /await}, so that must report a replica that has not caught up, and not return silently. */
+    /** Also requires in-sync replicas, because the task relies on {@code /await} to report a replica that has not caught up. */
     @Override
     public boolean hasSettled(Bench bench, Members members, Observation seen) {
         boolean bothRun = seen.servers().stream()
@@ -237,8 +237,8 @@ public final class KRaftMigration extends Exercise {
     }
 
     /**
-     * The actions that took the topic offline. A starved machine can do that too, so an outage counts only if the learner took
-     * both brokers down between two moments at which the replicas were in sync.
+     * The actions that took the topic offline. An overloaded machine can do that too, so an outage counts only if the learner took both
+     * brokers down between two moments at which the replicas were in sync.
      */
     private static Optional<Actions> outage(Evidence evidence) {
         List<Event.Done> takenDown = new ArrayList<>();

@@ -9,11 +9,11 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import quorumbook.labs.cluster.Cluster;
 
 /**
- * What the controller's metadata log says about the migration. No request returns this, and the classes of the metadata records
- * are not in Kafka's client library, so the first fields of two record types are read here.
+ * Reads the state of the migration from the controller's metadata log. No request returns this state, and Kafka's client library lacks the
+ * classes of the metadata records, so this class parses the first fields of two record types.
  */
 final class MigrationLog {
-    /** A segment lasts for a gigabyte or a week. */
+    /** The first segment is the only one, because Kafka starts a new one only after a gigabyte or a week. */
     private static final String SEGMENT = "__cluster_metadata-0/00000000000000000000.log";
 
     private static final int REGISTER_BROKER_RECORD = 0;
@@ -21,7 +21,7 @@ final class MigrationLog {
     private static final List<State> BY_CODE =
             List.of(State.NONE, State.MIGRATION, State.PRE_MIGRATION, State.POST_MIGRATION);
 
-    /** Kafka's {@code ZkMigrationState}, and one for an empty log. */
+    /** The values of Kafka's {@code ZkMigrationState}, and {@code EMPTY} for an empty log. */
     enum State {
         EMPTY,
         NONE,

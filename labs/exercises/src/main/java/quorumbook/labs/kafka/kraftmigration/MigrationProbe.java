@@ -21,14 +21,14 @@ import quorumbook.labs.kit.Load;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.observe.MigrationSight;
 
-/** Reads how far the migration has come. */
+/** Reads the progress of the migration. */
 record MigrationProbe(Bench bench) {
     static final Note<MigrationLog.State> STATE = Note.choice("migration state", MigrationLog.State.class);
     static final Note<List<String>> REGISTERED = Note.words("registered in ZooKeeper mode", " ");
     static final Note<List<String>> IN_ZOOKEEPER_MODE = Note.words("running in ZooKeeper mode", " ");
     static final Note<List<String>> RUNNING = Note.words("nodes running", " ");
 
-    /** A node that cannot reach ZooKeeper or the controller ends by itself within a minute. */
+    /** A node that cannot reach ZooKeeper or the controller exits by itself within a minute. */
     private static final Duration STARTING = Duration.ofSeconds(75);
 
     private static final Duration CATCHING_UP = Duration.ofSeconds(15);

@@ -19,7 +19,7 @@ import quorumbook.labs.kit.Topics;
 import quorumbook.labs.probe.ReplicaProbe;
 import quorumbook.labs.probe.TopicProbe;
 
-/** What must survive the migration: a topic, its setting, a group's offset, and the records of a producer that keeps writing. */
+/** The data that must survive the migration: a topic, its setting, a group's offset, and the records of a running producer. */
 final class Orders {
     static final String GROUP = "billing";
     static final long RETENTION_MILLIS = Duration.ofDays(30).toMillis();

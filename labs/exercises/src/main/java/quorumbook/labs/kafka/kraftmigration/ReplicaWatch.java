@@ -41,7 +41,7 @@ final class ReplicaWatch {
         }
     }
 
-    /** Whether a sample that begins after this call is recorded in time. */
+    /** Waits for a sample that begins after this call. Returns false if none is recorded before the timeout. */
     static boolean awaitSample(Bench bench, Duration timeout) throws InterruptedException {
         return bench.background(Background.class).awaitMore(2, timeout);
     }
@@ -51,7 +51,7 @@ final class ReplicaWatch {
         return wasInSync(bench) && current(bench) == Status.IN_SYNC;
     }
 
-    /** As of the last sample. */
+    /** Whether both replicas were in sync in the last sample. */
     static boolean wasInSync(Bench bench) {
         return STATUS.in(bench.history()).filter(Status.IN_SYNC::equals).isPresent();
     }
