@@ -76,7 +76,7 @@ final class QuorumScript {
             trial.note(CREATED, Eventually.holds(TIMEOUT, () -> create(partition.topic())));
             Event.PartitionSeen before = partition.awaitFullyReplicated();
             epochWithoutQuorum = before.leaderEpoch();
-            // Asked again, since a busy machine may have caused another election.
+            // Query the quorum again, since a busy machine may have caused another election.
             NodeId active = controller(awaitQuorum(any -> true));
             trial.phase(ONE_LEFT);
             trial.during(
