@@ -47,7 +47,8 @@ public final class Listeners extends Exercise {
     private static final int WRITE_MILLIS = 6000;
 
     public Listeners() {
-        // kafka2 is a spare, so that its first start already has the wrong address.
+        // kafka2 is a spare broker, which the setup starts later, so that it has the wrong address from its first
+        // start.
         super(named("kafka/listeners")
                 .on(KRaft.combined(1).withSpareBrokers(1))
                 .given(draw -> draw.word("topic", "events-"))
@@ -95,7 +96,8 @@ public final class Listeners extends Exercise {
                         WRITE_MILLIS / 2,
                         "delivery.timeout.ms",
                         WRITE_MILLIS,
-                        // With this check, one wrong address closes all connections, and any write may fail.
+                        // If this check were enabled, one wrong address would close all connections, and any write
+                        // could fail.
                         "metadata.cluster.check.enable",
                         false));
         try {
@@ -114,7 +116,7 @@ public final class Listeners extends Exercise {
         trial.note(FAILED, failed, Optional.of(patience.waited()).filter(any -> !failed.isEmpty()));
     }
 
-    /** Waits until each broker lists both. It asks them directly, since an admin client would follow the advertised addresses. */
+    /** Waits until each broker lists both brokers. It queries them directly, since an admin client would use the advertised addresses. */
     private static MetadataResponse.TopicMetadata awaitMetadata(
             Bench bench, String topic, Predicate<MetadataResponse.TopicMetadata> condition)
             throws InterruptedException {
@@ -142,7 +144,7 @@ public final class Listeners extends Exercise {
         return seen.value().get(0).topicMetadata().iterator().next();
     }
 
-    /** The topic's id, and the preferred leaders of the lab's partitions. More partitions or replicas do no harm. */
+    /** The topic's id, and the preferred leaders of its first two partitions. Additional partitions or replicas are ignored. */
     private static String identity(MetadataResponse.TopicMetadata topic) {
         return topic.topicId() + " "
                 + topic.partitionMetadata().stream()
@@ -157,7 +159,7 @@ public final class Listeners extends Exercise {
         return Optional.of(new PartialCredit().lastStep(Listeners::applyCorrectedFile, "both-partitions-take-writes"));
     }
 
-    /** A broker reads its file only when it starts. */
+    /** Restarts kafka2 if the learner has corrected its file, because a broker reads its configuration only when it starts. */
     private static boolean applyCorrectedFile(Bench bench) {
         NodeId broker = NodeId.kafka(2);
         boolean isCorrected = new ServerConfig(bench, broker)
