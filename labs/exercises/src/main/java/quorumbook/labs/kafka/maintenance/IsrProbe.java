@@ -34,7 +34,7 @@ record IsrProbe(Bench bench) {
         NO_ANSWER
     }
 
-    /** Like {@link #sample}, but lets the brokers agree first, because the learner may have asked any of them. */
+    /** Samples until the brokers agree, because the learner may have queried any of them. Returns whether all replicas are in sync. */
     boolean observe() throws InterruptedException {
         Status status = Eventually.look(TIMEOUT, this::sample, seen -> seen != Status.CHANGING)
                 .value();
@@ -46,12 +46,12 @@ record IsrProbe(Bench bench) {
         return status == Status.IN_SYNC;
     }
 
-    /** Asks every broker, because the others list a killed broker as in sync until its session expires. */
+    /** Queries every broker, because the other brokers list a killed broker as in sync until its session expires. */
     Status sample() {
         Status status = allRun() ? askBrokers() : Status.BEHIND;
         if (!statusSinceLastAction(Evidence.of(bench.history())).equals(Optional.of(status))) {
             bench.journal().note(at -> STATUS.event(at, status));
-            // So that the application writes in each state, however short that is.
+            // Trigger a round, so that the application writes in every state, even in a very short one.
             bench.findBackground(Application.class).ifPresent(Application::requestRound);
         }
         return status;
@@ -111,7 +111,7 @@ record IsrProbe(Bench bench) {
             try {
                 recordChange(MINIMUM.of(topic), Long.parseLong(TopicProbe.minimum(bench.admin(), topic)));
             } catch (ExecutionException deletedOrNoAnswer) {
-                // The last values stand, and the next input reads them again.
+                // The last recorded values remain valid, and they are read again after the learner's next input.
                 return;
             }
         }

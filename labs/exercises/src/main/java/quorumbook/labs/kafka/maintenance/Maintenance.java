@@ -38,7 +38,7 @@ import quorumbook.labs.probe.ReplicaProbe;
 
 /** The learner repairs a topic, restarts three brokers and replaces a disk, while an application writes. */
 public final class Maintenance extends Exercise {
-    /** Kafka's default session, so that a busy machine fences no broker. The application must not recreate a deleted topic. */
+    /** Kafka's default session timeout keeps a busy machine from fencing a broker. The application must not recreate a deleted topic. */
     private static final ServerSettings SETTINGS =
             Replication.SETTINGS.with("broker.session.timeout.ms", 9_000).with("auto.create.topics.enable", false);
 
@@ -133,7 +133,8 @@ public final class Maintenance extends Exercise {
 
     @Override
     protected Optional<PartialCredit> partialCredit() {
-        // Both checks also hold for a learner who has done nothing.
+        // Both checks would also pass for a learner who has done nothing, so they count only after two brokers were
+        // stopped.
         Judge stoppedSeveral = evidence ->
                 Set.copyOf(ProcedureChecks.shutdowns(evidence).nodes()).size() > 1 ? pass("") : skipped("");
         return Optional.of(new PartialCredit()
@@ -167,7 +168,7 @@ public final class Maintenance extends Exercise {
         return judge.verdict(evidence).outcome() == Verdict.Outcome.FAIL;
     }
 
-    /** Skips the judge if a mistake that another check reports has kept the lab from reading the topics. */
+    /** Skips the judge if a mistake that another check reports has prevented the inspection from reading the topics. */
     private static Judge ifInspected(Judge judge) {
         return evidence -> {
             if (evidence.has(DISPLACED)) {

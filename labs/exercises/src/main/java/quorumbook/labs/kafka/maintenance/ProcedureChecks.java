@@ -23,8 +23,8 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Failure;
 
 /**
- * Judges each of the learner's steps by the state in which it was taken. Whether a write of the application was refused is no
- * evidence: that depends on the moment of the write, which differs between the prompt and a replay.
+ * Judges each of the learner's steps by the state in which it was taken. Refused writes of the application are not used as evidence,
+ * because they depend on the time of the write, which differs between the prompt and a replay.
  */
 final class ProcedureChecks {
     static final String LEFT_RUNNING = "the application and controller1 run throughout";
