@@ -33,7 +33,7 @@ final class Connections implements AutoCloseable {
     private final NetworkClient client;
     private final List<Node> open = new ArrayList<>();
 
-    @SuppressWarnings("NullAway") // Kafka's own admin client passes null for these three.
+    @SuppressWarnings("NullAway") // Kafka's own admin client also passes null for these three arguments.
     Connections(Endpoint broker, String clientId) {
         this.broker = broker;
         // Small buffers, because the kernel keeps a pair for each connection.
@@ -64,7 +64,7 @@ final class Connections implements AutoCloseable {
                 null);
     }
 
-    /** Opens connections until there are that many, or until one is refused; returns how many there are. */
+    /** Opens connections until there are {@code count}, or until one is refused. Returns the number of open connections. */
     int growTo(int count) throws InterruptedException {
         for (int next = open.size(); open.size() == next && next < count; ) {
             List<Node> pending = new ArrayList<>();

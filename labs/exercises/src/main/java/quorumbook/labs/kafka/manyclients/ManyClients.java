@@ -37,12 +37,12 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.observe.MetadataLog;
 import quorumbook.labs.probe.MetricsProbe;
 
-/** The learner makes one broker fit for 2,000 clients at once: a higher connection limit, and a quota for one noisy client. */
+/** The learner configures one broker for 2,000 concurrent clients: a higher connection limit, and a quota for one noisy client. */
 public final class ManyClients extends Exercise {
     private static final int CLIENTS = 2_000;
     private static final int FIRST_LIMIT = 500;
 
-    /** The prompt's own clients, and the lab's, count towards the limit too. */
+    /** The clients of the prompt and of the trial count towards the limit too. */
     private static final int SUFFICIENT_LIMIT = CLIENTS + 100;
 
     /** A quota is averaged over 11 s, so one of 200 KB/s allows 2.25 MB at once. */
@@ -86,7 +86,8 @@ public final class ManyClients extends Exercise {
         Traffic traffic = new Traffic(topic, id);
         Endpoint broker = trial.cluster().client(BROKER);
         try (Connections crowd = new Connections(broker, "app")) {
-            // The readers read this record. The partition may need a moment before it takes one.
+            // Write a first record for the reading clients. The new partition may need a moment before it accepts
+            // writes.
             Eventually.holds(
                     Duration.ofSeconds(10),
                     () -> crowd.growTo(1) == 1 && traffic.readAndWrite(crowd, 1).served() == 1);
@@ -100,7 +101,8 @@ public final class ManyClients extends Exercise {
             trial.note(QUOTA.of("app"), quota);
             trial.note(QUOTA.of("noisy"), WriteQuotas.of(admin, trial.given("noisy")));
             if (delay > 0 || quota != WriteQuotas.NONE) {
-                // The crowd would be throttled, but a raised limit still earns points.
+                // Skip the 2,000 clients, because they would be throttled. Record the limits anyway, since a raised
+                // limit earns points.
                 noteLimits(trial);
                 return;
             }
@@ -156,7 +158,7 @@ public final class ManyClients extends Exercise {
         trial.note(HIGHEST_LIMIT, Math.min(total, highest));
     }
 
-    /** The JVMs also have their jars and logs open. */
+    /** One file for each connection, plus the jars and logs that the JVMs have open. */
     @Override
     public int openFiles() {
         return CLIENTS + 300;

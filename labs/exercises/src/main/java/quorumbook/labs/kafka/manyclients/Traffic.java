@@ -26,7 +26,7 @@ import org.apache.kafka.common.requests.ProduceRequest;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.kit.Measurement;
 
-/** What the lab's clients do with partition 0 of a topic. */
+/** Sends the requests of the trial's clients to partition 0 of a topic. */
 record Traffic(String topic, Uuid id) {
     private static final int RECORD_BYTES = 100;
     private static final Duration RUN = Duration.ofSeconds(2);

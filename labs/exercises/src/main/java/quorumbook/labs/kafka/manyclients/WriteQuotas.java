@@ -13,7 +13,7 @@ import org.apache.kafka.common.quota.ClientQuotaFilter;
 
 /** Finds the {@code producer_byte_rate} that the broker applies to a client without authentication. */
 final class WriteQuotas {
-    /** Kafka accepts only positive quotas. */
+    /** Means that there is no quota. It cannot be a real value, because Kafka accepts only positive quotas. */
     static final long NONE = 0;
 
     private static final String ANONYMOUS = "ANONYMOUS";
