@@ -29,7 +29,7 @@ import quorumbook.labs.probe.PartitionProbe;
 public final class MinInSync extends Exercise {
     private static final String SEE_MINIMUM = "kafka-configs --describe --entity-type topics --entity-name {0}";
 
-    /** A write to running brokers takes a small part of this. */
+    /** A write that takes this long counts as delayed. With all brokers running, a write is much faster. */
     private static final long DELAYED_MILLIS = 500;
 
     private static final Question<String> SLOW_FOLLOWER = new Question<>(

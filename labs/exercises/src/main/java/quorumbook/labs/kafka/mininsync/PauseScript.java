@@ -31,7 +31,7 @@ record PauseScript(Trial trial, PartitionProbe orders, PartitionProbe reference,
     static final Note<Long> WAITED = Note.number("milliseconds until the acknowledgement");
     static final Note<Boolean> ACKS_1_ACKNOWLEDGED = Note.flag("acknowledged with acks=1");
 
-    /** Of the learner's topic; the subject is the size of the ISR. */
+    /** Whether a write to the learner's topic was acknowledged. The note's subject is the size of the ISR. */
     static final Note<Boolean> ACKNOWLEDGED = Note.flag("acknowledged with acks=all and an ISR of ");
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -78,7 +78,7 @@ record PauseScript(Trial trial, PartitionProbe orders, PartitionProbe reference,
     }
 
     private void writeToTheLeaderAlone() throws InterruptedException {
-        // A follower of an idle partition does not fall behind.
+        // Write first, because a follower of an idle partition does not fall behind.
         Replication.write(one, orders.topic(), 1);
         Replication.write(one, reference.topic(), 1);
         trial.bench().note(orders.awaitIsr());
@@ -87,7 +87,7 @@ record PauseScript(Trial trial, PartitionProbe orders, PartitionProbe reference,
         trial.note(ACKS_1_ACKNOWLEDGED, isAcknowledged(one, reference));
     }
 
-    /** False only for NotEnoughReplicas. A timeout says nothing, so that write is repeated. */
+    /** False only for NotEnoughReplicas. A timeout is inconclusive, so the write is repeated after one. */
     private static boolean isAcknowledged(KafkaSender producer, PartitionProbe partition) throws InterruptedException {
         Eventually.Sight<Outcome> sight = Eventually.look(
                 TIMEOUT,
