@@ -33,7 +33,7 @@ import quorumbook.labs.workload.KafkaSender;
  * advance its high watermark (KIP-966), so the last broker alive must already be the leader, or the newest records stay hidden.
  */
 final class KillScript {
-    /** The number of dead brokers from here on, or {@link #ALL_BACK}. */
+    /** The number of dead brokers during the events that follow this note, or {@link #ALL_BACK}. */
     static final Note<String> DEAD = Note.text("dead-brokers");
 
     static final String ALL_BACK = "all";
@@ -92,7 +92,8 @@ final class KillScript {
             write(topic.in(bench.given()), topic.minimum() <= alive.size());
             read(topic.in(bench.given()));
         }
-        // First the leader of the topic with a minimum of two, then its follower, then the last one.
+        // Kill the leader of the topic with a minimum of two first, then its remaining follower, and then the last
+        // broker.
         int victim = alive.size() == 2 ? alive.get(1 - alive.indexOf(leader)) : leader;
         trial.during(
                 new Fault.Crash(NodeId.kafka(victim)),
@@ -110,7 +111,7 @@ final class KillScript {
         return partitions;
     }
 
-    /** Retries while the producer looks for the leader. With enough brokers a refusal is retried too: a busy one can drop out of the ISR. */
+    /** Retries while the producer finds the leader. With enough brokers a refusal is retried too, since a busy broker can leave the ISR. */
     private void write(String topic, boolean enoughAlive) throws InterruptedException {
         boolean taken = Eventually.look(
                         ANSWER,

@@ -28,8 +28,8 @@ import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 
 /**
- * Three replicas tolerate two failures: that holds for what was written, not for writing. The learner fills in a table for 0 to 3
- * dead brokers and kills two by hand. Then the trial kills all, one by one. The controller is a separate node so that it survives.
+ * Three replicas tolerate two failures for stored records, but not always for new writes. The learner fills in a table for 0 to 3 dead
+ * brokers, and kills two. Then the trial kills all, one by one. The controller is a separate node so that it survives.
  */
 public final class NMinusOne extends Exercise {
     static final int BROKERS = 3;
@@ -119,7 +119,7 @@ public final class NMinusOne extends Exercise {
             .onFailure("{0} partitions", "A topic has {0} partitions instead of one.")
             .after(ALL_RUN);
 
-    /** The experiment takes half a minute, so it runs only when there is something to compare it with. */
+    /** The experiment takes half a minute, so it runs only if these checks pass and there are predictions to compare with its result. */
     static final List<Check> PRECONDITIONS = List.of(
             ALL_RUN,
             REPLICAS,
