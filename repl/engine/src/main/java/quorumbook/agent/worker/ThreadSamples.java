@@ -10,7 +10,7 @@ import quorumbook.agent.protocol.ClientActivity.ThreadSample;
 final class ThreadSamples {
     private ThreadSamples() {}
 
-    /** @param instance 0 for a program that has the JVM to itself */
+    /** @param instance 0 for a program that has its own JVM */
     static List<ThreadSample> of(int instance) {
         return Thread.getAllStackTraces().entrySet().stream()
                 .filter(thread -> instance == 0
@@ -25,7 +25,7 @@ final class ThreadSamples {
                 .toList();
     }
 
-    /** Empty also for a thread in {@code report}, where the lab holds it. */
+    /** Empty for a thread outside the learner's code, and for one that the trial blocks in {@code report}. */
     private static Optional<ThreadSample> sample(List<StackTraceElement> stack) {
         List<StackTraceElement> called =
                 stack.stream().takeWhile(frame -> !LearnerFrames.isOwn(frame)).toList();

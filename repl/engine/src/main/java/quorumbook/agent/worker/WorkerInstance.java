@@ -11,8 +11,8 @@ import quorumbook.agent.protocol.Environment;
 import quorumbook.agent.thread.Daemons;
 
 /**
- * One of several instances of the learner's program in this JVM. It has its own class loader, and so its own variables, and its own
- * threads, addresses and reports. The fault search uses one for each worker of a case, since a JVM for each would be too slow.
+ * One of several instances of the learner's program in this JVM. Each has its own class loader, variables, threads, addresses and reports.
+ * The fault search uses one for each worker of a case, since a JVM for each would be too slow.
  */
 public final class WorkerInstance {
     static final String CALL_THREAD = "quorumbook-instance";
@@ -34,7 +34,7 @@ public final class WorkerInstance {
 
     /** The class loader of the learner's code. */
     public interface Loader {
-        /** Empty for a program that has the JVM to itself. */
+        /** Empty for a program that has its own JVM. */
         Optional<WorkerInstance> instance();
     }
 
@@ -72,7 +72,7 @@ public final class WorkerInstance {
         this.threads = new Threads();
     }
 
-    /** The instance whose code is on the stack. The thread would not tell, because instances share the JDK's thread pools. */
+    /** The instance whose code is on the stack. The thread cannot identify it, because instances share the JDK's thread pools. */
     public static Optional<WorkerInstance> ofCaller() {
         return Workers.hostsInstances()
                 ? STACK.walk(frames -> frames.flatMap(frame -> ownerOf(frame.getDeclaringClass()).stream())
@@ -165,7 +165,7 @@ public final class WorkerInstance {
         int count = threads.enumerate(all);
         for (int index = 0; index < count; index++) {
             String type = all[index].getClass().getName();
-            // The clients' network threads never clear the flag, and would spin in select().
+            // Skip the clients' network threads. They never clear the interrupt flag, and would spin in select().
             if (!type.startsWith("org.apache.kafka.") && !type.endsWith("$SendThread")) {
                 all[index].interrupt();
             }

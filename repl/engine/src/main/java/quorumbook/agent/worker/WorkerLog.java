@@ -11,9 +11,9 @@ import quorumbook.agent.protocol.LogTail;
 import quorumbook.agent.protocol.RemoteThrowable;
 import quorumbook.agent.protocol.SentRequest;
 
-/** What one worker has printed and thrown, until that is sent. Writing to it never waits for the workbook. */
+/** Buffers one worker's output and exceptions until they are sent. Writing to it never waits for the workbook. */
 final class WorkerLog {
-    /** Enough for a line of the greatest length in any script. */
+    /** Enough for the longest allowed line, even at four bytes per character. */
     private static final int MAX_LINE_BYTES = 4 * LogEntry.MAX_TEXT;
 
     private final int instance;
@@ -65,12 +65,12 @@ final class WorkerLog {
         }
     }
 
-    /** What a program throws while it is being stopped is not its mistake. */
+    /** Ignores further entries, because exceptions that are caused by stopping a program are not its mistakes. */
     synchronized void close() {
         closed = true;
     }
 
-    /** Leaves an unfinished line. */
+    /** Takes the complete lines. An unfinished line stays in the buffer. */
     synchronized LogBatch takeLines() {
         return take(false, List.of(), List.of());
     }

@@ -20,8 +20,8 @@ import quorumbook.agent.protocol.RemoteThrowable;
 import quorumbook.agent.thread.Daemons;
 
 /**
- * Directs output and exceptions to the log of the worker that caused them. A log is sent when it is fetched, and when the JVM exits.
- * A worker that has the JVM to itself may be killed with it, so its log is also sent as it grows, up to a limit.
+ * Directs output and exceptions to the log of the worker that caused them. A log is sent when it is fetched, and when the JVM exits. A
+ * worker with its own JVM may be killed at any time, so its log is also sent as it grows, up to a limit.
  */
 public final class WorkerLogs {
     private static final long PUSH_INTERVAL_MILLIS = 50;
@@ -55,7 +55,7 @@ public final class WorkerLogs {
         }
     }
 
-    /** This JVM is one worker from now on. */
+    /** Makes this whole JVM one worker. */
     public static synchronized byte[] openForJvm() {
         capture();
         pushBudget = MAX_PUSHED_BYTES;
@@ -73,7 +73,7 @@ public final class WorkerLogs {
         return LOGS.computeIfAbsent(instance, WorkerLog::new);
     }
 
-    /** The log of a killed worker is fetched when its case ends, so the latest ones stay. */
+    /** Retains the logs of the most recently stopped workers, because a killed worker's log is fetched when its case ends. */
     static synchronized void close(int instance) {
         Optional.ofNullable(LOGS.get(instance)).ifPresent(WorkerLog::close);
         STOPPED.add(instance);
@@ -104,7 +104,7 @@ public final class WorkerLogs {
             try {
                 current().threw(kind, LearnerFrames.only(RemoteThrowable.of(thrown)));
             } catch (OutOfMemoryError e) {
-                // The program must end as it would without a log.
+                // Drop the entry, so that the program fails in the same way as it would without a log.
                 return;
             }
         }

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import quorumbook.agent.protocol.LogEntry;
 
-/** Standard output and error in a JVM of workers. */
+/** Standard output and error in a JVM that runs workers. It writes to the calling worker's log. */
 final class WorkerStream extends PrintStream {
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
@@ -14,7 +14,7 @@ final class WorkerStream extends PrintStream {
         super(new ToLog(), true, StandardCharsets.UTF_8);
     }
 
-    /** {@code printStackTrace} prints the exception itself, and then frames with the line numbers of JShell's wrapper classes. */
+    /** Logs the exception of a {@code printStackTrace}, and drops the printed frames, which have JShell's wrapper line numbers. */
     @Override
     public void println(@Nullable Object value) {
         if (STACK.getCallerClass().getNestHost() != Throwable.class) {
@@ -24,7 +24,7 @@ final class WorkerStream extends PrintStream {
         }
     }
 
-    /** The other workers still need it. */
+    /** Does nothing, because the other workers still need this stream. */
     @Override
     public void close() {}
 

@@ -1,11 +1,10 @@
 /**
- * The state of the workers in an agent JVM: their addresses, reports and logs. A worker has the JVM to itself, or is
- * one of several {@code WorkerInstance}s. The entry is {@link quorumbook.agent.worker.Workers}, and the other end is
+ * The state of the workers in an agent JVM: their addresses, reports and logs. A worker has its own JVM, or is one of several
+ * {@code WorkerInstance}s. The entry point is {@link quorumbook.agent.worker.Workers}, and the workbook's side is
  * {@code repl.engine.worker}.
  *
- * <p>Any thread of the learner's code or of a client calls it. {@code quorumbook-reports} and {@code quorumbook-log}
- * send the frames. Stopping an instance interrupts its threads and closes its clients; a worker with its own JVM ends
- * with that JVM.
+ * <p>Any thread of the learner's code or of a client calls it. {@code quorumbook-reports} and {@code quorumbook-log} send the frames.
+ * Stopping an instance interrupts its threads and closes its clients; a worker with its own JVM ends with that JVM.
  */
 @NullMarked
 package quorumbook.agent.worker;
