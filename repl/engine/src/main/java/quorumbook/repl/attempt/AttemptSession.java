@@ -30,13 +30,13 @@ import quorumbook.repl.page.Span;
 import quorumbook.repl.page.failure.SourceFile;
 
 /**
- * One attempt at a lab: its values, its cluster, what was typed, and the last report. The prompt, the playground and the
- * grader all work on a session. To start again, they create another.
+ * One attempt at an exercise: its values, its cluster, what was typed, and the last report. The prompt, the playground and the grader all
+ * work on a session. To start again, they create another.
  *
- * <p>One thread at a time runs input. The status line and the live page may call the getters that do not wait.
+ * <p>One thread at a time runs input. The status line and the live page may call the getters that do not block.
  */
 public final class AttemptSession {
-    /** After that time a follower is behind only because a client of the lab goes on writing. */
+    /** After this time, a follower can only be behind because one of the exercise's clients keeps writing. */
     private static final Duration CATCHING_UP = Duration.ofSeconds(1);
 
     private final SessionHost host;
@@ -66,7 +66,7 @@ public final class AttemptSession {
         this.checking = new Checking(host, listener);
     }
 
-    /** Ends the host's current session and prepares the cluster in the background. The first use does this too. */
+    /** Ends the host's current session and prepares the cluster in the background. Called automatically at the first use. */
     public void start() {
         if (!started) {
             listener.beforeStart();
@@ -82,7 +82,7 @@ public final class AttemptSession {
         return hasLab() && !hasExercise() && lab().id().equals(PracticeCluster.WELCOME);
     }
 
-    /** A drill's learner searches the servers for clues, and a reset leaves old ones: log lines and transactional ids. */
+    /** In a drill the learner searches the servers for clues, and a reset would leave old log lines and transactional ids. */
     boolean needsNewServers() {
         return isInLesson() && hasLab() && lab() instanceof Drill;
     }
@@ -115,13 +115,13 @@ public final class AttemptSession {
         return lab.isPresent();
     }
 
-    /** @throws ClusterException if there is none; the message is for the learner */
+    /** @throws ClusterException if the session has no {@link Lab}; the message is for the learner */
     public Lab lab() {
         return lab.orElseThrow(() -> new ClusterException(
                 "This lesson has no exercise and no servers. Type /next to continue, or /lessons to choose a lesson."));
     }
 
-    /** Whether there is something to check. A session may have servers without that. */
+    /** Whether there is an exercise to check. A session may have servers but no exercise. */
     public boolean hasExercise() {
         return hasLab() && !(lab() instanceof PracticeCluster);
     }
@@ -135,7 +135,7 @@ public final class AttemptSession {
         return lab();
     }
 
-    /** Waits for the cluster. The interpreters connect at their first use, since a ZooKeeper session takes a zxid. */
+    /** Waits for the cluster and connects the interpreters. They connect only now, since opening a ZooKeeper session uses a zxid. */
     public Attempt attempt() throws InterruptedException {
         lab();
         start();
@@ -177,7 +177,7 @@ public final class AttemptSession {
         return host.preparation(this).flatMap(any -> host.watch()).map(ClusterWatch::latest);
     }
 
-    /** Polls the servers more often, until the result is run. */
+    /** Polls the servers more often, until the caller runs the returned action. */
     public Runnable pollFaster() {
         return host.watch().map(ClusterWatch::hurry).orElse(() -> {});
     }
@@ -186,7 +186,7 @@ public final class AttemptSession {
         chronicle.saw(observation);
     }
 
-    /** For completion. It includes znodes as soon as the cluster is ready. */
+    /** The source of completions. It includes znodes as soon as the cluster is ready. */
     public Vocabulary vocabulary() {
         attemptNow().ifPresent(interpreters()::connect);
         return interpreters().vocabulary();
@@ -221,7 +221,7 @@ public final class AttemptSession {
         return evaluation;
     }
 
-    /** Removes the Java definitions of that name or signature, also the stored ones. Tells whether there were any. */
+    /** Removes the Java definitions of that name or signature, including stored ones. Returns whether there were any. */
     public boolean drop(String name) throws InterruptedException {
         awaitReady();
         boolean wasStored = listener.beforeDrop(name);
@@ -244,7 +244,7 @@ public final class AttemptSession {
         return true;
     }
 
-    /** The answer with English words in place of translated ones; unchanged if that does not make it readable. */
+    /** The answer with English words in place of translated ones. It is unchanged if the result would not be a valid answer. */
     public String answerInEnglish(String question, String answer) {
         return lab().questions().containsKey(question)
                 ? host.answerWords().inEnglish(answer, each -> lab().isReadable(given(), question, given().fill(each)))
@@ -264,7 +264,7 @@ public final class AttemptSession {
         return report;
     }
 
-    /** Whether a learner types it, and hands in those lines. A program's check does not depend on when a line ran. */
+    /** Whether the learner solves it by typing lines, which are handed in. A program's check does not depend on when a line ran. */
     private boolean isTypedExercise() {
         return isInLesson() && hasExercise() && lab().programs() == 0;
     }
@@ -287,7 +287,7 @@ public final class AttemptSession {
         checking.setSource(files);
     }
 
-    /** Keeps hints and pages from describing code that the learner has replaced. */
+    /** Discards the report, so that hints and pages do not describe code that the learner has replaced. */
     public void forgetReport() {
         checking.forgetReport();
     }
@@ -299,12 +299,12 @@ public final class AttemptSession {
                 .flatMap(attempt -> attempt.lockedIn(question));
     }
 
-    /** Says how the report differs from the one before. The {@link #lastResult} also has the news that the search has shown. */
+    /** Describes how the report differs from the previous one. {@link #lastResult} also includes the search's messages. */
     public Page compare(Report report, CheckProgress.LastCase lastCase, Page news) {
         return checking.compare(lab(), report, lastCase, news);
     }
 
-    /** It stays after {@link #forgetReport}, to be shown as an older result. */
+    /** The last report and its comparison. It remains after {@link #forgetReport}, to be shown as an older result. */
     public Optional<ComparedReport> lastResult() {
         return checking.lastResult();
     }
@@ -320,7 +320,7 @@ public final class AttemptSession {
         return chronicle.with(attempt, latestReport().map(Report::history), replicas.events());
     }
 
-    /** Whether {@code /try} is running the lesson's lines. They are run as typed ones are, but are no part of the learner's work. */
+    /** Whether {@code /try} is running the lesson's lines. They run like typed lines, but are not part of the learner's work. */
     public boolean isTrying() {
         return isTrying;
     }
@@ -355,7 +355,7 @@ public final class AttemptSession {
         return typed;
     }
 
-    /** Call it after every input, however that ended. */
+    /** Must be called after every input, even if the input failed. */
     public void inputEnded() {
         screen().idle();
         noteZooKeeperSessions();
@@ -374,7 +374,7 @@ public final class AttemptSession {
         listener.inputEnded();
     }
 
-    /** Whether a person at the prompt has seen the servers settle since the last recorded input. A typo or a look in between changes nothing. */
+    /** Whether an interactive user has seen the servers settle since the last recorded input. Typos and queries are not recorded. */
     public boolean isAtRest() {
         return screen().isAttended()
                 && observation()
@@ -399,12 +399,12 @@ public final class AttemptSession {
                 .ifPresent(attempt -> interpreters().sessions().forEach(id -> id.ifPresent(attempt::learnerSession)));
     }
 
-    /** An input failed through no fault of the learner. */
+    /** Records that an input failed through no fault of the learner. */
     public void infrastructureFailed(String message) {
         infrastructureFailure = infrastructureFailure.or(() -> Optional.of(message));
     }
 
-    /** The first such failure, or a JVM that did not start. If there is one, a grader must not count the report. */
+    /** The first recorded failure, or that of a JVM that did not start. If there is one, a grader must not count the report. */
     public Optional<String> infrastructureFailure() {
         return infrastructureFailure.or(interpreters()::trouble);
     }

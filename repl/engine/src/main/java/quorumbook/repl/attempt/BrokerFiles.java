@@ -32,7 +32,7 @@ final class BrokerFiles {
         return command.contains("kafka-dump-log") && NAME.matcher(command).find();
     }
 
-    /** Tutorials name a folder such as {@code /tmp/kafka-logs}, for which the tool would only say that there is no such file. */
+    /** Rejects paths from tutorials, such as {@code /tmp/kafka-logs}, with advice. The tool would only report a missing file. */
     static void refuseMissingFiles(String command) {
         Matcher option = FILES_OPTION.matcher(command);
         if (!command.contains("kafka-dump-log") || !option.find()) {
@@ -48,7 +48,7 @@ final class BrokerFiles {
         }
     }
 
-    /** The command with the paths of copies below that folder. A partition without a file name means its first segment. */
+    /** Copies the named files into the folder, and returns the command with their paths. A partition alone means its first segment. */
     static String copied(String command, Cluster cluster, Path folder) {
         return NAME.matcher(command)
                 .replaceAll(name -> Matcher.quoteReplacement("'" + copy(name, cluster, folder) + "'"));
@@ -63,7 +63,7 @@ final class BrokerFiles {
         return copy;
     }
 
-    /** The tool compares an index with its segment. Those files are copied after it, so that they have all that it points to. */
+    /** The files that the tool compares with an index. They are copied after it, so that they contain all that it points to. */
     static List<String> filesReadWith(String file) {
         String segment = file.substring(0, file.lastIndexOf('.') + 1);
         if (file.endsWith(".timeindex")) {

@@ -10,6 +10,6 @@ public interface CheckListener {
     /** Is called however the check or {@link #beforeCheck} ended. */
     default void afterCheck() {}
 
-    /** The searches of that claim have passed. A later one may still charge a failure to it. */
+    /** Called when the searches for that claim have passed. A later search may still attribute a failure to the claim. */
     default void claimPassed(String claim) {}
 }

@@ -11,7 +11,7 @@ import quorumbook.labs.kit.Message;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Compares each check of one exercise with the earlier ones. It says nothing of a check that was skipped or has no verdict. */
+/** Compares each {@code /check} of one exercise with the earlier ones. It ignores checks that were skipped or have no verdict. */
 public final class CheckProgress {
     /** By the id of each check, whether it passed when it was last decided. */
     private final Map<String, Boolean> hasPassed = new HashMap<>();
@@ -19,7 +19,7 @@ public final class CheckProgress {
     private OptionalInt passedBefore = OptionalInt.empty();
     private long seed;
 
-    /** What a search has found out about the case that failed last time. */
+    /** The search's result for the case that failed last time. */
     public enum LastCase {
         UNKNOWN,
         PASSES,
@@ -27,9 +27,9 @@ public final class CheckProgress {
         OTHER_FAILURE
     }
 
-    /** Returns the lines that begin the result, and remembers it for the next one. */
+    /** Returns the lines that introduce the result, and remembers the report for the next comparison. */
     public Page next(Report report, LastCase searched) {
-        // The judges may not accept a failure that the search has seen, as on an overloaded machine.
+        // The checks may not confirm a failure that the search has seen, for example on an overloaded machine.
         LastCase lastCase = report.outcome() == Verdict.Outcome.UNKNOWN ? LastCase.UNKNOWN : searched;
         if (report.seed() != seed) {
             // Another seed is another task, such as the next cause of a drill.
@@ -82,7 +82,8 @@ public final class CheckProgress {
         int failed = checks(report, Verdict.Outcome.FAIL).size();
         int skipped = checks(report, Verdict.Outcome.SKIPPED).size();
         int before = passedBefore.orElse(passed);
-        // That case runs first and ends the trial, so a count of passes would look as if the program had got worse.
+        // The old failing case runs first and ends the trial, so the number of passes would suggest that the program
+        // got worse.
         if (lastCase == LastCase.FAILS_AGAIN && passed < before && skipped > 0) {
             return Message.of("That case ran first, so {0} of {1} checks were not run.", skipped, all);
         }

@@ -33,7 +33,7 @@ final class Checking {
 
     Report run(Attempt attempt, List<Typed> typed) throws InterruptedException {
         Screen screen = host.screen();
-        // The grader runs no jobs, and a consumer could take records or partitions from the trial.
+        // Stop background jobs. The grader runs none, and a consumer could take records or partitions from the trial.
         host.interpreters().tools().jobs().stopAll();
         host.beforeCheck();
         attempt.bench().findBackground(RunningSystem.class).ifPresent(RunningSystem::close);
@@ -61,7 +61,7 @@ final class Checking {
         }
     }
 
-    /** A grader always runs the trial. */
+    /** Reuses the last trial if only the learner's answers have changed. A grader always runs the trial. */
     private Report judge(Attempt attempt, List<Typed> typed) throws InterruptedException {
         if (listener.equals(SessionListener.NONE) || attempt.lab().questions().isEmpty()) {
             return attempt.check();
@@ -106,7 +106,7 @@ final class Checking {
 
     void setSource(List<SourceFile> files) {
         if (!files.equals(source)) {
-            // The check of the new code may be stopped before it has a report.
+            // Discard the old report now, because the check of the new code may be stopped before it produces one.
             forgetReport();
         }
         source = List.copyOf(files);

@@ -19,8 +19,8 @@ import quorumbook.labs.observe.Stored;
 import quorumbook.repl.page.timeline.Timeline;
 
 /**
- * What belongs to the picture of an attempt beside its history: what was typed when, what the servers did by themselves. It
- * is kept apart, since a judge must see nothing that came by chance. Guarded by itself.
+ * Collects the events that only an attempt's timeline shows: when each line was typed, and what the servers did by themselves. They are not
+ * in the history, because a check must not depend on events that are recorded by chance. Thread-safe.
  */
 final class Chronicle {
     private static final int LONGEST_LINE = 120;
@@ -28,7 +28,7 @@ final class Chronicle {
     private final List<Event> events = new ArrayList<>();
     private Instant begun = Instant.EPOCH;
 
-    /** Earlier lines of the server logs belong to other attempts. */
+    /** Marks the start of the attempt. Earlier lines of the server logs belong to other attempts. */
     synchronized void begin() {
 
         begun = Instant.now();
@@ -46,7 +46,7 @@ final class Chronicle {
         events.add(new Event.Observed(observation.at(), observation));
     }
 
-    /** The attempt's history with all that is known beside it, in no order, nothing twice. */
+    /** Merges the attempt's history with all other known events. The result is unordered and has no duplicates. */
     History with(Attempt attempt, Optional<History> checked, List<Event> discards) {
         Set<Event> all = new LinkedHashSet<>(discards);
         Instant from;
@@ -87,7 +87,7 @@ final class Chronicle {
                 .toList();
     }
 
-    /** Of the sessions that the learner opened; each server that has caught up tells the same. */
+    /** The ends of the sessions that the learner opened. Every up-to-date server has the same ones, so duplicates are removed. */
     private static List<Event> sessionEnds(Attempt attempt) {
         Set<Long> opened = attempt.history().all(Event.SessionOpened.class).stream()
                 .map(Event.SessionOpened::session)

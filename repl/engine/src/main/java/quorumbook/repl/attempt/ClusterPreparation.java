@@ -18,7 +18,7 @@ import quorumbook.labs.machine.Resources;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.Screen;
 
-/** Makes the cluster of an attempt ready in the background, while the learner reads. */
+/** Prepares the cluster of an attempt in the background, while the learner reads. */
 final class ClusterPreparation {
     private static final Duration BETWEEN_PHASES = Duration.ofMillis(100);
 
@@ -28,13 +28,13 @@ final class ClusterPreparation {
     private volatile boolean abandoned;
     private Optional<Future<?>> preparation = Optional.empty();
 
-    /** Says how an attempt begins: on a cluster that was cleaned, or on a new one. */
+    /** Starts an attempt, either on a cleaned cluster or on a new one. */
     @FunctionalInterface
     interface Source {
         Attempt begin(Lab lab, long seed, Progress progress) throws Exception;
     }
 
-    /** Begins at once, on {@code thread}. */
+    /** Starts the preparation on the given executor. */
     static ClusterPreparation begin(Lab lab, long seed, Source source, ExecutorService thread) {
         ClusterPreparation work = new ClusterPreparation();
         CompletableFuture<Attempt> attempt = work.attempt;
@@ -45,7 +45,7 @@ final class ClusterPreparation {
                 Thread.currentThread().interrupt();
                 attempt.completeExceptionally(e);
             } catch (Throwable e) {
-                // Also an error: somebody waits for the end of this.
+                // Catch errors too, because another thread waits for this future.
                 attempt.completeExceptionally(e);
             }
         }));
@@ -66,7 +66,7 @@ final class ClusterPreparation {
         }
     }
 
-    /** What the preparation is doing now, in words; empty once it is over. */
+    /** A description of the current step. Empty once the preparation has finished. */
     Optional<String> phase() {
         return attempt.isDone() ? Optional.empty() : Optional.of(phase);
     }
@@ -82,9 +82,9 @@ final class ClusterPreparation {
     }
 
     /**
-     * The attempt, waited for with its phases on the screen.
+     * Waits for the attempt, and shows the preparation's phases on the screen meanwhile.
      *
-     * @throws ClusterException if it could not be made ready
+     * @throws ClusterException if the cluster could not be prepared
      */
     Attempt ready(Screen screen) throws InterruptedException {
         try {
@@ -107,13 +107,13 @@ final class ClusterPreparation {
         }
     }
 
-    /** Stops a preparation that nobody waits for any more. */
+    /** Cancels a preparation that is no longer needed. */
     void abandon() {
         abandoned = true;
         preparation.ifPresent(each -> each.cancel(true));
     }
 
-    /** Tells {@code listener}, in a sentence, if the preparation fails and was not abandoned. */
+    /** Passes an error message to {@code listener} if the preparation fails and was not abandoned. */
     void onFailure(Consumer<String> listener) {
         CompletableFuture<Attempt> unused = attempt.whenComplete((ready, failure) -> {
             if (failure != null && !abandoned) {

@@ -33,7 +33,7 @@ public final class CommandLineTools {
     private volatile Optional<Attempt> connected = Optional.empty();
     private volatile boolean kafkaIsRunning;
 
-    /** @param copies where servers' files are copied to for a tool; empty if the tools cannot read this machine's files */
+    /** @param copies the folder for copies of servers' files; empty if the tools cannot read this machine's files */
     CommandLineTools(ZkTool zk, KafkaTools kafka, Pipes pipes, Optional<Path> copies, Output screen) {
         this.zk = zk;
         this.kafka = kafka;
@@ -58,9 +58,9 @@ public final class CommandLineTools {
     }
 
     /**
-     * Runs {@code zk …}; tells whether it succeeded.
+     * Runs {@code zk …}, and returns whether it succeeded.
      *
-     * @throws Trouble if it did not since no server answered, though all run
+     * @throws Trouble if no server answered although all are running
      */
     public boolean zk(Pipeline line) throws InterruptedException {
 
@@ -95,20 +95,20 @@ public final class CommandLineTools {
         pipes.run(line, printing, () -> {});
     }
 
-    /** The lines of a file that {@code <} could name. */
+    /** Reads a file's lines, with the same rules as for the redirection {@code <}. */
     public List<String> read(String file) {
         return pipes.read(file);
     }
 
-    /** The lines that the command line gives its tool, from a file or from itself. */
+    /** The tool's standard input, if the command line redirects it from a file or contains it. */
     public Optional<List<String>> input(Pipeline line) {
         return pipes.input(line);
     }
 
     /**
-     * Runs {@code kafka-… …}; tells whether it succeeded.
+     * Runs {@code kafka-… …}, and returns whether it succeeded.
      *
-     * @param input empty if the learner is to type it
+     * @param input the tool's standard input; empty if the learner types it
      */
     public boolean kafka(Pipeline line, Optional<List<String>> input) throws InterruptedException {
         ShellCommand command = new ShellCommand(withBrokerFiles(line.command()), input);
@@ -165,7 +165,7 @@ public final class CommandLineTools {
         return BrokerFiles.copied(command, connected.orElseThrow().cluster(), folder);
     }
 
-    /** The lines that somebody typed to Kafka's last tool while it ran; given only once. */
+    /** Removes and returns the lines that the user typed as input for the last Kafka tool. */
     public List<String> typedToTool() {
         return kafka.takeTyped();
     }

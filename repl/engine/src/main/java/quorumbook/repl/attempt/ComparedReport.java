@@ -5,5 +5,5 @@ import quorumbook.labs.Report;
 import quorumbook.labs.history.Event;
 import quorumbook.repl.page.Page;
 
-/** A report, and the lines that say how it differs from the check before. */
+/** A report, and the lines that describe how it differs from the previous report. */
 public record ComparedReport(Report report, Page progress, List<Event.Predicted> wrongAnswers) {}

@@ -16,7 +16,7 @@ import quorumbook.repl.page.look.PageWriter;
 public final class CompileErrors {
     private static final int COLUMNS = 80;
 
-    /** Of 22, which leaves room for the count of the other errors and for a sentence of the caller's. */
+    /** A screen has 22 rows. The rest are for the number of further errors and for the caller's own message. */
     private static final int ROWS = 18;
 
     private static final int MAX_WARNINGS = 3;
@@ -42,7 +42,7 @@ public final class CompileErrors {
         return page;
     }
 
-    /** The first few, because they share a screen with a failure. */
+    /** Shows only the first few warnings, because they share a screen with a failure. */
     public static Page warnings(List<CompileProblem> warnings) {
         return warnings.stream().limit(MAX_WARNINGS).map(CompileErrors::one).reduce(Page.empty(), Page::then);
     }

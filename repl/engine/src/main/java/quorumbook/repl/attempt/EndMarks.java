@@ -12,8 +12,8 @@ import quorumbook.repl.input.Language;
 import quorumbook.repl.input.SubmittedProgram;
 
 /**
- * The comments with which a hand-in says that an input failed or was stopped at the prompt. Stopped Java has its comment at the end,
- * where earlier releases read it. The others are lines above the input, which those releases ignore.
+ * Writes and reads the comments that mark an input of a hand-in as failed or stopped at the prompt. Stopped Java has its comment at the
+ * end, where earlier releases read it. The other comments are lines above the input, which those releases ignore.
  */
 public final class EndMarks {
     private static final String CTRL_C = " // Ctrl-C // stopped after ";
@@ -32,7 +32,7 @@ public final class EndMarks {
         return STOPPED_JAVA.matcher(java).find() ? java : java + CTRL_C + after.toSeconds() + " s";
     }
 
-    /** @param inputs those of the text, in their order. The text may lack some of them, and have others. */
+    /** Inserts the comments into the text. {@code inputs} are in the text's order, but the text may lack some and have others. */
     public static String addTo(String text, List<Typed> inputs) {
         String typed = SubmittedProgram.of(text).typed();
         int start = typed.isEmpty() ? 0 : text.length() - typed.length();
@@ -58,7 +58,7 @@ public final class EndMarks {
                 .orElse(input.has(Fact.Failed.class) ? "// failed at the prompt\n" : "");
     }
 
-    /** The inputs of that text, each with what its comments say. */
+    /** The inputs of that text, each with the {@link Fact} that its comment records. */
     public static List<Typed> read(String text, List<String> inputs) {
         List<String> lines = text.lines().map(String::strip).toList();
         List<Typed> read = new ArrayList<>();
@@ -83,7 +83,7 @@ public final class EndMarks {
         return new Fact.Stopped(Duration.ofSeconds(Long.parseLong(mark.group(1))));
     }
 
-    /** The line from that index on at which the input begins, or -1. Writing an input may add a semicolon. */
+    /** The index of the input's first line at or after {@code from}, or -1. The saved line may have an added semicolon. */
     private static int find(String input, List<String> lines, int from) {
         String first = input.lines().findFirst().orElse("").strip();
         String withSemicolon = first + ";";

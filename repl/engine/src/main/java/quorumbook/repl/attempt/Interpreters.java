@@ -66,7 +66,7 @@ public final class Interpreters implements AutoCloseable {
     private Optional<Attempt> connected = Optional.empty();
     private volatile boolean javaIsRunning;
 
-    /** @param unstarted why one of the JVMs did not start, if one did not */
+    /** @param unstarted supplies the reason if one of the JVMs did not start */
     private Interpreters(
             ScreenOutput output,
             WorkerJvmPool pool,
@@ -91,7 +91,7 @@ public final class Interpreters implements AutoCloseable {
         return of(program, program.mainStation(), screen);
     }
 
-    /** The same, with the JVMs of that station. */
+    /** Like {@link #of(Program, Screen)}, but uses the JVMs of that {@link Station}. */
     public static Interpreters of(Program program, Station station, Screen screen) {
 
         ScreenOutput output = new ScreenOutput(screen);
@@ -114,11 +114,11 @@ public final class Interpreters implements AutoCloseable {
     }
 
     /**
-     * As above, for a stranger's submission: what it defines is compiled in one JVM and run in cells, and so are Kafka's
-     * tools; its {@code zk} commands speak to the exercise's servers alone; commands that read or write files of this
-     * machine are refused. Starts nothing yet.
+     * Creates interpreters for an untrusted submission, without starting anything. Its Java is compiled in one JVM. That Java and Kafka's
+     * tools run in sandboxes, and {@code zk} commands reach only the exercise's servers. Commands that read or write files of this machine
+     * are refused.
      *
-     * @throws quorumbook.labs.cluster.ClusterException if there are no cells here
+     * @throws quorumbook.labs.cluster.ClusterException if this machine cannot run sandboxes
      */
     public static Interpreters sandboxed(Program program, Screen screen) {
         Sandbox sandbox = program.sandbox();
@@ -137,19 +137,19 @@ public final class Interpreters implements AutoCloseable {
                 List.of());
     }
 
-    /** Why the learner's programs cannot be run here as the lab needs. A sandbox can be paused on every system. */
+    /** Why the learner's programs cannot run here as the exercise requires, if so. A sandbox can be paused on every system. */
     public Optional<String> refusal(Lab lab) {
         return sandbox.isPresent()
                 ? Optional.empty()
                 : Demands.refusalWithoutSandbox(lab.demands(), System.getProperty("os.name"));
     }
 
-    /** That a JVM did not start, a sentence: so the submission cannot be judged by what came of it. */
+    /** An error message if a JVM did not start. The submission's result must not be judged then. */
     Optional<String> trouble() {
         return unstarted.get().map(words -> Texts.of("A JVM for the submission {0}", words));
     }
 
-    /** What this submission has run into so far, such as {@code limit: memory}, each with what happened. */
+    /** The limits that this submission has hit so far, such as {@code limit: memory}, each with a description. */
     public List<String> limits() {
         return sandbox.map(Sandbox::limits).orElse(List.of());
     }
@@ -159,14 +159,14 @@ public final class Interpreters implements AutoCloseable {
         sandbox.ifPresent(each -> each.explainFailure(submission, lab, java));
     }
 
-    /** The limits that a sandbox would have enforced since the last call. In a sandbox there are none. */
+    /** The sandbox limits that were exceeded without a sandbox since the last call. Always empty in a sandbox. */
     Set<ResourceLimit> takeUnenforcedLimits() {
         Set<ResourceLimit> limits = EnumSet.noneOf(ResourceLimit.class);
         outsideSandbox.forEach(ground -> limits.addAll(ground.takeLimits()));
         return limits;
     }
 
-    /** Whether a stranger sent so much that the servers are not as good as new, however clean they look. */
+    /** Whether untrusted code has sent so much data that the servers must not be reused, even if they seem clean. */
     public boolean haveFilledServers() {
         return sandbox.filter(each -> each.ground().hasFilledServers()).isPresent();
     }
@@ -176,7 +176,7 @@ public final class Interpreters implements AutoCloseable {
         return programs.files();
     }
 
-    /** Finds the errors in a program for that lab. It compiles in this JVM, so it is not for a stranger's submission. */
+    /** A compiler that finds the errors in a program for that exercise. It runs in this JVM, so it is not for untrusted code. */
     public ProgramCompiler compiler(Lab lab) {
         return compilers.of(
                 Connections.ofShape(lab.cluster()), RequiredMethods.of(lab), RequiredMethods.ofAllChecks(lab));
@@ -198,35 +198,35 @@ public final class Interpreters implements AutoCloseable {
         return java.isPresent();
     }
 
-    /** How long the learner's JVM was waited for so far. */
+    /** The total time spent waiting for the agent JVM so far. */
     public Duration waitedForJava() {
         return java.map(LearnerJava::waited).orElse(Duration.ZERO);
     }
 
-    /** The processor time that the learner's JVMs which run now have used so far, as far as this machine tells. */
+    /** The CPU time that the learner's running JVMs have used so far, as far as the operating system reports it. */
     public Duration cpu() {
         return programs.cpuOfCopies().plus(java.map(LearnerJava::cpu).orElse(Duration.ZERO));
     }
 
-    /** Keeps JVMs ready for that many workers. At the prompt, as many again are ready for the run that confirms a failure. */
+    /** Starts JVMs in advance for that many workers. At the prompt it starts twice as many, for the run that confirms a failure. */
     void expect(int workers) {
         int jvms = screen.isAttended() ? 2 * workers : workers;
         DaemonThreads.start("quorumbook-forking", () -> pool.expect(jvms));
     }
 
-    /** Whether that has been done for so many. */
+    /** Whether the pool has JVMs for that many workers. */
     public boolean hasForked(int copies) {
         return pool.has(copies);
     }
 
-    /** Connects all three to the attempt's cluster, each when it is first used; lends it what runs programs. */
+    /** Connects each interpreter to the attempt's cluster at its first use, and gives the attempt the means to run programs. */
     synchronized void connect(Attempt attempt) {
         if (connected.filter(attempt::equals).isPresent()) {
             return;
         }
-        // Before any JVM runs: what it has is settled when it starts.
+        // Connect the sandbox before any JVM runs, because a JVM's configuration is fixed when it starts.
         sandbox.ifPresent(each -> each.connect(attempt));
-        // An earlier attempt's are not this one's.
+        // Discard the limits that an earlier attempt has exceeded.
         takeUnenforcedLimits();
         connected = Optional.of(attempt);
         output.hideConnectionEvents(attempt.lab().id().equals(PracticeCluster.WELCOME));
@@ -247,12 +247,12 @@ public final class Interpreters implements AutoCloseable {
         return java.get();
     }
 
-    /** Starts what the first snippet would have to wait for; for a thread that has time. */
+    /** Starts the Java interpreter, so that the first snippet does not wait for it. Call it on a background thread. */
     public void warmUp() {
         openJava().warmUp();
     }
 
-    /** Lets go of the cluster: sessions end, definitions are forgotten. */
+    /** Disconnects from the cluster, which closes the ZooKeeper sessions and discards the Java definitions. */
     synchronized void disconnect() {
         if (connected.isPresent()) {
             connected = Optional.empty();
@@ -307,7 +307,7 @@ public final class Interpreters implements AutoCloseable {
         }
     }
 
-    /** As jshell shows it; a sentence of ours is wrapped, a program's lines are not. */
+    /** Shows the result as jshell does. Quorumbook's own messages are wrapped, and a program's lines are not. */
     private void show(Page.Writing page, Result result) {
         if (result instanceof Result.Rejected rejected) {
             page.page(CompileErrors.ofSnippet(rejected, files()));
@@ -320,7 +320,7 @@ public final class Interpreters implements AutoCloseable {
         }
     }
 
-    /** What an earlier input or a job has printed is not this input's error, and the jobs get room to print again. */
+    /** Discards the errors of earlier inputs and jobs, and renews the amount of output that jobs may print. */
     public void beginInput() {
         output.takeErrors();
         output.countInput();
@@ -331,7 +331,7 @@ public final class Interpreters implements AutoCloseable {
         return output.takeErrors();
     }
 
-    /** The last one that a Kafka tool printed; empty if none has. */
+    /** The last stack trace that a Kafka tool printed; empty if there is none. */
     public List<String> lastStackTrace() {
         return output.lastStackTrace();
     }
@@ -340,7 +340,7 @@ public final class Interpreters implements AutoCloseable {
         return tools;
     }
 
-    /** Stops what is running; tells whether there was anything that stops in its own way. */
+    /** Stops the running Java or Kafka tool. Returns false if neither was running. */
     public boolean interrupt() {
         return javaIsRunning ? java.map(LearnerJava::interrupt).orElse(false) : tools.interrupt();
     }
@@ -380,17 +380,17 @@ public final class Interpreters implements AutoCloseable {
         return java.map(LearnerJava::snippets).orElse(List.of());
     }
 
-    /** The Java that holds from one attempt to the next. */
+    /** The Java definitions that carry over from one attempt to the next. */
     public List<String> definitions() {
         return java.map(LearnerJava::definitions).orElse(List.of());
     }
 
-    /** Those of them that this Java uses, or that a trial of this attempt has called. */
+    /** The {@link #definitions} that this Java uses, or that a trial of this attempt has called. */
     public List<String> definitionsUsedBy(String source) {
         return java.map(open -> open.definitionsUsedBy(source)).orElse(List.of());
     }
 
-    /** Removes the learner's variables, methods and types of that name. Tells whether there were any. */
+    /** Removes the learner's variables, methods and types of that name. Returns whether there were any. */
     public boolean drop(String name) {
         return java.map(open -> open.drop(name)).orElse(false);
     }
@@ -408,7 +408,7 @@ public final class Interpreters implements AutoCloseable {
         java.ifPresent(LearnerJava::restart);
     }
 
-    /** What can be typed next in each. */
+    /** The source of completions for all three interpreters. */
     public Vocabulary vocabulary() {
         return tools.vocabulary(this::openJava);
     }
@@ -420,7 +420,7 @@ public final class Interpreters implements AutoCloseable {
         tools.close();
         java.ifPresent(LearnerJava::close);
         if (sandbox.isPresent()) {
-            // Its JVMs hold this stranger's limits; those of a user are handed on.
+            // A sandbox's JVMs carry this submission's limits, so they are closed. A pool without a sandbox is reused.
             pool.close();
             sandbox.get().ground().close();
         }

@@ -65,7 +65,7 @@ final class JavaJob implements JobProcess {
         }
     }
 
-    /** A stop and {@code System.exit} are ordinary ends of a job. */
+    /** Evaluates one input. A stop or {@code System.exit} is a normal end of a job, and is not shown as a failure. */
     private boolean evaluate(String input, boolean showsValue) {
         if (stop.getCount() == 0) {
             return false;
@@ -77,7 +77,7 @@ final class JavaJob implements JobProcess {
                         && List.of(Result.Cause.INTERRUPTED, Result.Cause.EXIT).contains(ended.cause())))
                 .flatMap(each -> each.shown().stream())
                 .forEach(line -> output.failure(Texts.of("{0}\n", line)));
-        // As an event, the value is shown however much the job has printed.
+        // Send the value as an event, so that it is shown even if the job has reached its output limit.
         evaluation.results().stream()
                 .filter(each -> showsValue && each instanceof Result.Value)
                 .flatMap(each -> each.shown().stream())

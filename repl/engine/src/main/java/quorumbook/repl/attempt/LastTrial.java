@@ -19,11 +19,11 @@ import quorumbook.labs.kit.Trial;
  * @param code the learner's Java, which an editor can change without any input
  */
 record LastTrial(History history, int inputs, List<String> code) {
-    /** An answer, a wait, or a command that only reads, as those do that the verdict of a wrong answer suggests. */
+    /** Matches a prediction, a wait, or a read-only command such as those that the verdict of a wrong answer suggests. */
     private static final Pattern CHANGES_NOTHING = Pattern.compile(
             "/(predict|await)\\b.*|zk\\h+(get|ls|stat|config)\\b.*|kafka-[\\w.-]+\\h(.*\\h)?(--describe|--list|describe)(\\h.*)?");
 
-    /** The report for the answers given since; empty if anything else has changed or is wrong, so that the trial must run again. */
+    /** Judges the recorded history with the new answers. Empty if anything else has changed or fails, so the trial must run again. */
     Optional<Report> withNewAnswers(Lab lab, History now, List<Typed> typed, List<String> codeNow) {
         List<Event.Predicted> answers = now.all(Event.Predicted.class).stream()
                 .skip(history.all(Event.Predicted.class).size())

@@ -12,8 +12,8 @@ import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.ServerSight;
 
 /**
- * What is new in a stream of observations: a change counts once two observations in a row agree on it. A server that starts
- * is no news before it answers, unless that takes unusually long.
+ * Finds the changes in a stream of observations that are worth reporting. A change counts once two observations in a row agree on it. A
+ * starting server is not reported until it answers, unless that takes unusually long.
  */
 final class News {
     private static final Duration LONGEST_START = Duration.ofSeconds(15);
@@ -28,7 +28,7 @@ final class News {
         rememberWhoIsDown();
     }
 
-    /** What this observation confirms, a sentence each. */
+    /** The changes that this observation confirms, one sentence each. */
     List<String> in(Observation now) {
         boolean confirmed = roles(now).equals(roles(latest));
         latest = now;
@@ -49,7 +49,7 @@ final class News {
                 .forEach(sight -> lastDown.put(sight.node(), latest.at()));
     }
 
-    /** That server, or what was told of it before if it only starts. */
+    /** The server's state, or its last reported state if the new one is temporary or misleading. */
     private ServerSight unlessStarting(ServerSight sight) {
         boolean starting = sight.role() == Role.SILENT
                 && Optional.ofNullable(lastDown.get(sight.node()))
@@ -60,14 +60,14 @@ final class News {
                 : sight;
     }
 
-    /** Only brokers are asked about the controllers, so without a broker a controller seems silent. */
+    /** The controllers' state is queried through the brokers, so without a broker a controller seems silent. */
     private boolean cannotBeSeen(ServerSight sight) {
         return sight.node().kind() == NodeId.Kind.CONTROLLER
                 && sight.role() == Role.SILENT
                 && latest.servers().stream().noneMatch(each -> each.role() == Role.BROKER);
     }
 
-    /** A server that is alone says for a moment that it does not serve yet, as one that looks for a leader does. */
+    /** A standalone server briefly answers that it is not serving yet, which looks like a leader election. */
     private boolean looksForNobody(ServerSight sight) {
         return sight.role() == Role.LOOKING
                 && latest.servers().stream()

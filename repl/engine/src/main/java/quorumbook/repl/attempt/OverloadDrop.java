@@ -7,7 +7,7 @@ import quorumbook.repl.input.ParsedInput;
 final class OverloadDrop {
     private OverloadDrop() {}
 
-    /** Tells whether there was a method with that signature. */
+    /** Returns whether there was a method with that signature. */
     static boolean drop(Interpreters interpreters, String signature) {
         String name = signature.substring(0, signature.indexOf('(')).strip();
         List<ParsedInput> named = interpreters.definitions().stream()

@@ -8,11 +8,11 @@ import quorumbook.labs.Verdict.Outcome;
 import quorumbook.repl.file.MarkerLine;
 
 /**
- * What the ordinary {@code /check} said about exactly this work, as the last line of a hand-in has it. A learner can edit that
+ * The result of the ordinary {@code /check} for exactly this work, which is stored in the last line of a hand-in. A learner can edit that
  * line, so it never earns points. It lets a grader notice that its own result differs.
  *
  * @param failed the ids of the checks that failed; empty if they are not recorded
- * @param passed those that passed, although the exercise was not solved
+ * @param passed the ids of the checks that passed, although the exercise was not solved
  */
 public record PromptVerdict(boolean isSolved, List<String> failed, List<String> passed) {
     private static final MarkerLine MARKER =
@@ -44,7 +44,7 @@ public record PromptVerdict(boolean isSolved, List<String> failed, List<String> 
                 .toList();
     }
 
-    /** Empty for a file of an earlier release, and for work that was not checked as it is. */
+    /** Reads the verdict from a submission. Empty for a file of an earlier release, or if this version was not checked. */
     public static Optional<PromptVerdict> in(String submission) {
         return MARKER.in(submission)
                 .reduce((earlier, later) -> later)
@@ -55,7 +55,7 @@ public record PromptVerdict(boolean isSolved, List<String> failed, List<String> 
         return list == null || list.isBlank() ? List.of() : List.of(list.strip().split(" "));
     }
 
-    /** With its line break. */
+    /** The comment line for a hand-in, including its line break. */
     public String line() {
         String others = passed.isEmpty() ? "" : "; passed " + String.join(" ", passed);
         return ("// /check: " + (isSolved ? "passed" : "failed " + String.join(" ", failed) + others)).strip() + "\n";

@@ -8,7 +8,7 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.repl.engine.Connections;
 
-/** Where the learner's Java reaches the cluster of an attempt. */
+/** Builds the {@link Connections} through which the learner's Java reaches the cluster of an attempt. */
 final class Reach {
     private Reach() {}
 
@@ -21,8 +21,8 @@ final class Reach {
     }
 
     /**
-     * Where any broker is reached: each tells clients of the others. No ZooKeeper server does, and a copy of a program that is
-     * given relays must not find the way past them.
+     * The addresses of all brokers, because each broker directs clients to the others. ZooKeeper servers do not, and they are omitted so
+     * that a worker that is given proxies cannot bypass them.
      */
     static Set<String> brokers(Cluster cluster) {
         return cluster.spec().nodes().stream()

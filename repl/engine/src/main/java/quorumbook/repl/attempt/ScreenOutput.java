@@ -10,7 +10,7 @@ import quorumbook.repl.page.Part;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 
-/** What a running program says and asks, on the screen. It keeps the start of what may be error messages. */
+/** Connects a running program's output and input to the screen. It also collects the start of text that may be an error message. */
 final class ScreenOutput implements Output {
     private static final int MAX_ERROR_TEXT = 16 << 10;
 
@@ -34,7 +34,7 @@ final class ScreenOutput implements Output {
         errors.append(text, 0, Math.min(text.length(), MAX_ERROR_TEXT - errors.length()));
     }
 
-    /** What was kept since the last call. */
+    /** Removes and returns the collected error text. */
     synchronized String takeErrors() {
         String text = errors.toString();
         errors.setLength(0);
@@ -43,7 +43,7 @@ final class ScreenOutput implements Output {
 
     @Override
     public void out(String text) {
-        // Several of Kafka's tools print their errors here.
+        // Several of Kafka's tools print their errors on standard output.
         if (text.contains("Exception") || text.contains("Error")) {
             keepError(text);
         }

@@ -103,14 +103,14 @@ public final class SessionHost implements AutoCloseable {
     }
 
     /**
-     * From now on, starts a second cluster after a check if the next attempt cannot use the first. After a pass, that attempt is
-     * expected at the {@linkplain #setNextLab next lab}, and otherwise at the same one.
+     * Enables starting a spare cluster after a check, if the next attempt cannot reuse the current one. After a pass, the next attempt is
+     * assumed to be at the {@linkplain #setNextLab next exercise}, and otherwise at the same one.
      */
     public void keepSpareCluster() {
         keepsSpare = true;
     }
 
-    /** From now on, the welcome lesson's servers start when it opens. Otherwise they start when an input needs them. */
+    /** Makes the welcome lesson's servers start when it opens. By default they start when an input needs them. */
     public void startWelcomeEarly() {
         startsWelcomeEarly = true;
     }
@@ -137,7 +137,7 @@ public final class SessionHost implements AutoCloseable {
                         () -> changeSpare(Clusters::spareIfNotReusable));
     }
 
-    /** In the background, since an earlier spare may have to end first, but before the next session's preparation. */
+    /** Runs in the background, since an earlier spare may have to stop first. It is queued before the next session's preparation. */
     private void changeSpare(Consumer<Clusters> change) {
         if (keepsSpare && !preparing.isShutdown()) {
             preparing.execute(() -> clusters.ifPresent(change));
@@ -173,7 +173,7 @@ public final class SessionHost implements AutoCloseable {
         return active.filter(each -> each.session().equals(session)).isPresent();
     }
 
-    /** Empty unless this is the current session, so that no other can reach the cluster. */
+    /** Empty unless this is the current session, so that no other session can reach the cluster. */
     Optional<ClusterPreparation> preparation(AttemptSession session) {
         return active.filter(each -> each.session().equals(session)).flatMap(Active::preparation);
     }
@@ -213,17 +213,17 @@ public final class SessionHost implements AutoCloseable {
             if (!changes.isEmpty()) {
                 active.ifPresent(each -> each.session().observed(now));
             }
-            // A check says itself what it does to the servers.
+            // A check reports its own actions on the servers.
             if (!isChecking) {
                 changes.forEach(change -> screen.happened(Page.of(Span.warning(change))));
             }
         });
     }
 
-    /** Cancels a preparation, then ends the interpreters. A cluster that is ready stays for its next user. */
+    /** Cancels a preparation, then closes the interpreters. A cluster that is ready keeps running for its next user. */
     @Override
     public void close() {
-        // In this order, the interrupted start of a cluster is not reported as a failure.
+        // Deactivate first, so that the interrupted start of a cluster is not reported as a failure.
         deactivate();
         preparing.shutdownNow();
         try {

@@ -5,7 +5,7 @@ import quorumbook.labs.Attempt;
 import quorumbook.labs.Report;
 import quorumbook.repl.engine.result.Evaluation;
 
-/** Follows one {@link AttemptSession}, on the thread that runs its input. The grader needs none. */
+/** Receives the events of one {@link AttemptSession}, on the thread that runs its input. The grader uses no listener. */
 public interface SessionListener {
     SessionListener NONE = new SessionListener() {};
 
@@ -16,7 +16,7 @@ public interface SessionListener {
      */
     default void beforeStart() {}
 
-    /** The interpreters are about to be used. Is called for every use. */
+    /** Called before every use of the interpreters. */
     default void beforeUse() {}
 
     default void inputRecorded() {}
@@ -33,7 +33,7 @@ public interface SessionListener {
 
     default void javaEvaluated(String source, Evaluation evaluation) {}
 
-    /** Removes that name or signature from the stored program, and tells whether that had it. */
+    /** Removes that name or signature from the stored program, and returns whether the program had it. */
     default boolean beforeDrop(String name) {
         return false;
     }

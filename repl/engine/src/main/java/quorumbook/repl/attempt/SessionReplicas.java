@@ -48,7 +48,7 @@ public final class SessionReplicas {
         return watch().map(ReplicaWatch::discards).orElse(List.of());
     }
 
-    /** Logs diverge while a broker is away, and the input may make one of them truncate. */
+    /** Reads the replicas if a node is not running, because logs diverge then, and the input may make a broker truncate its log. */
     void beforeInput() {
         lookIf(session.attemptNow().stream()
                 .flatMap(attempt -> attempt.cluster().conditions().values().stream())
@@ -59,7 +59,7 @@ public final class SessionReplicas {
         lookIf(watch().filter(ReplicaWatch::hasDiverged).isPresent());
     }
 
-    /** For the timeline. */
+    /** The records that replicas have discarded, as events for the timeline. */
     List<Event> events() {
         lookIf(true);
         return discards().stream()
@@ -88,7 +88,7 @@ public final class SessionReplicas {
         return watch;
     }
 
-    /** The history has the lab's own writes. We do not know what the learner's producers were told. */
+    /** Only the exercise's own writes are in the history. The acknowledgements of the learner's producers are unknown. */
     private boolean wasAcknowledged(PartitionSight partition, long offset, String value) {
         Optional<Position> position = Optional.of(Position.offset(partition.topic(), partition.partition(), offset));
         return session.attemptNow().stream()

@@ -20,9 +20,9 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.file.AnswerNote;
 import quorumbook.repl.file.MarkerLine;
 
-/** The file of a submission: its header, and how it is written and read. */
+/** Reads and writes the parts of a submission file, such as its header. */
 public final class Submission {
-    /** Begins the line with which an answer to a drill names the cause that it repairs. */
+    /** The prefix of the line in which an answer to a drill names the cause that it repairs. */
     public static final String CAUSE = "// cause:";
 
     private static final long SEED_OF_ANSWERS = 4711;
@@ -41,9 +41,9 @@ public final class Submission {
     }
 
     /**
-     * The seed of the attempt in which a submission's questions were answered, if it says so. "9" is right or wrong for the
-     * values that the learner saw, whatever other values would make of it. An exercise that asks nothing has no such seed:
-     * it may draw its faults from it, which nobody is to choose.
+     * The seed of the attempt in which the submission's questions were answered, if its header has one. An answer such as "9" is right or
+     * wrong only for the values that the learner saw. An exercise without questions has no such seed, because the seed may determine its
+     * faults, which a learner must not choose.
      */
     public static OptionalLong draw(Lab lab, String submission) {
         Optional<Long> written = headerOf(lab.id().toString())
@@ -79,13 +79,13 @@ public final class Submission {
                 .findFirst();
     }
 
-    /** The text with an empty comment in place of each line of a header, and without the verdict of the prompt. */
+    /** The text with an empty comment in place of each header line, and without the {@link PromptVerdict}. */
     public static String withoutHeader(String exercise, String text) {
         String plain = headerOf(exercise).replaceIn(text, "//\n");
         return PromptVerdict.removedFrom(AnswerNote.MARKER.replaceIn(plain, "//\n"));
     }
 
-    /** A check, or reading /answer, changes the notes in a submission, and is no further work. */
+    /** Compares two submissions without their notes, which a check or {@code /answer} changes although the work is the same. */
     public static boolean isSameWork(String one, String other) {
         return withoutNotes(one).equals(withoutNotes(other));
     }
@@ -94,13 +94,13 @@ public final class Submission {
         return PromptVerdict.removedFrom(AnswerNote.removedFrom(submission));
     }
 
-    /** What one types in a shell to have the file judged as a teacher would. */
+    /** The shell command that checks the file as a teacher would. */
     public static String check(LessonId exercise, Path file) {
         String name = file.toString();
         return "quorumbook check " + exercise + " " + (name.contains(" ") ? '"' + name + '"' : name);
     }
 
-    /** Writes the file over what there was, and makes the folders it lies in. */
+    /** Writes or overwrites the file, and creates its parent folders. */
     public static void write(Path file, String text) throws IOException {
         Path folder = file.toAbsolutePath().getParent();
         if (folder != null) {
@@ -109,7 +109,7 @@ public final class Submission {
         Files.writeString(file, text, StandardCharsets.UTF_8);
     }
 
-    /** The reason for a person; the JDK's messages are mostly the name of the file alone. */
+    /** A readable reason for the failure. The JDK's messages mostly contain only the file's name. */
     public static String why(IOException e) {
         if (e instanceof AccessDeniedException) {
             return "you may not write there";

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A line of an attempt.
+ * One input that the learner typed in an attempt, with the {@link Fact}s about it.
  *
- * @param text without blanks around it
+ * @param text the input without leading and trailing whitespace
  */
 public record Typed(String text, List<Fact> facts) {
     public Typed {

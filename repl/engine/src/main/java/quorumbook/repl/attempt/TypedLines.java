@@ -11,13 +11,13 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.repl.input.ShellCommand;
 
-/** Everything typed in an attempt, oldest first, with what was typed to the programs that the lines ran. */
+/** The lines typed in an attempt, oldest first, including the standard input that was typed for the tools that they ran. */
 public final class TypedLines {
     private final List<Typed> lines = new ArrayList<>();
     private final List<Fact> beforeNext = new ArrayList<>();
     private Map<NodeId, Endpoint> addresses = Map.of();
 
-    /** Whether the running input is the last line. Many inputs are not recorded. */
+    /** Whether the last line is the input that is running now. It may not be, because many inputs are not recorded. */
     private boolean isRunning;
 
     void add(String text) {
@@ -31,21 +31,21 @@ public final class TypedLines {
         lines.addAll(stored);
     }
 
-    /** What the last line has run was given that by the learner: whoever runs it again has to give it too. */
+    /** Appends the standard input that the learner typed for the last line's tool, so that a replay can supply it too. */
     public void toProgram(List<String> input) {
         if (isRunning && !input.isEmpty()) {
             replaceLast(line -> line.withText(ShellCommand.typed(line.text(), input)));
         }
     }
 
-    /** The last line has read a file that the grader will not have, so it becomes this command with those lines. */
+    /** Replaces the last line with this command and its inline input, because the grader will not have the file that it read. */
     public void inlineInput(String command, List<String> input) {
         if (isRunning && ShellCommand.fits(command, input)) {
             replaceLast(line -> line.withText(ShellCommand.typed(command, input)));
         }
     }
 
-    /** The running input had no effect, so it does not belong in a submission. What happened before it still does. */
+    /** Removes the running input, which had no effect. The facts about events before it move to the next line. */
     public void dropRunning() {
         if (isRunning) {
             lines.remove(lines.size() - 1).facts().stream()
@@ -82,7 +82,7 @@ public final class TypedLines {
         }
     }
 
-    /** Where the lines reached the servers. They are still known when the servers have ended. */
+    /** The server addresses that the lines used. They remain available after the servers have stopped. */
     public Map<NodeId, Endpoint> addresses() {
         return addresses;
     }

@@ -16,9 +16,9 @@ import quorumbook.labs.observe.Expiry;
 import quorumbook.labs.observe.Stored;
 import quorumbook.labs.observe.Zxid;
 
-/** Notes the changes that no line has made, and that later lines may rely on: znodes that expire, and servers that a check repairs. */
+/** Records changes that no typed line made, but that later lines may rely on: expired znodes, and servers that a check repairs. */
 final class UntypedChanges {
-    /** Reading a transaction log takes time, so that begins only with a line that may create such a znode. */
+    /** Matches a line that may create an expiring znode. Reading the transaction log is slow, so it starts only after such a line. */
     private static final Pattern MAY_EXPIRE =
             Pattern.compile("^zk\\s.*\\bcreate\\b.*\\s-[a-z]*[cet]|CONTAINER|WITH_TTL|EPHEMERAL");
 
@@ -36,7 +36,7 @@ final class UntypedChanges {
                 now -> newExpiries(now, (expiry, log) -> typed.noteBeforeNext(new Fact.AfterExpiry(expiry.path()))));
     }
 
-    /** If the line has created the znode again, that had expired before the line reached the server. */
+    /** If the line has recreated an expired znode, the expiry came before this line. Otherwise it is noted for the next line. */
     void afterLine(Attempt attempt) {
         newExpiries(attempt, (expiry, log) -> {
             if (log.changesOf(expiry.path(), expiry.deleted()).isEmpty()) {
@@ -67,7 +67,7 @@ final class UntypedChanges {
 
     private void newExpiries(Attempt attempt, BiConsumer<Expiry, Stored> found) {
         Cluster cluster = attempt.cluster();
-        // The znodes of brokers expire too, and /await waits for what follows from that.
+        // Skip Kafka clusters. The brokers' znodes expire too, and /await already waits for the consequences.
         if (!readsLog || !cluster.bootstrapServers().isEmpty()) {
             return;
         }

@@ -12,7 +12,7 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Suggestion;
 
-/** What can be typed next in the three languages, as each of them knows it; runs nothing of it. */
+/** Supplies completions and documentation for Java, ZooKeeper's shell and Kafka's tools, without running the input. */
 public final class Vocabulary {
     private static final int FEW = 3;
 
@@ -20,7 +20,7 @@ public final class Vocabulary {
     private final ZkTool zk;
     private final KafkaTools kafka;
 
-    /** @param java opens it if it is not open yet */
+    /** @param java opens the Java interpreter if it is not open yet */
     Vocabulary(Supplier<LearnerJava> java, ZkTool zk, KafkaTools kafka) {
         this.java = java;
         this.zk = zk;
@@ -33,7 +33,7 @@ public final class Vocabulary {
                 .toList();
     }
 
-    /** What the class or method at the cursor is for, if that is known. */
+    /** The documentation of the class or method at the cursor, if there is any. */
     public Optional<Page> explain(String source, int cursor) {
         List<JavadocEntry> known = java.get().explain(source, cursor);
         return known.isEmpty() ? Optional.empty() : Optional.of(page(known));
@@ -41,7 +41,7 @@ public final class Vocabulary {
 
     private static Page page(List<JavadocEntry> known) {
         Page.Writing page = Page.writing();
-        // Many are a list, which has to fit on the screen.
+        // Separate only a few entries with empty lines, because a long list has to fit on the screen.
         boolean apart = known.size() <= FEW;
         for (JavadocEntry each : known) {
             each.signatures().forEach(signature -> page.indented(4, Span.code(signature)));
@@ -63,7 +63,7 @@ public final class Vocabulary {
         return zk.flags(command);
     }
 
-    /** The names of a znode's children, or none if the ensemble does not say within half a second. */
+    /** The names of a znode's children, or none if the ensemble does not answer within half a second. */
     public List<String> children(String path) {
         return zk.children(path);
     }

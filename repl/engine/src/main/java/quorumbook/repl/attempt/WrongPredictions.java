@@ -21,10 +21,10 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
 /**
- * The predictions that are wrong, for display only. A check ends at its first wrong answer, so this corrects that answer in a copy
- * of the history, and judges the copy to find the next.
+ * The predictions that are wrong, for display only. A check ends at its first wrong answer, so this corrects that answer in a copy of the
+ * history, and judges the copy to find the next.
  *
- * @param hasUnnamed whether one of them is in no verdict of the report
+ * @param hasUnnamed whether any wrong prediction is not mentioned in the report's verdicts
  */
 public record WrongPredictions(List<Event.Predicted> all, boolean hasUnnamed) {
 
@@ -53,7 +53,7 @@ public record WrongPredictions(List<Event.Predicted> all, boolean hasUnnamed) {
                 found.size() > named);
     }
 
-    /** Empty if the verdicts name them all. */
+    /** Lists the questions with wrong answers. Empty if the verdicts already mention them all. */
     public Page page() {
         List<String> questions = all.stream().map(Event.Predicted::question).toList();
         return hasUnnamed

@@ -1,4 +1,4 @@
-/** One attempt at a lab, with its cluster and interpreters. Start at {@code AttemptSession}. It knows no lesson. */
+/** One attempt at an exercise, with its cluster and interpreters. Start at {@code AttemptSession}. It does not depend on lessons. */
 @NullMarked
 package quorumbook.repl.attempt;
 
