@@ -24,7 +24,7 @@ final class ApplicationControl {
                 .toList();
     }
 
-    /** Returns what was done. */
+    /** Returns a message that describes what was done. */
     static String apply(Command command, Application application) throws InterruptedException {
         switch (command) {
             case START -> {

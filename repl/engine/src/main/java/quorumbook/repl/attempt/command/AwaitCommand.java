@@ -22,11 +22,11 @@ import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Waits until nothing is under way in the cluster: verbs return when a process runs, elections come after that. */
+/** Implements {@code /await}, which waits until the cluster has settled. Actions return once a process runs, before any election. */
 final class AwaitCommand implements CommandHandler<AttemptSession> {
     private static final Duration PATIENCE = Duration.ofSeconds(45);
 
-    /** For what only the exercise knows of. Who does not come to rest by then keeps nobody waiting. */
+    /** The timeout for the exercise's own condition, {@code isAtRest}. After it, the command succeeds with a warning. */
     private static final Duration REST = Duration.ofSeconds(20);
 
     /** A little less than a grader allows for one input. */
@@ -82,7 +82,8 @@ final class AwaitCommand implements CommandHandler<AttemptSession> {
         try {
             Eventually.Sight<Observation> agreed = Eventually.look(
                     PATIENCE, () -> seen(session), seen -> seen.at().isAfter(begun) && isOver.test(seen));
-            // Others may write all the time: who has what the leader had then is up to date.
+            // Clients may write constantly, so a server counts as up to date once it has what the leader had when the
+            // roles settled.
             return agreed.satisfied()
                     ? Eventually.look(
                             PATIENCE,

@@ -13,7 +13,7 @@ import quorumbook.repl.page.Span;
 import quorumbook.repl.page.timeline.Moment;
 import quorumbook.repl.page.timeline.Timeline;
 
-/** Judges the cluster as it is now. */
+/** Implements {@code /check}, which judges the cluster in its current state. */
 public final class CheckCommand implements CommandHandler<AttemptSession> {
 
     @Override
@@ -21,7 +21,7 @@ public final class CheckCommand implements CommandHandler<AttemptSession> {
         return check(session, words, report -> Page.empty());
     }
 
-    /** @param warningsFor what the verdict begins with */
+    /** @param warningsFor supplies the warnings that are shown above the verdict */
     public static Reply check(AttemptSession session, Words words, Function<Report, Page> warningsFor)
             throws Exception {
         boolean details = words.first().equals("details");
@@ -74,7 +74,7 @@ public final class CheckCommand implements CommandHandler<AttemptSession> {
         return words.first().equals("details") && session.latestReport().isPresent();
     }
 
-    /** The moments of the timeline in which a claim broke. The timeline is built only if a check points to one. */
+    /** The timeline's moments at which a claim was violated. The timeline is built only if a check has evidence. */
     private static Function<Report.Judged, List<Integer>> moments(AttemptSession session, Report report)
             throws InterruptedException {
         if (report.judged().stream().allMatch(each -> report.evidence(each).isEmpty())) {

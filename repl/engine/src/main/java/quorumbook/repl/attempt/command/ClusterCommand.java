@@ -12,7 +12,7 @@ import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Shows every server with what it says of itself, who is connected, who watches what, and every replica. */
+/** Implements {@code /cluster}, which shows the state of each server, the sessions and their watches, and each replica. */
 final class ClusterCommand implements CommandHandler<AttemptSession> {
     private static final String WATCH = "--watch";
 

@@ -13,7 +13,7 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** How a cluster looks: its servers, the sessions and what they watch, the replicas of each partition. */
+/** Formats a {@link ClusterSight} as tables: the servers, the sessions with their watches, and the replicas of each partition. */
 final class ClusterPage {
     private static final int MOST_REPLICAS = 60;
 

@@ -32,14 +32,14 @@ import quorumbook.labs.observe.Watches;
 import quorumbook.labs.text.Texts;
 
 /**
- * All that {@code /cluster} shows, at one moment.
+ * The data that {@code /cluster} shows, read at one moment.
  *
- * @param epochs the epoch that stands on each ZooKeeper server's disk
- * @param onChildren how many watches on children there are, of whichever sessions
- * @param learners the sessions of the learner's
- * @param ours the session of our own client, if it has one
- * @param trouble why there is nothing of the topics, if so; a sentence
- * @param nodes what each {@code node.id} of Kafka's is called here
+ * @param epochs the epoch that is stored on each ZooKeeper server's disk
+ * @param onChildren the total number of child watches of all sessions
+ * @param learners the ids of the learner's sessions
+ * @param ours the session id of the workbook's own client, if it has one
+ * @param trouble an error message if the topics could not be read
+ * @param nodes the node for each Kafka {@code node.id}
  */
 record ClusterSight(
         Observation observation,
@@ -55,7 +55,7 @@ record ClusterSight(
     private static final Duration PATIENCE = Duration.ofMillis(700);
     private static final Duration KAFKAS_PATIENCE = Duration.ofSeconds(2);
 
-    /** Asks each server once. */
+    /** Queries each server once. */
     static ClusterSight of(Attempt attempt, Observation observation) throws InterruptedException {
         Cluster cluster = attempt.cluster();
         Map<NodeId, Endpoint> addresses = new TreeMap<>();
@@ -87,7 +87,7 @@ record ClusterSight(
                 nodes);
     }
 
-    /** What could be found out about topics. */
+    /** The partitions of all topics, or an error message if they could not be read. */
     private record Topics(List<PartitionSight> partitions, Optional<String> trouble) {}
 
     private static Topics topics(
@@ -103,7 +103,7 @@ record ClusterSight(
                 brokers.put(number, addresses.get(node));
             }
         });
-        // The admin client may send its request to a paused broker.
+        // Avoid the admin client if a node is paused, because it may send its request to that broker.
         boolean anyPaused = observation.servers().stream().anyMatch(server -> server.condition() == Condition.PAUSED);
         try {
             List<PartitionSight> partitions = anyPaused

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.input.Language;
 
-/** Every prompt command, with where it may run. A {@link CommandHandler} runs it; {@code help/NAME.md} may say more. */
+/** Every prompt command, with where it may run. A {@link CommandHandler} runs it, and {@code help/NAME.md} may describe it further. */
 public enum Command {
     LESSONS("/lessons [TRACK]", "list the lessons and what you have solved", Group.READING, Scope.PROMPT),
     CORE("/core [off]", "follow the short path through the course", Group.READING, Scope.LESSON),
@@ -197,7 +197,7 @@ public enum Command {
         return kind != Kind.FREE_TEXT;
     }
 
-    /** A new command must not take over an abbreviation: {@code /j} stays {@code /java}, although there is a /join. */
+    /** Newer commands have higher numbers and lose ambiguous abbreviations: {@code /j} means {@code /java}, not {@code /join}. */
     private int generation() {
         return switch (this) {
             case CORE, TASK, SEARCH, RESTORE -> 2;

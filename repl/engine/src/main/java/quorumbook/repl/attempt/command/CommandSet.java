@@ -5,7 +5,7 @@ import quorumbook.repl.attempt.AttemptSession;
 
 /** What differs between the prompt and a submission: the session that gets the input, and the commands that may run. */
 public interface CommandSet {
-    /** At the prompt, a command may replace it. */
+    /** The current session. At the prompt, a command may replace it. */
     AttemptSession session();
 
     /** Why the command may not run here, if it may not. */
@@ -24,7 +24,7 @@ public interface CommandSet {
     /** A verdict or a hint is on the screen. */
     default void afterFeedback() {}
 
-    /** A submission may not do everything that works at the prompt. */
+    /** Whether the input comes from a submission, which may not do everything that works at the prompt. */
     default boolean isSubmission() {
         return false;
     }

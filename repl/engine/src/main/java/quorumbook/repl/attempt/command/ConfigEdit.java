@@ -9,7 +9,7 @@ import quorumbook.labs.cluster.config.Placeholders;
 import quorumbook.labs.kit.Message;
 
 /**
- * One change that {@code /config} was asked for.
+ * One change of a setting, as requested with {@code /config}.
  *
  * @param value empty to remove the key's line
  */
@@ -66,7 +66,7 @@ record ConfigEdit(String key, Optional<String> value) {
                         key));
     }
 
-    /** As {@link #parse} reads it after the line was split into words. */
+    /** This edit as a command-line argument, quoted so that {@link #parse} gets it back after the line is split into words. */
     String argument() {
         return value.map(text -> key + "=" + (text.matches("[\\w{}.:;,/*-]*(?<!;)") ? text : "'" + text + "'"))
                 .orElse(UNSET + " " + key);

@@ -17,7 +17,7 @@ import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** After an error of a tool or of Java, names a shortage that has caused it, and gives its cause from the glossary. */
+/** After an error of a tool or of Java, shows any resource shortage that caused it, and the glossary's explanation of the error. */
 final class ErrorOffers {
     private ErrorOffers() {}
 
