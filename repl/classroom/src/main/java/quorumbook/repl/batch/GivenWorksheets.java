@@ -17,10 +17,7 @@ import quorumbook.repl.grading.term.Term;
 
 /** Moodle's grading worksheets that were passed to one command. */
 record GivenWorksheets(GradeRequest request, Map<Path, Roster> byPath) {
-    /**
-     * @throws IllegalArgumentException for a row that cannot be parsed. A bad time is accepted without a term, where no point depends on
-     *     it.
-     */
+    /** @throws IllegalArgumentException for a row that cannot be parsed. Without a term, a bad time is accepted: it decides no points. */
     static GivenWorksheets read(GradeRequest request) {
         Map<Path, Roster> byPath = new LinkedHashMap<>();
         request.worksheets().forEach(file -> byPath.put(file, Roster.read(file)));

@@ -23,10 +23,11 @@ import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Term;
 
 /**
- * A course site's download of one assignment. {@code /submit} writes every solved exercise, so its uploads also have work for others.
+ * A course site's download of one assignment. {@code /submit} writes every solved exercise, so uploads also have work for other
+ * assignments.
  *
- * @param uploads with the work for all assignments
- * @param worksheets those of the command that are of the same assignment in Moodle
+ * @param uploads the uploads, with their work for all assignments
+ * @param worksheets the command's worksheets that belong to the same assignment in Moodle
  */
 record SiteDownload(Path path, List<Intake> uploads, Map<Path, Roster> worksheets) {
     /** Such as {@code DS101-Week 1-77 (1).zip}, where 77 is Moodle's id of the assignment, and the browser has added the 1. */
@@ -44,7 +45,10 @@ record SiteDownload(Path path, List<Intake> uploads, Map<Path, Roster> worksheet
         return new SiteDownload(path, uploads, own);
     }
 
-    /** Only the files' names can tell this for groups, which are the same in each assignment, and whose ids look like participants' numbers. */
+    /**
+     * Compares the ids in the file names. For groups nothing else works: they are the same in each assignment, and their ids look like
+     * participants' numbers.
+     */
     private static boolean areOfTwoAssignments(Path download, Path worksheet) {
         Matcher zip = MOODLE_NAME.matcher(String.valueOf(download.getFileName()));
         Matcher csv =
@@ -59,7 +63,7 @@ record SiteDownload(Path path, List<Intake> uploads, Map<Path, Roster> worksheet
         return uploads.stream().anyMatch(each -> each.identity().site() == Identity.Site.MOODLE);
     }
 
-    /** Such as {@code week-2} for {@code Week 2.zip}. */
+    /** Finds the assignment whose name equals the file's, such as {@code week-2} for {@code Week 2.zip}. */
     Optional<Assignment> byExactName(Term term) {
         String name = Spelling.letters(String.valueOf(path.getFileName()).replaceFirst("(?i)\\.zip$", ""));
         return only(term.assignments(), each -> Spelling.letters(each.name()).equals(name));
@@ -72,14 +76,17 @@ record SiteDownload(Path path, List<Intake> uploads, Map<Path, Roster> worksheet
                         .findFirst());
     }
 
-    /** The assignment in the name that Moodle has given a download or a worksheet. */
+    /** Finds the assignment that is mentioned in the file name that Moodle has given a download or a worksheet. */
     static Optional<Assignment> mentionedIn(Path file, Term term) {
         Matcher name = MOODLE_NAME.matcher(String.valueOf(file.getFileName()));
         List<String> parts = Spelling.parts(name.matches() ? name.group("title") : "");
         return only(term.assignments(), each -> Collections.indexOfSubList(parts, Spelling.parts(each.name())) >= 0);
     }
 
-    /** The only one of these that it has work for, or else the one that most uploads have work for and were made in the period of. */
+    /**
+     * Returns the only candidate that the download has work for. Otherwise returns the one that most uploads have work for, counting only
+     * uploads that were made while it was the next one due.
+     */
     Optional<Assignment> byContent(List<Assignment> candidates, Term term) {
         List<Function<Identity, List<Student>>> authors =
                 worksheets.values().stream().map(Roster::authors).toList();
@@ -97,7 +104,7 @@ record SiteDownload(Path path, List<Intake> uploads, Map<Path, Roster> worksheet
         return uploads.stream().anyMatch(upload -> hasWorkFor(assignment, upload));
     }
 
-    /** Only a guess, because a class may work ahead. */
+    /** This is only a guess at the download's assignment, because a class may work ahead. */
     Optional<Assignment> lastThatMostHaveWorkFor(Term term) {
         return term.assignments().stream()
                 .filter(each -> mostHave(each, any -> true))

@@ -24,15 +24,15 @@ import quorumbook.repl.grading.rubric.Total;
 import quorumbook.repl.grading.term.Term;
 
 /**
- * Writes a course site's files: one for each assignment, and {@code gradebook.csv} or {@code worksheet.csv} for those that this run exports.
- * All are renewed in each run, so none depends on which command came last.
+ * Writes a course site's files: one for each assignment, and {@code gradebook.csv} or {@code worksheet.csv} for the assignments that this
+ * run exports. Every run rewrites all of them, so none depends on which command came last.
  */
 record SiteFiles(ClassScores scores) {
     static final String WORKSHEET_ENDING = "-worksheet.csv";
 
-    /** @param exercises those whose points it has */
+    /** One written file, with the exercises whose points it contains. */
     record SiteFile(Kind kind, List<String> exercises, GradebookFormat.Written written) {
-        /** From the one that is best to import. */
+        /** In order of preference: the first kind is the best to import. */
         enum Kind {
             WORKSHEET,
             WHOLE_RUN,
@@ -92,7 +92,7 @@ record SiteFiles(ClassScores scores) {
                 .toList();
     }
 
-    /** Those that are graded. The one whose worksheet was downloaded last comes last. */
+    /** The Moodle assignments that have graded exercises, sorted by the time at which their worksheet was downloaded. */
     List<MoodleWeek> moodleWeeks() {
         return scores.group().work().moodleWeeks().stream()
                 .filter(week -> !exercises(week).isEmpty())
@@ -117,7 +117,7 @@ record SiteFiles(ClassScores scores) {
                 .toList();
     }
 
-    /** Some students may hand in the same exercises in groups, and others alone. */
+    /** Adds "-groups" if Moodle has two assignments for the same exercises, because some students hand in as groups and others alone. */
     String fileName(MoodleWeek week) {
         boolean isOneOfTwo = moodleWeeks().stream()
                         .filter(each -> each.exercises().equals(week.exercises()))
@@ -126,7 +126,7 @@ record SiteFiles(ClassScores scores) {
         return fileName(exercises(week)) + (isOneOfTwo && week.hasGroups() ? "-groups" : "");
     }
 
-    /** Of an assignment's files, without their ending. */
+    /** Returns the name of an assignment's files, without their extension. */
     private String fileName(List<String> exercises) {
         String name =
                 String.join("-", ImportList.names(exercises, scores.request().term()));
@@ -134,7 +134,7 @@ record SiteFiles(ClassScores scores) {
                 FileName.readable(List.of(name), each -> each).get(name));
     }
 
-    /** The files to import for these exercises, so that no student's points are in two of them. */
+    /** Chooses the files to import for these exercises, so that no student's points are in two of them. */
     static List<SiteFile> covering(List<String> exercises, List<SiteFile> files) {
         Set<String> left = new HashSet<>(exercises);
         List<SiteFile> chosen = new ArrayList<>();

@@ -17,7 +17,7 @@ import quorumbook.repl.grading.term.Deadlines;
  * @param downloaded the exercises of this command's downloads and worksheets
  */
 record SiteSelection(GradeRequest request, List<String> downloaded, Deadlines deadlines) {
-    /** One that is not due is left out, unless it has a download or is the only one. */
+    /** The assignments to export: those that are due or have a download. If there are none, all requested assignments. */
     List<Assignment> assignments() {
         List<Assignment> wanted = request.assignments();
         List<Assignment> due = request.term().assignments().stream()
@@ -38,7 +38,7 @@ record SiteSelection(GradeRequest request, List<String> downloaded, Deadlines de
                 .toList();
     }
 
-    /** Whether Moodle had nothing of this student when their time for these exercises was over. Without a term, only Moodle knows when. */
+    /** Whether Moodle had no upload of this student when these exercises were due. Without a term, only Moodle knows the due time. */
     boolean isOverdue(MoodleRow row, Entry entry, List<String> exercises) {
         Optional<Instant> due = request.term().with(exercises).stream()
                 .map(each -> deadlines.due(entry.key(), each).toInstant())

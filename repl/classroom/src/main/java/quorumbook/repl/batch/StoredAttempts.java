@@ -30,9 +30,9 @@ import quorumbook.repl.grading.store.Receipt;
 import quorumbook.repl.grading.store.Store;
 
 /**
- * Reads from the receipts what pages and feedback show besides a result.
+ * Reads the details that pages and feedback show with a result, such as its history and its submission, from the receipts.
  *
- * @param refusals for each reason for which a file was refused, the same text with its template
+ * @param refusals maps each reason for refusing a file to the equal string that has a message template, and so can be translated
  */
 public record StoredAttempts(Store store, Book book, Map<String, String> refusals) {
     public StoredAttempts(Store store, Book book) {
@@ -113,7 +113,7 @@ public record StoredAttempts(Store store, Book book, Map<String, String> refusal
                 .orElseGet(() -> LimitNotes.translatable(note, submission, Limits.of(receipt)));
     }
 
-    /** The result's checks, with templates where its history still gives the same texts. */
+    /** The result's checks, made translatable where judging the stored history again still gives the same texts. */
     List<CheckResult> translatableChecks(AttemptResult result) {
         Map<CheckResult, CheckResult> translatable = history(result)
                 .map(history -> Results.translatable(book, LessonId.of(result.exercise()), history))
@@ -131,7 +131,7 @@ public record StoredAttempts(Store store, Book book, Map<String, String> refusal
                         .toList();
     }
 
-    /** Unlike {@link #stored}, this does not judge it again. Empty if the receipt cannot be read. */
+    /** Unlike {@link #stored}, this does not judge the history again. Empty if the receipt cannot be read. */
     Optional<History> history(AttemptResult result) {
         try {
             return store.receipt(result.attempt()).flatMap(Receipt::history).flatMap(StoredAttempts::read);

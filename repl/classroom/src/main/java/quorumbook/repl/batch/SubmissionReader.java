@@ -97,7 +97,7 @@ final class SubmissionReader {
     }
 
     private List<SiteDownload> readDownloads(List<Path> paths, Map<Path, Roster> worksheets) throws IOException {
-        // Without the term, copies of earlier weeks would count as hand-ins.
+        // Without the term, the work of earlier weeks that each upload contains would count as new hand-ins.
         if (!paths.isEmpty()
                 && term.equals(Term.NONE)
                 && !request.acceptsChanges()
@@ -131,7 +131,7 @@ final class SubmissionReader {
         return choice.downloads();
     }
 
-    /** A class goes on receiving work, so a run without submissions reads it again, with the assignments that have become due. */
+    /** A classroom keeps receiving work, so a run without submissions reads it again, with the assignments that have become due. */
     private void readClassroomsAgain() throws IOException {
         Map<List<String>, List<String>> classrooms = new LinkedHashMap<>();
         scopes.imports().counting().stream()
@@ -191,7 +191,7 @@ final class SubmissionReader {
         add(Reading.of(kind, paths, new Intakes(own, said, found.keys()), whole), own, exercises, Set.of());
     }
 
-    /** A classroom's hand-ins have their own times, and belong to no week. So they count for all that was ever named for it. */
+    /** A classroom's hand-ins have their own times, and belong to no week. So they count for every exercise ever named for its folder. */
     private List<String> withEarlierExercises(List<Path> paths, List<String> named) {
         return Stream.concat(
                         scopes.imports().counting().stream()
@@ -211,7 +211,7 @@ final class SubmissionReader {
                                 && Files.isDirectory(folder)));
     }
 
-    /** @param exercises empty for all */
+    /** Reads the submissions to these exercises, or to all exercises if the list is empty. */
     private Intakes open(List<Path> paths, List<String> exercises, Earlier earlier) {
         List<String> wanted = request.book().exerciseIds().stream()
                 .filter(id -> exercises.isEmpty() || exercises.contains(id))

@@ -31,12 +31,15 @@ import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.run.BareProgram;
 
-/** Reads the submitted texts for copies, opened answers, incomplete files, doubtful points and verdicts that differ from the prompt's. It takes the versions that count, so a learner's two laptops are no copy. */
+/**
+ * Reviews the submitted texts for copies, opened answers, incomplete files, questionable points and verdicts that differ from the prompt's.
+ * It looks only at the versions that count, so one learner's work from two laptops is not reported as a copy.
+ */
 final class SubmissionReview {
     private final HandIns handIns;
     private final Map<String, List<String>> remarksByExercise = new LinkedHashMap<>();
 
-    // All by the id of the attempt.
+    // These three maps are keyed by the id of the attempt.
     private final Map<String, List<VerdictReview>> doubts = new LinkedHashMap<>();
     private final Map<String, Set<SubmissionMark>> marks = new HashMap<>();
     private final Map<String, List<Sentence>> notes = new HashMap<>();
@@ -74,7 +77,7 @@ final class SubmissionReview {
                 });
     }
 
-    /** No two learners are given the same values. */
+    /** Finds submissions with the same seed. That suggests a copy, because no two learners are given the same values. */
     private void findSharedDraws(LessonId exercise, Set<AttemptResult> results) {
         results.stream()
                 .collect(Collectors.groupingBy(AttemptResult::seed, TreeMap::new, Collectors.toList()))
@@ -166,7 +169,7 @@ final class SubmissionReview {
                 .add(mark);
     }
 
-    /** A doubtful verdict needs no remark once the teacher has marked it. */
+    /** A questionable verdict needs no remark once the teacher has marked the work. */
     List<String> remarks(List<Scored> marked, List<String> exercises) {
         Map<String, List<VerdictReview>> unread = new LinkedHashMap<>(doubts);
         marked.forEach(each -> unread.remove(each.result().attempt()));
@@ -183,7 +186,7 @@ final class SubmissionReview {
         return marks;
     }
 
-    /** Adds what the learner is told about these. */
+    /** Adds the notes that tell the learner about the review's findings. */
     Scored withNotes(Scored scored) {
         Adjustment adjustment = scored.adjustment();
         if (!scored.is(Adjustment.Flag.OVERRIDDEN)) {

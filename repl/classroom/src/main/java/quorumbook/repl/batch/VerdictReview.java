@@ -38,7 +38,7 @@ record VerdictReview(String exercise, SubmissionMark mark, String remark, Senten
         });
     }
 
-    /** Work that passes with other values has lost nothing, and a bare program has a note of its own. */
+    /** Reports a file that lacks its seed. Skips work that passes with other values, and a bare program, which has a note of its own. */
     static Optional<VerdictReview> ofMissingDraw(AttemptResult result, String text, Book book) {
         LessonId exercise = LessonId.of(result.exercise());
         Lab lab = book.lab(exercise).orElseThrow();

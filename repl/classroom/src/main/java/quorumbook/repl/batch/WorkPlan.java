@@ -19,14 +19,15 @@ import quorumbook.repl.grading.imports.Verdicts;
 import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.store.Store;
 
-/** Lists the texts that a run gives to the judge. */
+/** Lists the grading tasks of a run. */
 record WorkPlan(GradeClass group, Store store) {
     /**
-     * Those of the submissions that the command was given, which the judge skips if their verdicts still hold, and any other that has no
-     * verdict. So other options, such as a missing {@code --trust}, do not have the earlier weeks judged again.
+     * Returns a task for each submission that the command was given, and for any other submission that has no verdict. The judge skips a
+     * task whose verdict is still valid. Earlier weeks are not listed, so a change of options, such as a missing {@code --trust}, does not
+     * cause them to be judged again.
      *
-     * @param seed of the whole run: each attempt has one of its own that comes from it, unless the submission answers questions about the
-     *     values of another one
+     * @param seed the seed of the whole run. Each attempt's seed is derived from it, unless the submission names the seed that it answers
+     *     for.
      */
     List<Paper> papers(long seed, boolean rejudges) throws IOException {
         GradeRequest request = group.request();

@@ -1,4 +1,4 @@
-/** The workflow of {@code grade}, without its command line or a screen. Start at {@code GradeRun}. */
+/** The workflow of {@code grade}. It does not depend on the command line or the terminal. Start reading at {@code GradeRun}. */
 @NullMarked
 package quorumbook.repl.batch;
 
