@@ -5,19 +5,19 @@ import java.util.Optional;
 import quorumbook.repl.classroom.protocol.CheckSummary;
 
 /**
- * How a learner is getting on in the open lesson. All times are the teacher's, since learners' clocks may be wrong.
+ * A learner's progress in the open lesson. All times are from the teacher's clock, since learners' clocks may be wrong.
  *
- * @param advanced when they opened it, or last got more checks to pass than before
+ * @param advanced when the learner opened the lesson, or last got more checks to pass than before
  * @param achieved the most progress checks that have passed at once
  * @param failures the failed runs of {@code /check} since {@code advanced}
- * @param failingSince the time of the first of these
+ * @param failingSince the time of the first of these failures
  */
 public record Activity(String lesson, Instant advanced, int achieved, int failures, Optional<Instant> failingSince) {
     static Activity opened(String lesson, Instant now) {
         return new Activity(lesson, now, 0, 0, Optional.empty());
     }
 
-    /** An unknown verdict is no failure. */
+    /** Returns the activity after a run of {@code /check}. An unknown verdict does not count as a failure. */
     Activity checked(CheckSummary check, Instant now) {
         Activity base =
                 check.achieved() > achieved ? new Activity(lesson, now, check.achieved(), 0, Optional.empty()) : this;

@@ -20,11 +20,11 @@ import quorumbook.repl.classroom.protocol.Inbox;
 import quorumbook.repl.classroom.protocol.Json;
 import quorumbook.repl.classroom.protocol.SafeText;
 
-/** The teacher's messages to everybody, and answers to single learners. A learner who waits for the next one holds no thread. */
+/** The teacher's messages to the class, and answers to single learners. A request that waits for the next message blocks no thread. */
 public final class Announcements {
     private static final int KEPT = 10;
 
-    /** A learner who connects later does not get last week's "ten minutes left". */
+    /** Messages to the class expire, so that a learner who connects later does not get last week's "ten minutes left". */
     private static final Duration LIFETIME = Duration.ofHours(1);
 
     private final Path file;
@@ -32,7 +32,7 @@ public final class Announcements {
     private final Set<Runnable> waiting = ConcurrentHashMap.newKeySet();
     private volatile Content content;
 
-    /** @param answers by the id of a workbook; absent in the files of earlier releases */
+    /** The stored file. {@code answers} is keyed by the id of a workbook, and is absent in the files of earlier releases. */
     record Content(List<Inbox.Message> messages, Optional<Map<Integer, List<Inbox.Message>>> answers) {
         Map<Integer, List<Inbox.Message>> byWorkbook() {
             return answers.orElse(Map.of());
@@ -51,7 +51,7 @@ public final class Announcements {
         store(new Content(appended(content.messages(), typed), content.answers()));
     }
 
-    /** Like {@link #send}, for one learner. An answer waits for them however long they are away. */
+    /** Like {@link #send}, but for one learner. An answer does not expire, however long the learner is away. */
     public synchronized void answer(ClassRow learner, String typed) throws IOException {
         Map<Integer, List<Inbox.Message>> answers = new HashMap<>(content.byWorkbook());
         for (Learner workbook : learner.workbooks()) {
@@ -84,7 +84,7 @@ public final class Announcements {
         List.copyOf(waiting).forEach(Runnable::run);
     }
 
-    /** The recent messages to everybody with a greater id. */
+    /** Returns the recent messages to the whole class whose id is greater than this one. */
     public Inbox after(int id) {
         return after(id, 0);
     }
@@ -108,7 +108,7 @@ public final class Announcements {
                 signal.complete(true);
             }
         };
-        // Registered before the test, so that a message in between is not missed.
+        // Register before testing for a message, so that one that arrives in between is not missed.
         waiting.add(wake);
         wake.run();
         return signal.completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import quorumbook.repl.classroom.protocol.Json;
 import quorumbook.repl.file.Sha256;
 
-/** When each version of one workbook's submissions arrived, by the teacher's clock, the oldest first. */
+/** The arrival times of all versions of one workbook's submissions, by the teacher's clock, oldest first. */
 record ArrivalLog(List<Received> versions) {
 
     /** @param time empty for a file that was stored without one, by an earlier release or by the teacher */
@@ -24,7 +24,7 @@ record ArrivalLog(List<Received> versions) {
         return with(new Received(exercise, Sha256.of(submission), Optional.of(time)));
     }
 
-    /** The same, with that stored file if it is not listed yet. */
+    /** Returns a log that also lists this stored file, without a time, if it is not listed yet. */
     ArrivalLog listing(String exercise, byte[] stored) {
         String sha256 = Sha256.of(stored);
         return versions.stream().anyMatch(each -> each.exercise.equals(exercise) && each.sha256.equals(sha256))

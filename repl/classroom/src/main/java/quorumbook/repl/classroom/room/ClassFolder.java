@@ -38,7 +38,7 @@ public final class ClassFolder implements AutoCloseable {
         this.lock = lock;
     }
 
-    /** Whether the path is new, empty or a class's folder. In any other, we would change the rights of somebody's files. */
+    /** Whether the path is new, empty or a class's folder. Using any other folder would change the permissions of the user's files. */
     public static boolean isUsable(Path root) throws IOException {
         if (!Files.isDirectory(root)) {
             return !Files.exists(root);

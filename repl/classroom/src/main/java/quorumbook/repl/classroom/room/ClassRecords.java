@@ -23,7 +23,10 @@ import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.intake.Revision;
 
-/** A class's folder as {@code grade} reads it. It takes no lock, because the class may be running, and replaces each file atomically. */
+/**
+ * A class's folder as {@code grade} reads it. It takes no lock, because the classroom may be running. That is safe, since the classroom
+ * replaces each file atomically.
+ */
 public final class ClassRecords {
     private final Path root;
     private final List<ClassRow> rows;
@@ -37,7 +40,7 @@ public final class ClassRecords {
         this.keys = keys;
     }
 
-    /** The class's folder, if this is its folder of submissions or one learner's folder in that. No upload can pass for one. */
+    /** Returns the class's folder, if the path is its submissions folder or a learner's folder in that. An upload cannot imitate one. */
     public static Optional<Path> around(Path given) throws IOException {
         return Stream.iterate(given.toRealPath(), Objects::nonNull, Path::getParent)
                 .limit(2)
@@ -47,7 +50,7 @@ public final class ClassRecords {
                 .findFirst();
     }
 
-    /** @param keys gives the key that {@code grade} has for a folder of submissions, if it has one */
+    /** Reads the class. {@code keys} returns the key under which {@code grade} knows a folder of submissions, if there is one. */
     public static ClassRecords read(Path root, Function<Path, Optional<String>> keys, Consumer<String> warnings)
             throws IOException {
         List<Learner> workbooks = new ArrayList<>();
@@ -67,7 +70,7 @@ public final class ClassRecords {
         return rows;
     }
 
-    /** Those who have joined, and have handed in nothing. */
+    /** The learners who have joined, but have handed in nothing. */
     public List<ClassRow> rowsWithoutWork() {
         return rows.stream()
                 .filter(row -> !row.removed())
@@ -95,7 +98,7 @@ public final class ClassRecords {
         return new FeedbackFiles(root);
     }
 
-    /** The same submissions without those of removed learners. Those of this class get their names, and their versions with times. */
+    /** Drops the submissions of removed learners, and adds the name and the timed versions to those of this class's learners. */
     public List<Intake> complete(List<Intake> intakes) throws IOException {
         Map<String, Intake> byKey = new LinkedHashMap<>();
         intakes.forEach(each -> byKey.put(each.learner(), each));
@@ -143,7 +146,8 @@ public final class ClassRecords {
 
     private Map<StoredVersion, byte[]> files(Learner workbook) throws IOException {
         Map<StoredVersion, byte[]> files = new HashMap<>();
-        // In this order, a version that is being replaced is found in one of the two.
+        // Read the current files first, so that a version that is being moved to the earlier ones is found in one of
+        // the two folders.
         read(submissions(workbook), files);
         read(root.resolve(ClassFolder.EARLIER).resolve(workbook.identity().folder()), files);
         return files;

@@ -16,9 +16,9 @@ import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.intake.Learners;
 
 /**
- * One learner as the teacher sees them.
+ * One learner, as a row on the teacher's page.
  *
- * @param workbooks several after a merge; the first gives the row its id and key
+ * @param workbooks the learner's workbooks, several after a merge; the first gives the row its id and key
  */
 public record ClassRow(String name, List<Learner> workbooks, boolean removed) {
     private static final Pattern NUMBER = Pattern.compile(" \\(\\d{1,3}\\)$");
@@ -31,7 +31,7 @@ public record ClassRow(String name, List<Learner> workbooks, boolean removed) {
         return workbooks.get(0).identity().folder();
     }
 
-    /** What is matched with the roster. The number in "Ana (2)" is left out, since that learner claims to be Ana too. */
+    /** The identity that is matched with the roster. The number in "Ana (2)" is left out, since that learner claims to be Ana too. */
     public Identity identity() {
         return new Identity(NUMBER.matcher(name).replaceFirst(""), Identity.Site.CLASSROOM, "", "");
     }
@@ -40,7 +40,7 @@ public record ClassRow(String name, List<Learner> workbooks, boolean removed) {
         return NUMBER.matcher(name).find();
     }
 
-    /** The latest of its workbooks'. */
+    /** The most recently raised hand among the row's workbooks. */
     public Optional<Learner.Hand> hand() {
         return workbooks.stream().flatMap(each -> each.hand().stream()).max(Comparator.comparing(Learner.Hand::raised));
     }
@@ -49,7 +49,7 @@ public record ClassRow(String name, List<Learner> workbooks, boolean removed) {
         return workbooks.stream().map(each -> each.identity().tokenHash()).toList();
     }
 
-    /** These rows as {@code grade} knows them, given the keys of each one's workbooks. */
+    /** Converts the rows to the learners of {@code grade}. {@code keys} returns the keys of a row's workbooks. */
     static Learners learners(List<ClassRow> rows, Function<ClassRow, List<String>> keys) {
         Map<String, Identity> identities = new HashMap<>();
         Map<String, String> rowKeys = new HashMap<>();
@@ -63,10 +63,11 @@ public record ClassRow(String name, List<Learner> workbooks, boolean removed) {
         return new Learners(identities, rowKeys);
     }
 
-    /** The progress of all workbooks together. The open lesson is that of the one in use. */
+    /** Combines the progress of all workbooks. The open lesson is that of the workbook in use. */
     Room.Presence presence(Function<Learner, Instant> lastHeard) {
         Learner.Identity first = workbooks.get(0).identity();
-        // Each connected workbook is heard every few seconds, so among those the latest work decides.
+        // Each connected workbook sends a request every few seconds, so among those the latest progress decides which
+        // is in use.
         Instant heard =
                 workbooks.stream().map(lastHeard).max(Comparator.naturalOrder()).orElseThrow();
         Instant recently = heard.minus(Limits.LONG_POLL.multipliedBy(2));

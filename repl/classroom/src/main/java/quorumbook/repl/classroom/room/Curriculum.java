@@ -21,11 +21,11 @@ import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.report.KnownMistakes;
 
 /**
- * The teacher's course, as far as the class needs it. Ids that a workbook reports count only if they are in it.
+ * The parts of the teacher's course that the classroom needs. An id that a workbook reports is accepted only if it is listed here.
  *
  * @param lessons the short name of each lesson, by its id
- * @param exercises in the order of the syllabus
- * @param book has the recorded wrong answers
+ * @param exercises the exercises in the order of the syllabus
+ * @param book the course, which has the recorded wrong answers
  */
 public record Curriculum(Map<String, String> lessons, List<Exercise> exercises, Book book) {
     private static final int DEFAULT_MINUTES = 15;
@@ -38,7 +38,7 @@ public record Curriculum(Map<String, String> lessons, List<Exercise> exercises, 
     /**
      * An exercise.
      *
-     * @param chapter its title, after that of its track
+     * @param chapter the title of its track, followed by the title of its chapter
      * @param estimate the time that the syllabus gives for it
      * @param claims what each check claims, by its id
      * @param questions the text of each question, by its id, in the exercise's order

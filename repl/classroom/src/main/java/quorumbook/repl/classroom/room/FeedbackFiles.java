@@ -13,7 +13,7 @@ import quorumbook.repl.classroom.protocol.Feedback;
 import quorumbook.repl.classroom.protocol.Json;
 import quorumbook.repl.file.FileName;
 
-/** The released grades, one file for each assignment. {@code grade} writes them, and the class reads each again when it has changed. */
+/** The released grades, one file per assignment. {@code grade} writes them, and the classroom rereads a file when it has changed. */
 public final class FeedbackFiles {
     private final Path root;
     private final Map<Path, Cached> cache = new HashMap<>();
@@ -24,7 +24,7 @@ public final class FeedbackFiles {
         this.root = root;
     }
 
-    /** @param workbooks the hashes of the tokens that were one row when it was graded */
+    /** One learner's grades. {@code workbooks} has the token hashes of the workbooks that formed the learner's row when it was graded. */
     public record Addressed(List<String> workbooks, Feedback.GradedAssignment grades) {
         public static Addressed to(ClassRow row, Feedback.GradedAssignment grades) {
             return new Addressed(row.tokenHashes(), grades);
@@ -46,7 +46,7 @@ public final class FeedbackFiles {
         }
     }
 
-    /** Whether something else than this was released, apart from the details of the failures. */
+    /** Whether the released feedback differs from this one, ignoring the details of the failures. */
     public boolean isOutdated(String assignment, List<Addressed> learners) {
         try {
             return Files.exists(file(assignment))
@@ -79,7 +79,7 @@ public final class FeedbackFiles {
         return known.content();
     }
 
-    /** Only grades that rest on this row's workbooks alone, so undoing a wrong merge hides the joint grades at once. */
+    /** Returns only grades that are based solely on this row's workbooks, so undoing a wrong merge hides the joint grades at once. */
     Feedback of(ClassRow row) throws IOException {
         List<Feedback.GradedAssignment> own = new ArrayList<>();
         for (String name : ClassFolder.names(ClassFolder.feedback(root))) {

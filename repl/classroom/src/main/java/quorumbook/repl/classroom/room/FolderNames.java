@@ -8,7 +8,7 @@ import java.text.Normalizer;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Turns a learner's name into a folder name that is safe on every system, and that {@code grade} takes for a learner. */
+/** Turns a learner's name into a folder name that is safe on every system, and that {@code grade} recognises as a learner's folder. */
 final class FolderNames {
     /** Leaves room for a number within the 72 bytes of a learner's key in {@code grade}. */
     private static final int MAX_BYTES = 60;
@@ -21,7 +21,7 @@ final class FolderNames {
 
     private FolderNames() {}
 
-    /** Has only letters, digits and hyphens. */
+    /** Returns a name that has only letters, digits and hyphens. */
     static String of(String name, Curriculum curriculum) {
         String folder = name.replaceAll("[^\\p{L}\\p{M}\\p{Nd}]+", "-").replaceAll("^[^\\p{L}\\p{Nd}]+", "");
         while (folder.getBytes(UTF_8).length > MAX_BYTES) {
@@ -36,7 +36,7 @@ final class FolderNames {
         return isTrack || RESERVED.matcher(folder).matches() ? FALLBACK + "-" + folder : folder;
     }
 
-    /** Equal for names that macOS or Windows would take for the same folder. */
+    /** Normalises a name, so that names which macOS or Windows would treat as the same folder are equal. */
     static String folded(String folder) {
         return Normalizer.normalize(folder, Normalizer.Form.NFKC)
                 .toUpperCase(Locale.ROOT)

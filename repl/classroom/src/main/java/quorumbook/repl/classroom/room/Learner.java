@@ -25,7 +25,7 @@ public record Learner(
         Set<String> handedIn,
         Optional<Hand> hand)
         implements Json.Translatable {
-    /** The class has no timetable, so what is older than this counts as part of an earlier lab. */
+    /** The classroom has no timetable, so anything older than this counts as part of an earlier class meeting. */
     public static final Duration LONGEST_LAB = Duration.ofHours(3);
 
     public Learner {
@@ -34,11 +34,11 @@ public record Learner(
     }
 
     /**
-     * What never changes after joining.
+     * The data that never changes after the learner has joined.
      *
      * @param name unique in the class
-     * @param folder the name of their folder of submissions
-     * @param tokenHash SHA-256, so that a copy of the file does not let anybody act as them
+     * @param folder the name of the learner's folder of submissions
+     * @param tokenHash the token's SHA-256, so that a copy of the file cannot be used to act as the learner
      */
     public record Identity(int id, String name, String folder, String tokenHash) {}
 

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.function.UnaryOperator;
 import quorumbook.repl.classroom.protocol.Json;
 
-/** A learner with their file. Each has its own lock, so that the fsyncs of different learners run side by side. */
+/** A learner, with the file that stores their state. Each has its own lock, so that the fsyncs of different learners run in parallel. */
 public final class Member {
     private static final Duration LONG_ABSENCE = Duration.ofMinutes(30);
 
@@ -33,7 +33,7 @@ public final class Member {
         return lastHeard;
     }
 
-    /** A long absence does not count as time stuck. This is saved with the next update, or computed again after a restart. */
+    /** Records a request. A long absence does not count as time stuck; that is saved with the next update, or recomputed on restart. */
     synchronized void heard(Instant now) {
         if (lastHeard.plus(LONG_ABSENCE).isBefore(now)) {
             learner = learner.withActivity(Activity.opened(learner.activity().lesson(), now));

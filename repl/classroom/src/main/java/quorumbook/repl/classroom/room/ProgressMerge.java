@@ -12,8 +12,8 @@ import quorumbook.repl.classroom.protocol.ProgressUpdate;
 import quorumbook.repl.classroom.protocol.SafeText;
 
 /**
- * Applies an update to a learner. It keeps only ids of the teacher's course, which bounds what a learner can store. It also
- * keeps what a restarted workbook has forgotten, and an update that arrives twice changes nothing.
+ * Applies a workbook's progress update to a learner. Only ids of the teacher's course are accepted, which bounds what a learner can store.
+ * Progress that a restarted workbook no longer reports is retained, and an update that arrives twice changes nothing.
  */
 final class ProgressMerge {
     private ProgressMerge() {}

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import quorumbook.repl.classroom.protocol.Json;
 
 /**
- * The teacher's decisions on who is who. They are one file, and move no work, so each is atomic and can be undone. A workbook is named by the hash of
- * its token, which nobody else can come to have.
+ * The teacher's renames, merges and removals of workbooks. They are stored in one file and move no submissions, so each is atomic and can
+ * be undone. A workbook is identified by the hash of its token, which no other workbook can ever get.
  *
  * @param mergedInto for a merged workbook, the first workbook of its row
  */
