@@ -1,6 +1,6 @@
 /**
- * The formats that a course's own system reads, each written from the same scored results. Knows no cluster, no learner's
- * code and no command line; what a learner wrote passes through {@link quorumbook.repl.grading.format.CleanText} on its way.
+ * Writes scored results in the formats that grading platforms read. Text from a learner is sanitised by
+ * {@link quorumbook.repl.grading.format.CleanText}. This package does not depend on clusters, the learner's code or the command line.
  */
 @NullMarked
 package quorumbook.repl.grading.format;
