@@ -8,17 +8,18 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import quorumbook.repl.grading.result.AttemptResult;
 
-/** Which exercises a class has been given. Without {@code --exercise} there are results for the whole course. */
+/** Determines which exercises a class has been assigned. Without {@code --exercise} there are results for the whole course. */
 public final class Assigned {
     private Assigned() {}
 
     /**
-     * Those of the results' exercises that are named or that somebody has handed in; all of them if there is no such exercise.
+     * The exercises of these results that are named or that any learner has handed in; all of them if there is no such exercise.
      *
-     * @param named on the command line or in the rubric
+     * @param named the exercises on the command line or in the rubric
      */
     public static Set<String> among(List<AttemptResult> results, Collection<String> named) {
-        // An archive that cannot be opened gives every exercise the same trouble, and shows nothing about any of them.
+        // An unreadable archive gives all of a learner's exercises the same error, so a repeated error does not count
+        // as a hand-in.
         Map<List<String>, Long> sameTrouble =
                 results.stream().collect(Collectors.groupingBy(Assigned::trouble, Collectors.counting()));
         Set<String> assigned = exercises(results.stream()

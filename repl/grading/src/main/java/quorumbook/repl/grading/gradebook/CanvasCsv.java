@@ -20,8 +20,8 @@ import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Total;
 
 /**
- * The file for Canvas's gradebook import ({@code lib/gradebook_importer.rb}). It wants these first columns in this order, and finds a
- * student by ID, else by SIS id, else by login. Failing those it takes the first student of that name, so no row is without an id.
+ * Writes the file for Canvas's gradebook import ({@code lib/gradebook_importer.rb}), which requires these first columns in this order.
+ * Canvas finds a student by ID, SIS id or login, and otherwise takes the first student of that name. So every row must have an id.
  */
 final class CanvasCsv implements GradebookFormat {
     private static final List<String> STUDENT = List.of("Student", "ID", "SIS User ID", "SIS Login ID", "Section");
@@ -29,7 +29,7 @@ final class CanvasCsv implements GradebookFormat {
     private static final String POINTS = "Points Possible";
 
     /**
-     * A column of the file. Canvas uses our "Points Possible" only for an assignment that the import creates.
+     * A points column of the file. Canvas uses the file's "Points Possible" only for an assignment that the import creates.
      *
      * @param existing the heading of that assignment in Canvas's export, which has its id
      */
@@ -41,7 +41,7 @@ final class CanvasCsv implements GradebookFormat {
                     .filter(headings -> !headings.isEmpty())
                     .findFirst()
                     .orElse(List.of());
-            // An assignment of 0 points gives extra credit, and has no scale.
+            // An assignment of 0 points is for extra credit, so the points cannot be scaled to its maximum.
             Optional<BigDecimal> theirs = grades.roster()
                     .filter(any -> found.size() == 1)
                     .map(each -> each.pointsPossible().get(found.get(0)))
@@ -66,7 +66,10 @@ final class CanvasCsv implements GradebookFormat {
                     .orElse("");
         }
 
-        /** An empty cell would erase what Canvas has, and any number would cancel "excused". */
+        /**
+         * Repeats Canvas's value if there are no points or the student is excused. An empty cell would erase it, and a number cancels
+         * "excused".
+         */
         String cell(Entry entry, ClassGrades grades) {
             String onSite = onSite(entry, grades);
             return points(entry).isEmpty() || onSite.equalsIgnoreCase(EXCUSED) ? onSite : SiteCsv.number(points(entry));
@@ -103,19 +106,21 @@ final class CanvasCsv implements GradebookFormat {
         List<Entry> written = new ArrayList<>();
         List<String> leftOut = new ArrayList<>();
         for (Entry entry : grades.entries()) {
-            // Canvas leaves a student who has no row as they are.
+            // Canvas does not change the grades of a student who has no row.
             if (columns.stream().allMatch(each -> each.points(entry).isEmpty())) {
                 continue;
             }
             String number = entry.student().map(Student::number).orElse("");
             String login = entry.student().map(CanvasCsv::login).orElse("");
-            // An unmatched learner could be a student who has a row already, and the later row would win.
+            // An unmatched learner could be a student who already has a row, and the later row would overwrite the
+            // earlier one.
             if (grades.isUnmatched(entry) || (entry.canvasId() + number + login).isEmpty()) {
                 leftOut.add(entry.name());
                 continue;
             }
             written.add(entry);
-            // Canvas takes any row with these words in its first cell for the points possible.
+            // Canvas treats any row with "Points Possible" in its first cell as the row of maximum points, even if it
+            // is a student's name.
             String name = SiteCsv.name(entry).replace(POINTS, "points possible");
             String section =
                     entry.student().map(student -> student.cell(Column.SECTION)).orElse("");

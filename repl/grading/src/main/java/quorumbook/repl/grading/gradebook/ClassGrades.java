@@ -22,7 +22,7 @@ public record ClassGrades(List<Entry> entries, Optional<Roster> roster) {
         return results(any -> true);
     }
 
-    /** Quicker than filtering {@link #results}, which a large class has for every exercise of the course. */
+    /** Faster than filtering the list of {@link #results}, which in a large class has each learner's result for every exercise. */
     public List<Scored> results(Predicate<Scored> filter) {
         return entries.stream()
                 .flatMap(entry -> entry.results().values().stream()
@@ -31,12 +31,12 @@ public record ClassGrades(List<Entry> entries, Optional<Roster> roster) {
                 .toList();
     }
 
-    /** The name of each key. */
+    /** Maps each learner's key to their name. */
     public Map<String, String> names() {
         return entries.stream().collect(Collectors.toMap(Entry::key, Entry::name));
     }
 
-    /** What these exercises are worth together. */
+    /** The sum of these exercises' maximum points. */
     public BigDecimal max(List<String> exercises) {
         List<Scored> oneOfEach = exercises.stream()
                 .flatMap(exercise -> entries.stream()

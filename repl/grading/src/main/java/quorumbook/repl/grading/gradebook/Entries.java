@@ -69,7 +69,8 @@ public final class Entries {
     }
 
     private boolean isExpected(Person person, String exercise) {
-        // An anonymous participant is another row in each assignment.
+        // An anonymous participant gets a different row in each assignment, so no other assignment is expected from
+        // that row.
         return person.student()
                 .map(each -> !each.isAnonymous())
                 .orElseGet(() -> scoring.term().with(exercise).isPresent());
@@ -107,7 +108,7 @@ public final class Entries {
         return Optional.of(scoring.rubric().scored(derived(person.key(), handedIn.get(0), why, Blame.NOBODY)));
     }
 
-    /** A student gets no 0 while a submission that may be theirs is not matched. */
+    /** A result with undecided points instead of a 0, if there is an unmatched submission that may be this student's. */
     private Optional<AttemptResult> perhapsUnmatched(
             String key, Student student, AttemptResult like, Matching matching) {
         Stream<String> possible = matching.unmatched().entrySet().stream()
@@ -126,7 +127,7 @@ public final class Entries {
         return Optional.of(derived(key, like, why, Blame.NOBODY));
     }
 
-    /** A result that follows from the roster. It is never stored, so it cannot outlive the reason for it. */
+    /** A result that is derived from the roster and not from a run. It is never stored, so it disappears when its reason does. */
     private static AttemptResult derived(String learner, AttemptResult like, String why, Blame blame) {
         UUID attempt = UUID.nameUUIDFromBytes((learner + "\n" + like.exercise()).getBytes(StandardCharsets.UTF_8));
         return like.withoutRun(learner, attempt.toString(), 0, why, blame);

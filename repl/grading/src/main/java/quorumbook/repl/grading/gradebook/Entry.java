@@ -20,8 +20,8 @@ import quorumbook.repl.grading.term.MarkedWork;
  * One row of the gradebook.
  *
  * @param results by exercise
- * @param work from which each result was computed
- * @param absent the exercises for which they are in no download, and have no override
+ * @param work the work from which each result was computed
+ * @param absent the exercises for which this person is in no download, and has no override
  */
 public record Entry(Person person, Map<String, Scored> results, Map<String, MarkedWork> work, Set<String> absent) {
     public Entry {
@@ -35,7 +35,7 @@ public record Entry(Person person, Map<String, Scored> results, Map<String, Mark
         return new Entry(person, changed, work, absent);
     }
 
-    /** The same with empty cells for these exercises in a site's file. */
+    /** A copy in which these exercises also count as absent, so that their cells are empty in a course site's file. */
     public Entry withAbsent(List<String> more) {
         return new Entry(
                 person,
@@ -56,7 +56,7 @@ public record Entry(Person person, Map<String, Scored> results, Map<String, Mark
         return person.student();
     }
 
-    /** The sum over these exercises; empty if a part of it is open, or if none of them has a result. */
+    /** The sum over these exercises; empty if some of the points are undecided, or if none of the exercises has a result. */
     Optional<BigDecimal> points(List<String> exercises) {
         List<Scored> own = of(exercises).toList();
         Score total = Score.sum(own);
@@ -64,8 +64,8 @@ public record Entry(Person person, Map<String, Scored> results, Map<String, Mark
     }
 
     /**
-     * The same, but also empty without a submission: the download may be partial, and an import cannot be undone. So is a mark above a
-     * maximum that was lowered since.
+     * Like {@link #points}, but also empty without a submission, because the download may be partial and an import cannot be undone. It is
+     * also empty if a mark exceeds a maximum that was lowered later.
      */
     Optional<BigDecimal> pointsForASite(List<String> exercises) {
         return absent.containsAll(exercises) || exceedsMaximum(exercises) ? Optional.empty() : points(exercises);

@@ -10,21 +10,21 @@ import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Total;
 
-/** One file for the whole class that needs names and ids besides the results. */
+/** A format for the whole class's gradebook in one file, which needs the students' names and ids besides the results. */
 public interface GradebookFormat {
     /**
-     * @param notes what holds for such a file every week
-     * @param warnings what the teacher has to decide before importing it
+     * @param notes general advice, which applies to every file of this format
+     * @param warnings what the teacher has to decide before importing this file
      */
     record Written(Path file, List<String> notes, List<String> warnings) {}
 
     /**
-     * The exercises that a file can be about, in the course's order.
+     * The exercises that a file can cover, in the course's order.
      *
      * @param assigned all that the class page shows
-     * @param current those of {@code --exercise}, else the same. A site's file has only these, so that importing it leaves the
-     *     grades of earlier weeks alone.
-     * @param assignments those of the term whose exercises are all graded
+     * @param current those of {@code --exercise}, or else all assigned ones. A course site's file has only these, so that importing it does
+     *     not change the grades of earlier weeks.
+     * @param assignments the term's assignments whose exercises are all graded
      */
     record Exercises(List<String> assigned, List<String> current, List<Total> assignments) {
         /** The assignments, or else the one sum that the class page shows. */
@@ -53,10 +53,10 @@ public interface GradebookFormat {
         return List.of(new CanvasCsv(), new MoodleCsv(), new Spreadsheet());
     }
 
-    /** As given on the command line. */
+    /** The format's name on the command line. */
     String name();
 
-    /** Why the file cannot be written for these students, and what to do. Asked before anything is judged. */
+    /** Why the file cannot be written for these students, and what to do. Empty if it can. Called before anything is graded. */
     Optional<String> refusal(Optional<Roster> roster, Collection<Identity> learners);
 
     /** Whether the file is imported into a course site, where students see it. */
@@ -68,6 +68,6 @@ public interface GradebookFormat {
         return write(folder, "gradebook", grades, exercises);
     }
 
-    /** @param name of the file, without its ending */
+    /** @param name the file's name without its extension */
     Written write(Path folder, String name, ClassGrades grades, Exercises exercises) throws IOException;
 }

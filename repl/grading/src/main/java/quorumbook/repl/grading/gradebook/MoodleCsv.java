@@ -14,8 +14,8 @@ import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Total;
 
 /**
- * The file for Moodle's gradebook import ({@code grade/import/csv}). That import
- * gives the grades of a row with an empty id to the student of the row before, so the file has one id column, and it is complete.
+ * Writes the file for Moodle's gradebook import ({@code grade/import/csv}). If a row's id is empty, that import gives its grades to the
+ * student of the previous row. So the file uses one id column in which every student has a value.
  */
 final class MoodleCsv implements GradebookFormat {
     private static final List<Id> IDS = List.of(
@@ -89,7 +89,7 @@ final class MoodleCsv implements GradebookFormat {
                 SiteCsv.write(folder.resolve(name + ".csv"), rows), notes, SiteCsv.warnings(leftOut, erased));
     }
 
-    /** The file has no place for them. */
+    /** A note with each column's maximum, because Moodle's file format has no place for maximums. */
     private static String maximums(ClassGrades grades, List<Total> totals) {
         List<String> columns = totals.stream()
                 .map(each -> each.name() + " " + Score.plain(grades.max(each.exercises())))

@@ -20,7 +20,9 @@ import quorumbook.labs.io.AtomicFiles;
 public final class MoodleFeedback {
     public static final String FILE = "moodle-feedback.zip";
 
-    /** @param version changes with what the page shows. It is stored as the entry's comment, so that an unchanged page is not made again. */
+    /**
+     * @param version changes with the page's content. It is stored as the zip entry's comment, so an unchanged page is not rendered again.
+     */
     public record Page(String name, String number, String version, Supplier<String> html) {
         String file() {
             return name.replaceAll("[^\\p{L}\\p{M}\\p{N}]+", " ").strip() + "_" + number

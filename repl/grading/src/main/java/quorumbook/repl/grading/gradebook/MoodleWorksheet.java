@@ -18,17 +18,17 @@ import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Score;
 
 /**
- * The grading worksheet of one Moodle assignment ({@code mod/assign/feedback/offline}). Moodle finds its three columns by their
- * headings in the teacher's language, so these are copied from its own. The feedback column is left out, because it would overwrite
- * comments. A grade above the maximum is skipped without an error, so points are scaled to it.
+ * Fills in the grading worksheet of one Moodle assignment ({@code mod/assign/feedback/offline}). Moodle finds its three columns by their
+ * headings in the teacher's language, so these are copied from the original. The feedback column is left out, because it would overwrite
+ * comments. Moodle skips a grade above its maximum without an error, so points are scaled to that maximum.
  *
  * @param original the worksheet that Moodle wrote
  * @param unlisted the students who are in no worksheet for these exercises
- * @param ours what the exercises are worth together
+ * @param ours the sum of the exercises' maximum points in Quorumbook
  */
 public record MoodleWorksheet(
         Roster original, List<Line> lines, List<Entry> unlisted, List<String> exercises, BigDecimal ours) {
-    /** @param isOverdue whether Moodle has nothing of this student, and their time is over */
+    /** @param isOverdue whether Moodle has no submission from this student, and their deadline has passed */
     public record Line(MoodleRow row, Entry entry, boolean isOverdue) {}
 
     public static Optional<String> refusal(Roster worksheet) {
@@ -97,7 +97,7 @@ public record MoodleWorksheet(
                 : row.graded().time().replace('T', ' ');
     }
 
-    /** The rows that the upload skips without an error, and those that it changes. */
+    /** Warns about the rows that Moodle will skip without an error, and about existing grades that the file will replace. */
     private List<String> warnings() {
         List<String> locked = new ArrayList<>();
         List<String> replaced = new ArrayList<>();

@@ -8,12 +8,12 @@ import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.term.Term;
 
 /**
- * How results become points.
+ * The rules that turn results into points.
  *
  * @param best chooses and scores the version that counts, given the latest result of each of a learner's workbooks
  */
 public record Scoring(Rubric rubric, Term term, Function<List<AttemptResult>, Scored> best) {
-    /** By the rubric alone. */
+    /** Scores by the rubric alone, without late rules. */
     public static Scoring of(Rubric rubric) {
         return new Scoring(rubric, Term.NONE, latest -> rubric.scored(latest.get(0)));
     }

@@ -16,7 +16,7 @@ import quorumbook.repl.grading.format.CleanText;
 import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Score;
 
-/** What the import files of the sites share: UTF-8, commas, a decimal point, and an empty cell where there are no final points. */
+/** Shared code for the CSV files that course sites import: UTF-8, commas, a decimal point, and an empty cell for undecided points. */
 final class SiteCsv {
 
     private static final int LONGEST_NAME = 200;
@@ -32,7 +32,7 @@ final class SiteCsv {
         return AtomicFiles.write(file, text.toString());
     }
 
-    /** These cells, and one for each column. */
+    /** A row of the leading cells, followed by one cell for each column. */
     static <C> List<String> row(List<String> first, List<C> columns, Function<C, String> cell) {
         return Stream.concat(first.stream(), columns.stream().map(cell)).toList();
     }
@@ -41,15 +41,15 @@ final class SiteCsv {
         return points.map(BigDecimal::toPlainString).orElse("");
     }
 
-    /** Students choose their names, and the file may be opened in a spreadsheet. */
+    /** Escapes a name that a spreadsheet would evaluate as a formula, because students choose their own names. */
     static String name(Entry entry) {
         String name = CleanText.line(entry.name(), LONGEST_NAME);
         return name.matches("[=+\\-@\uff1d\uff0b\uff0d\uff20].*") ? "'" + name : name;
     }
 
     /**
-     * @param leftOut those who have points, and no id
-     * @param erased those whose row has points in some columns only
+     * @param leftOut the learners who have points but no id
+     * @param erased the learners whose row has points in only some columns
      */
     static List<String> warnings(List<String> leftOut, List<String> erased) {
         return Stream.of(
@@ -63,7 +63,9 @@ final class SiteCsv {
                 .toList();
     }
 
-    /** The download may be partial, and an import cannot be undone. */
+    /**
+     * Lists the students without an upload. They get no 0 in the file, because the download may be partial and an import cannot be undone.
+     */
     static Optional<String> withoutUpload(List<Entry> entries, List<String> exercises) {
         return naming(
                 "Students without an upload have no row. Enter their 0 on the site: {0}.",
@@ -86,7 +88,9 @@ final class SiteCsv {
                 .map(any -> Message.of("The points include late penalties, so the site must not deduct again."));
     }
 
-    /** A 0 on the site is usually ours, for work that was missing. */
+    /**
+     * Describes a grade that the file would replace. A 0 on the site is ignored, as it is usually from an earlier import for missing work.
+     */
     static Optional<String> replacement(String name, Optional<BigDecimal> theirs, BigDecimal ours) {
         return theirs.filter(each -> each.signum() > 0 && each.compareTo(ours) != 0)
                 .map(each -> Message.of(
@@ -98,7 +102,7 @@ final class SiteCsv {
                 "It replaces grades that the site has: {0}. To keep one, give it as a mark with --web.", replaced);
     }
 
-    /** Empty without names. */
+    /** Fills the template with the list of names, shortened if it is long. Empty if there are no names. */
     static Optional<String> naming(String template, List<String> names) {
         String some = names.stream().limit(MOST_NAMES).collect(Texts.joining("; "));
         String all = names.size() > MOST_NAMES ? Message.of("{0} and {1} more", some, names.size() - MOST_NAMES) : some;

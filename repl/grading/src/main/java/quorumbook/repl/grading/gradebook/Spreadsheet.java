@@ -20,7 +20,7 @@ import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.rubric.Total;
 
-/** The gradebook for Excel and LibreOffice. Names and ids are text cells, so 007123 keeps its zeros and =A1 is no formula. */
+/** Writes the gradebook for Excel and LibreOffice. Names and ids are text cells, so 007123 keeps its zeros and =A1 is not a formula. */
 final class Spreadsheet implements GradebookFormat {
     private static final List<String> WHO = List.of("Name", "Student ID", "Login or email", "Key");
     private static final int LONGEST_CELL = 30_000;
@@ -92,7 +92,7 @@ final class Spreadsheet implements GradebookFormat {
 
     private static List<String> who(Entry entry) {
         Identity identity = entry.person().identity();
-        // The ids in Canvas's and Moodle's file names are no student numbers.
+        // The ids in Canvas's and Moodle's file names are not student numbers.
         String number = identity.site() == Identity.Site.GRADESCOPE ? identity.id() : "";
         return List.of(
                 entry.name(),
@@ -125,7 +125,7 @@ final class Spreadsheet implements GradebookFormat {
     private static void text(Worksheet sheet, int row, int column, String text) {
         if (!text.isEmpty()) {
             sheet.value(row, column, CleanText.line(text, LONGEST_CELL));
-            // With this format the cell stays text when somebody edits it.
+            // With the format "@", the cell stays text when a user edits it.
             sheet.style(row, column).format("@").set();
         }
     }

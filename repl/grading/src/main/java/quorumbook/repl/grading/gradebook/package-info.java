@@ -1,6 +1,6 @@
 /**
- * The class as a gradebook, with a row for each student, and the files that Canvas, Moodle and spreadsheets read. Knows nothing of
- * clusters, of pages, or of where results are stored.
+ * The class's gradebook, with a row for each student, and the files that Canvas, Moodle and spreadsheets read. This package does not depend
+ * on clusters, pages, or the place where results are stored.
  */
 @NullMarked
 package quorumbook.repl.grading.gradebook;
