@@ -9,15 +9,16 @@ import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.roster.Student;
 
-/** Gives each author one key for all their uploads, although a new name, a namesake or anonymous marking has given them several. */
+/** Gives each author one key for all their uploads, even if a name change, a namesake or anonymous marking has produced several keys. */
 final class AuthorKeys {
     private final Map<String, Identity> identities = new HashMap<>();
-    /** For each further key of a person, the one under which their work counts. */
+    /** Maps each additional key of a person to the main key, under which their work counts. */
     private final Map<String, String> mainKeys = new HashMap<>();
 
     AuthorKeys(List<Authorship> all, MoodleClass moodle) {
         all.forEach(each -> identities.put(each.key(), each.upload().identity()));
-        // Moodle's numbers grow with each assignment, so a student keeps the key of their first upload.
+        // Moodle's participant numbers grow with each assignment, so sorting by them gives a student the key of their
+        // first upload.
         Comparator<Authorship> order = Comparator.comparing(
                         (Authorship each) -> each.upload().identity().hidesName())
                 .thenComparing(each -> moodle.isOfAGroup(each.upload(), each.source()))
@@ -44,14 +45,14 @@ final class AuthorKeys {
         return mainKeys.getOrDefault(part.key(), part.key());
     }
 
-    /** The teacher may have written one of them into the overrides or the term's file. */
+    /** The additional keys of these learners. The teacher may have used one of them in the overrides or in the term's file. */
     List<String> furtherKeys(Set<String> learners) {
         return mainKeys.keySet().stream()
                 .filter(key -> learners.contains(mainKeys.get(key)))
                 .toList();
     }
 
-    /** The stored name of a classroom's learner is newer than that in an old import, because the teacher can correct it in the class. */
+    /** Adds these identities, but keeps the stored name of a classroom's learner, which the teacher may have corrected since the import. */
     Learners addTo(Learners stored) {
         Map<String, Identity> own = new HashMap<>(identities);
         own.entrySet()

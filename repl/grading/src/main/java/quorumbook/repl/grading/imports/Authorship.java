@@ -7,15 +7,15 @@ import quorumbook.repl.grading.intake.Arrival;
 import quorumbook.repl.grading.roster.Student;
 
 /**
- * One author's part in an upload.
+ * Links an upload to one of its authors. A group's upload has several.
  *
- * @param student empty unless one of Moodle's worksheets has them
- * @param isDraft whether they had not submitted it when it was downloaded
- * @param times the one in the worksheet that was last given with the download, and then those in its other worksheets
+ * @param student empty unless one of Moodle's worksheets lists the author
+ * @param isDraft whether the author had not yet submitted the upload when it was downloaded
+ * @param times the submission time in the worksheet that was last imported with the download, and then those in its other worksheets
  */
 record Authorship(
         Import source, Submitted upload, String key, Optional<Student> student, boolean isDraft, List<Arrival> times) {
-    /** Where only the upload itself says anything about its author. */
+    /** For an upload whose author has no row in a worksheet, so that there is no draft status or submission time. */
     static Authorship of(Import source, Submitted upload, String key, Optional<Student> student) {
         return new Authorship(source, upload, key, student, false, List.of());
     }
@@ -36,10 +36,10 @@ record Authorship(
     }
 
     /**
-     * If two different uploads get the same time, one of them was given with the other's worksheet. It then takes its time from another
-     * worksheet that it was given with. If both have one, the earlier import does.
+     * The upload's submission time. If two different uploads get the same time, one was imported with the other's worksheet. That upload
+     * then takes its time from another of its worksheets. If both have another, the earlier import's upload takes it.
      *
-     * @param all the learner's parts in any upload
+     * @param all the learner's authorships of all uploads
      */
     Arrival arrival(List<Authorship> all) {
         boolean givesWay = withSameTime(all)

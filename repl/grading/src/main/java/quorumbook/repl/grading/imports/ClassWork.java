@@ -18,20 +18,20 @@ import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.roster.Participants;
 import quorumbook.repl.grading.roster.Roster;
 
-/** Who has handed in what, and when. It follows from the imports, the term and the roster, and from nothing that an earlier run computed. */
+/** Who has handed in what, and when. It is computed only from the imports, the term and the roster, never from an earlier run's results. */
 public final class ClassWork {
     private final Scopes scopes;
     private final MoodleClass moodle;
     private final AuthorKeys keys;
 
     private final List<HandIn> handIns = new ArrayList<>();
-    // Both by learner and exercise.
+    // The key of both maps is a list of the learner and the exercise.
     private final Map<List<String>, List<HandIn>> drafts = new LinkedHashMap<>();
     private final Map<List<String>, List<HandIn>> elsewhere = new LinkedHashMap<>();
 
     private final Set<String> withDoubtfulTimes = new TreeSet<>();
 
-    /** @param roster the teacher's own, which is no worksheet */
+    /** @param roster the teacher's own roster, as opposed to a Moodle worksheet */
     public ClassWork(Scopes scopes, Optional<Roster> roster) {
         this.scopes = scopes;
         moodle = new MoodleClass(scopes, roster);
@@ -74,7 +74,8 @@ public final class ClassWork {
             problem.ifPresent(
                     each -> handIns.add(handIn(part, exercise, "", arrival).with(each)));
         }
-        // An anonymous learner is another row in each assignment, so their other work cannot be called missing.
+        // Note work for exercises that this import does not count for. Skip anonymous learners, who get a different row
+        // in each assignment.
         upload.texts().keySet().stream()
                 .filter(exercise -> !part.isAnonymous() && graded.contains(exercise) && !counted.contains(exercise))
                 .forEach(exercise -> addTo(elsewhere, texts(part, exercise, arrival)));
@@ -102,7 +103,7 @@ public final class ClassWork {
                 .add(each));
     }
 
-    /** An earlier release's result without a time, or under a group's name, gives way to the download that has this upload. */
+    /** Drops a result of an earlier release that has no time or is under a group's name, if a download has the same upload. */
     private void dropReplacedResults() {
         Map<List<String>, HandIn> downloaded = new HashMap<>();
         handIns.stream()
@@ -116,7 +117,9 @@ public final class ClassWork {
         });
     }
 
-    /** A folder may have a late joiner's work for an exercise that the command has not named. That is no missing work. */
+    /**
+     * Marks work as not graded, instead of missing, if a folder has it for an exercise that the command did not name, as for a late joiner.
+     */
     private void addUngradedWork() {
         Set<List<String>> withText =
                 handIns.stream().filter(HandIn::isText).map(HandIn::answer).collect(Collectors.toSet());
@@ -137,12 +140,14 @@ public final class ClassWork {
         return scopes;
     }
 
-    /** Each learner's are in the order of their imports. */
+    /** All hand-ins. Those of one learner are in the order of their imports. */
     public List<HandIn> handIns() {
         return Collections.unmodifiableList(handIns);
     }
 
-    /** For each answer without a text that counts: its latest draft, or else its latest text in an import for other exercises. */
+    /**
+     * For each learner and exercise without a text that counts: the latest draft, or else the latest text in an import for other exercises.
+     */
     public List<HandIn> uncounted() {
         Map<List<String>, List<HandIn>> all = new LinkedHashMap<>(elsewhere);
         all.putAll(drafts);
@@ -155,7 +160,7 @@ public final class ClassWork {
         return drafts.containsKey(uncounted.answer());
     }
 
-    /** The learners who have two different uploads with one time. */
+    /** The learners who have two different uploads with the same submission time. */
     public Set<String> withDoubtfulTimes() {
         return Collections.unmodifiableSet(withDoubtfulTimes);
     }
@@ -168,7 +173,7 @@ public final class ClassWork {
         return moodle.participants();
     }
 
-    /** Those that have any hand-in, with the further keys of the same people. */
+    /** The keys of all learners with a hand-in, including their additional keys. */
     public Set<String> keys() {
         Set<String> all = handIns.stream().map(HandIn::learner).collect(Collectors.toCollection(TreeSet::new));
         all.addAll(keys.furtherKeys(all));

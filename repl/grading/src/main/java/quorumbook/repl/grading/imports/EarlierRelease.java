@@ -24,8 +24,9 @@ import quorumbook.repl.grading.term.StateFile;
 import quorumbook.repl.grading.term.Term;
 
 /**
- * Turns what releases up to 1.11.0 have stored into imports that give the same points. Each assignment gets its own, and so does each
- * named exercise without one, so that the teacher can withdraw one week whose points were wrong. The old files are left as they are.
+ * Migrates the results that releases up to 1.11.0 have stored into imports that give the same points. Each assignment gets its own import,
+ * and so does each named exercise without an assignment, so that the teacher can withdraw one week whose points were wrong. The old files
+ * are not changed.
  */
 public final class EarlierRelease {
     private static final StateFile<HandInsFile> HAND_INS = new StateFile<>("hand-ins.json", HandInsFile.class);

@@ -10,7 +10,7 @@ import quorumbook.repl.grading.intake.Identity;
  * One version of one learner's answer, or the reason why an import has none.
  *
  * @param submitted the SHA-256 of its text; empty if there is a problem
- * @param upload in which it came. The members of a group have the same.
+ * @param upload the upload that contained it, which the members of a group share
  */
 public record HandIn(
         String learner,
@@ -41,7 +41,9 @@ public record HandIn(
         return new HandIn(learner, exercise, "", Optional.of(instead), arrival, upload, source);
     }
 
-    /** Its place among the versions of the same answer, if the site tells it. Canvas has no times, but numbers all files as they arrive. */
+    /**
+     * A sort key among the versions of the same answer, if the site provides one. Canvas has no times, but numbers files as they arrive.
+     */
     Optional<Long> position() {
         boolean hasFileNumber = upload.identity().site() == Identity.Site.CANVAS
                 && upload.upload().id().matches("\\d{1,18}");

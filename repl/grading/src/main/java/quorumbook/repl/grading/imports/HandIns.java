@@ -24,7 +24,7 @@ import quorumbook.repl.grading.term.Deadlines;
  * The one with the most points after the late rule counts, so handing in late cannot lower a grade.
  */
 public final class HandIns {
-    /** Open points count as if earned: such a version may be the best, and only a person can tell. */
+    /** Undecided points count as earned, because such a version may be the best one, and only a person can decide that. */
     private static final Comparator<Scored> BY_WORTH = Comparator.comparing(
                     (Scored each) -> each.points().earned().add(each.points().open()))
             .thenComparing(each -> !each.isForAPerson())
@@ -42,7 +42,9 @@ public final class HandIns {
         versions.replaceAll((answer, own) -> own.size() == 1 ? own : inOrder(own));
     }
 
-    /** Those with a position are sorted by it, and the others keep their places. A text without a time takes that of an equal text. */
+    /**
+     * Sorts the versions that have a position, and leaves the others in place. An undated text gets the time of an identical dated text.
+     */
     static List<HandIn> inOrder(List<HandIn> own) {
         List<HandIn> dated = own.stream()
                 .map(each -> own.stream()
@@ -93,7 +95,7 @@ public final class HandIns {
                         .orElse(last);
     }
 
-    /** What was handed in last and cannot be judged, even where an earlier text stays. */
+    /** The latest hand-ins that cannot be judged, including those for which an earlier text still counts. */
     public Stream<HandIn> unreadable() {
         return versions.values().stream()
                 .map(own -> own.get(own.size() - 1))
@@ -106,7 +108,7 @@ public final class HandIns {
         return latest(of(unreadable.learner(), unreadable.exercise())).isText();
     }
 
-    /** What several learners' equal work has in common if they are a group: the upload. Otherwise it is the learner. */
+    /** Identifies the result's author: the id of the upload, which the members of a group share, or else the learner. */
     public String author(AttemptResult result) {
         return texts(result.learner(), result.exercise())
                 .filter(each -> each.submitted().equals(result.submitted()))

@@ -8,14 +8,14 @@ import java.util.Map;
 import quorumbook.labs.text.Texts;
 
 /**
- * What one command was given.
+ * One set of submissions that a {@code grade} command was given, such as a download or a folder.
  *
- * @param number by which the teacher withdraws it; never used for another one
- * @param paths absolute, as they were when it was given
- * @param time when this content was first given
+ * @param number by which the teacher withdraws it; never reused
+ * @param paths absolute, as they were at the time of the import
+ * @param time when this content was first imported
  * @param content the SHA-256 that names the files with its uploads and their texts
- * @param worksheets those that were given with it, the last one first
- * @param remarks on what was no submission
+ * @param worksheets the Moodle worksheets that were imported with it, the latest first
+ * @param remarks messages about files that were not submissions
  */
 public record Import(
         int number,
@@ -38,8 +38,8 @@ public record Import(
     }
 
     /**
-     * @param content the SHA-256 that names its copy
-     * @param saved the file's time, which is usually that of the download
+     * @param content the SHA-256 that names the stored copy
+     * @param saved the file's modification time, which is usually that of the download
      */
     public record WorksheetFile(String name, String content, Instant saved) {}
 
@@ -67,7 +67,7 @@ public record Import(
         return new Import(number, kind, paths, time, scope, content, worksheets, remarks, true);
     }
 
-    /** This one in the place of an earlier import of the same thing. */
+    /** A copy of this import that replaces an earlier import of the same source, and inherits its number and its worksheets. */
     Import replacing(Import earlier) {
         Map<String, WorksheetFile> all = new LinkedHashMap<>();
         worksheets.forEach(each -> all.put(each.content(), each));

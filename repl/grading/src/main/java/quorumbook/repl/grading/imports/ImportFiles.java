@@ -39,7 +39,7 @@ final class ImportFiles {
         this.out = out;
     }
 
-    /** Returns the digest that names them. */
+    /** Adds the uploads and their texts, and returns the SHA-256 that names their files. */
     String add(List<Submitted> all, Map<String, String> texts) throws IOException {
         byte[] json = JsonMapper.shared().writeValueAsBytes(new Content(all));
         String content = Sha256.of(json);
@@ -82,7 +82,7 @@ final class ImportFiles {
         return worksheets.computeIfAbsent(file.content(), content -> Roster.read(path(content + ".csv")));
     }
 
-    /** Of an import that is saved, by their SHA-256. */
+    /** Reads texts of a saved import. The wanted keys and those of the result are the texts' SHA-256. */
     Map<String, String> texts(Import source, Set<String> wanted) throws IOException {
         Map<String, String> texts = new HashMap<>();
         try (ZipFile zip = new ZipFile(path(source.content() + ".zip").toFile())) {
@@ -103,7 +103,7 @@ final class ImportFiles {
         unsaved.clear();
     }
 
-    /** Deletes our files that belong to none of these imports. */
+    /** Deletes the files, named by a SHA-256, that belong to none of these imports. */
     void keepOnly(List<Import> imports) throws IOException {
         Set<String> used = new HashSet<>();
         for (Import each : imports) {

@@ -23,7 +23,7 @@ import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.StateFile;
 import quorumbook.repl.grading.term.Term;
 
-/** The imports of a grades folder, in the order in which they were last given. Changes stay in memory until they are saved. */
+/** The imports of a grades folder, in the order in which they were last imported. Changes stay in memory until they are saved. */
 public final class Imports {
     private static final StateFile<Content> FILE = new StateFile<>("imports.json", Content.class);
     private static final int VERSION = 1;
@@ -36,7 +36,7 @@ public final class Imports {
     record Content(int version, List<Import> imports) {}
 
     /**
-     * Submissions as a command has read them.
+     * The submissions that a command has read, before they are stored as an import.
      *
      * @param texts by their SHA-256
      */
@@ -86,7 +86,7 @@ public final class Imports {
         return !stored.equals(FILE.read(out));
     }
 
-    /** Those that are not withdrawn. */
+    /** The imports that are not withdrawn. */
     public List<Import> counting() {
         return all.stream().filter(each -> !each.withdrawn()).toList();
     }
@@ -114,7 +114,7 @@ public final class Imports {
         all.set(all.indexOf(found), found.asWithdrawn());
     }
 
-    /** Adds what was read in the place of any earlier import of the same thing, and returns it. */
+    /** Adds the submissions as an import, which replaces any earlier import of the same source, and returns it. */
     public Import add(Reading reading, Scope scope, List<Path> worksheets, Term term) throws IOException {
         List<WorksheetFile> sheets = new ArrayList<>();
         for (Path each : worksheets) {
@@ -143,7 +143,7 @@ public final class Imports {
         return next;
     }
 
-    /** Verdicts and marks stay with an upload when the site reveals its author. */
+    /** Links each upload to its earlier anonymous key, so that its verdicts and marks are kept when the site reveals its author. */
     private List<Submitted> withAnonymousKeys(List<Submitted> uploads) {
         Map<String, String> anonymous = new HashMap<>();
         counting().stream()
@@ -158,7 +158,7 @@ public final class Imports {
                 .toList();
     }
 
-    /** What is said about a download also holds for the earlier downloads of the same assignment. */
+    /** Applies the exercises that are named for a download to the earlier downloads of the same assignment too. */
     private Import reassign(Import next, Term term) {
         List<Import> earlier = ofSameAssignment(uploads(next), participants(next));
         List<String> before = earlier.stream()
@@ -179,10 +179,10 @@ public final class Imports {
     }
 
     /**
-     * The downloads of the same assignment of the site, which have mostly the same uploads. A single upload proves nothing, because Canvas
-     * lets a student hand in one stored file twice.
+     * Finds the downloads of the same assignment on the site, which have mostly the same uploads. One shared upload is not enough, because
+     * Canvas lets a student hand in one stored file twice.
      *
-     * @param participants those of its worksheets. A group has the same id in each assignment, but its members have other numbers.
+     * @param participants the numbers in its worksheets. A group has the same id in each assignment, but its members get new numbers.
      */
     public List<Import> ofSameAssignment(List<Submitted> uploads, Set<String> participants) {
         Set<String> own = fingerprints(uploads);
@@ -202,7 +202,7 @@ public final class Imports {
         return participants.isEmpty() || others.isEmpty() || !Collections.disjoint(participants, others);
     }
 
-    /** Moodle's numbers in the worksheet that was last given with it. */
+    /** Moodle's participant numbers in the import's latest worksheet. */
     public Set<String> participants(Import source) {
         return source.worksheets().stream()
                 .limit(1)
@@ -228,13 +228,13 @@ public final class Imports {
         };
     }
 
-    /** A student may have joined or left, but a worksheet that is filtered by a section replaces no other. */
+    /** Tolerates students who have joined or left, but not a worksheet that is filtered by section, which must not replace a full one. */
     private static boolean areMostlySame(Set<String> participants, Set<String> others) {
         return 2 * participants.stream().filter(others::contains).count()
                 > Math.max(participants.size(), others.size());
     }
 
-    /** Whether the later one was read from the same paths, for at least the same exercises. */
+    /** Whether the later import was read from the same paths, for at least the same exercises. */
     public boolean isOfSameFolder(Import earlier, Import later, Term term) {
         List<String> exercises = later.scope().in(term);
         boolean hasAllExercises = exercises.isEmpty()
@@ -243,7 +243,9 @@ public final class Imports {
         return earlier.paths().equals(later.paths()) && hasAllExercises;
     }
 
-    /** The learners who are missing in the later import of a folder, or whose work is. It still counts, because a folder may be reused. */
+    /**
+     * The learners who, or whose work, the later import of a folder lacks. The earlier work still counts, because a folder may be reused.
+     */
     public List<String> onlyIn(Import earlier, Import later, Term term) {
         Map<String, Submitted> present =
                 uploads(later).stream().collect(Collectors.toMap(Submitted::key, each -> each));

@@ -19,7 +19,7 @@ import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.roster.Spelling;
 import quorumbook.repl.grading.roster.Student;
 
-/** Finds the authors and the time of each upload to Moodle, whose download has only names and numbers, in the grading worksheets. */
+/** Looks up the authors and the time of each Moodle upload in the grading worksheets. Moodle's download has only names and numbers. */
 final class MoodleClass {
     private final Imports imports;
     private final Scopes scopes;
@@ -56,7 +56,7 @@ final class MoodleClass {
                         .toList());
     }
 
-    /** The first import that asks for a week gives it its worksheet. */
+    /** The Moodle assignment that the import belongs to. The first import for which this is called provides the assignment's worksheet. */
     MoodleWeek week(Import source) {
         List<String> exercises = scopes.named(source);
         Optional<Roster> worksheet = source.worksheets().stream().findFirst().map(imports::worksheet);
@@ -85,7 +85,7 @@ final class MoodleClass {
         });
     }
 
-    /** A worksheet does not say when it was downloaded, but a later one has later hand-ins or grades. */
+    /** Orders worksheets by their latest hand-in or grade, because a worksheet does not contain the time of its download. */
     private String latestTime(WorksheetFile file) {
         return rows(file).values().stream()
                 .flatMap(
@@ -100,14 +100,15 @@ final class MoodleClass {
                 && week(source).hasGroups();
     }
 
-    /** One for each member of a group. */
+    /** The upload's author, or one author for each member of its group. */
     List<Authorship> authors(Submitted upload, Import source) {
         Identity identity = upload.identity();
         if (identity.site() != Identity.Site.MOODLE) {
             return List.of(Authorship.of(source, upload, upload.key(), Optional.empty()));
         }
         if (source.kind() == Import.Kind.EARLIER_RELEASE) {
-            // The number may be a group's id, and the student may have a new family name.
+            // The number may be a group's id, so the names must match too. One part is enough, as the student may have
+            // a new family name.
             Optional<Student> student = participants
                     .student(identity.id())
                     .filter(each -> identity.hidesName()
@@ -148,7 +149,7 @@ final class MoodleClass {
                 said.stream().map(MoodleRow::submitted).distinct().toList());
     }
 
-    /** A download tells namesakes apart only if it has both. */
+    /** Adds the participant number to an ambiguous name. The download alone reveals namesakes only if both have uploaded. */
     private String key(Submitted upload) {
         Identity identity = upload.identity();
         boolean isAssignedByTeacher =
