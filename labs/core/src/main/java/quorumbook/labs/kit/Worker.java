@@ -27,9 +27,9 @@ import quorumbook.labs.worker.WorkerProxy;
 import quorumbook.labs.worker.WorkerReports;
 
 /**
- * One instance of the learner's program. In a script it has a JVM of its own, and in a {@link Case} it shares one with the
- * workers of other cases. It reaches the servers through a proxy of its own, on which faults can be inflicted. It keeps its
- * variables, threads and {@code zk} between calls, and runs one call at a time.
+ * One instance of the learner's program. In a script it has its own JVM, and in a {@link Case} it shares a JVM with the workers of other
+ * cases. It reaches the servers through its own proxy, where faults can be injected. It keeps its variables, threads and {@code zk} between
+ * calls, and runs one call at a time.
  */
 public final class Worker implements AutoCloseable {
     /** How long a call may take: 20 s. */
@@ -38,7 +38,7 @@ public final class Worker implements AutoCloseable {
     /** Time for a reconnect and a few requests: 6 s. */
     public static final Duration REACTION_TIMEOUT = Timeouts.REACTION;
 
-    /** A program that reports in a loop must not fill the memory. */
+    /** The maximum number of recorded reports, so that a program that reports in a loop cannot fill the memory. */
     public static final int MAX_REPORTS = WorkerReports.MAX_RECORDED;
 
     /** How the call ended, for {@link Failure#withCallEnd}. */
@@ -71,8 +71,8 @@ public final class Worker implements AutoCloseable {
     }
 
     /**
-     * Rewrites what each call returns before it is recorded. A text that the worker's JVM composes cannot be translated. Return
-     * a {@link Message#of} instead.
+     * Rewrites the result of each call before it is recorded. A text that the worker's JVM composes cannot be translated, so use this to
+     * replace it with a {@link Message#of}.
      */
     public Worker describeResults(UnaryOperator<String> description) {
         driver.describeResults(description);
@@ -99,13 +99,13 @@ public final class Worker implements AutoCloseable {
         proxy.beforeReply(kind, path, action::run);
     }
 
-    /** Handles the program's {@code report} calls instead of recording them. The program waits until the listener returns. */
+    /** Passes the program's {@code report} calls to the handler instead of recording them. The program waits until the handler returns. */
     public Worker onReport(Consumer<Report> handler) {
         reports.sendTo(handler);
         return this;
     }
 
-    /** Blocks the program inside a matching {@code report} call, after the listener has run, until {@link #release}. */
+    /** Blocks the program inside a matching {@code report} call, after the handler has run, until {@link #release}. */
     public Worker holdAt(Predicate<Report> matching) {
         reports.holdAt(matching);
         return this;
@@ -154,7 +154,7 @@ public final class Worker implements AutoCloseable {
         return start(next).awaitReturn();
     }
 
-    /** The second half of {@link #call}. */
+    /** Waits for the call that {@link #start} began, and returns its result. It fails in the same ways as {@link #call}. */
     public String awaitReturn() throws InterruptedException {
         return driver.awaitReturn();
     }
@@ -164,12 +164,12 @@ public final class Worker implements AutoCloseable {
         return start(next).awaitReturnOrThrow();
     }
 
-    /** The second half of {@link #tryCall}. */
+    /** Like {@link #awaitReturn}, but the method may throw. */
     public Event.Called awaitReturnOrThrow() throws InterruptedException {
         return driver.awaitReturnOrThrow();
     }
 
-    /** Calls once. Unless the result is the expected one, as text, the trial ends and its phase fails. */
+    /** Calls once. Unless the result equals the expected value as text, the trial ends and its phase fails. */
     public void expect(Call next, Object expected) throws NotRunnableException, InterruptedException {
         expectations.compare(next.method() + "(…)", expected, call(next), Optional.empty());
     }
@@ -179,19 +179,19 @@ public final class Worker implements AutoCloseable {
         expectations.awaitResult(next.invocation(), expected);
     }
 
-    /** Compares something that the worker has caused. Unless it is as expected, as text, the trial ends and its phase fails. */
+    /** Compares a value that the worker affects. Unless it equals the expected value as text, the trial ends and its phase fails. */
     public void expectThat(String subject, Object expected, Object actual) {
         expectations.compare(subject, expected, actual.toString(), Optional.empty());
     }
 
-    /** Like {@link #expectThat}, but looks again until {@link #REACTION_TIMEOUT}, or until the current call has failed. */
+    /** Like {@link #expectThat}, but reads the value again until {@link #REACTION_TIMEOUT}, or until the current call has failed. */
     public void awaitThat(String subject, Object expected, Callable<?> actual) throws Exception {
         expectations.awaitEqual(subject, () -> expected, actual, REACTION_TIMEOUT);
     }
 
     /**
-     * Requires that the current call is still running when the program has sent its requests and is waiting. It looks 0.6 s
-     * after the first request.
+     * Requires that the current call is still running when the program has sent its requests and is waiting. This is tested 0.6 s after the
+     * first request.
      *
      * @deprecated after {@link Case#settle}, use {@link Case#expect} to require that {@link #end} is empty
      */
@@ -238,11 +238,12 @@ public final class Worker implements AutoCloseable {
         return driver.end();
     }
 
-    /** How it ended, if it threw or its JVM is gone. A call that returned may have left watchers that go on. */
+    /** How the current call ended, if it threw or its JVM exited. A normal return is no failure, since watchers may still be running. */
     public Optional<Program.End> failure() {
         return driver.failure();
     }
 
+    /** Records how the current call ended, for {@link Failure#withCallEnd}. Does nothing while the call runs. */
     public void recordEnd() {
         end().ifPresent(end -> driver.context().record(at -> ENDED.event(at, end.words())));
     }
@@ -274,7 +275,7 @@ public final class Worker implements AutoCloseable {
         proxy.interleave(kind, path, trigger::run, change::run);
     }
 
-    /** Runs the action while this worker cannot reach zk1, once its client has noticed that. */
+    /** Cuts this worker off from zk1, waits until its client has noticed that, and runs the action during the outage. */
     public void cutOff(Trial.Action action) throws Exception {
         proxy.cutOff(action::run);
     }
@@ -303,7 +304,9 @@ public final class Worker implements AutoCloseable {
         driver.program().orElseThrow().resume();
     }
 
-    /** Kills its own JVM with SIGKILL, or in a {@link Case} disconnects it and stops its code. Its sessions live until their timeout. */
+    /**
+     * Kills the worker's JVM with SIGKILL or, in a {@link Case}, disconnects it and stops its code. Its sessions live until their timeout.
+     */
     public void kill() throws InterruptedException {
         driver.kill();
     }

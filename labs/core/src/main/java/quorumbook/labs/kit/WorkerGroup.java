@@ -39,7 +39,7 @@ public final class WorkerGroup {
     private static final Note<String> STATE = Note.text("group ");
     private static final Duration BROKER_TIMEOUT = Duration.ofSeconds(10);
 
-    /** Many cases wait at once, and their questions must not keep the broker busy. */
+    /** Many cases wait at once, and their queries must not keep the broker busy. */
     static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private volatile boolean excusesOffByOne;
@@ -95,7 +95,7 @@ public final class WorkerGroup {
         return id;
     }
 
-    /** A worker whose reports and failures this group follows. Start its call yourself. */
+    /** Creates a worker whose reports and failures this group tracks. The caller starts the worker's call. */
     public Worker member(String name) {
         return member(name, () -> {});
     }
@@ -112,7 +112,7 @@ public final class WorkerGroup {
         return worker;
     }
 
-    /** A program may report its state after every poll, so only changes are recorded. Every processed record is. */
+    /** Records every processed record. Other reports are recorded only if they changed, since a program may report after every poll. */
     private void receive(Report report) {
         boolean isRecord = report.what().equals(PROCESSED);
         ReportKey key = new ReportKey(report.client(), report.what());
@@ -162,7 +162,10 @@ public final class WorkerGroup {
         awaitProcessed(values, () -> false);
     }
 
-    /** The same, but the wait also ends well once {@code excused} holds, for example after a disturbance has killed the member. */
+    /**
+     * Like {@link #awaitProcessed(List)}, but the wait also succeeds once {@code excused} is true, for example after a disturbance has
+     * killed the member.
+     */
     public void awaitProcessed(List<String> values, BooleanSupplier excused) throws InterruptedException {
         await(
                 PROCESSED_VALUES,
@@ -188,13 +191,13 @@ public final class WorkerGroup {
                                 : withOffByOneExcused(committed(topic, offsets.size()), offsets)));
     }
 
-    /** For {@link PartialCredit}: {@link #awaitCommitted} also accepts the offsets of the last records, once that claim has failed. */
+    /** For {@link PartialCredit}: once that claim has failed, {@link #awaitCommitted} also accepts offsets that are all one too low. */
     public WorkerGroup excusingOffByOneAfter(Claim claim) {
         excusesOffByOne = trial.hasFailed(claim);
         return this;
     }
 
-    /** Whether such offsets were accepted. A successor then repeats one record of each partition. */
+    /** Whether offsets that are one too low were accepted. A successor then repeats one record of each partition. */
     public boolean wasOffByOne() {
         return wasOffByOne;
     }
@@ -306,7 +309,7 @@ public final class WorkerGroup {
         remove(isOfThatWorker);
     }
 
-    /** Like {@link #crash}, but the program lives on. It may throw from now on, without ending the trial. */
+    /** Like {@link #crash}, but the program keeps running. It may throw from now on, without ending the trial. */
     public void evict(Worker worker, Predicate<GroupStatus.Member> isOfThatWorker) throws Exception {
         members.remove(worker);
         remove(isOfThatWorker);

@@ -13,9 +13,9 @@ import quorumbook.labs.Bench;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
 
-/** Writes znodes through the lab's own client. */
+/** Writes znodes with the exercise's own ZooKeeper client. */
 public final class Znodes {
-    /** The transaction that created a znode of the lab's; the subject is its path. */
+    /** The zxid of the transaction in which the exercise created a znode. Pass the znode's path to {@link Note#of}. */
     public static final Note<Long> CZXID = Note.number("czxid of ");
 
     private Znodes() {}
@@ -50,7 +50,7 @@ public final class Znodes {
         }
     }
 
-    /** Records the creation or deletion that a watch of the lab's was told of. Ignores other events. */
+    /** Records the creation or deletion that one of the exercise's watches received. Ignores other events. */
     public static void recordChange(Bench bench, WatchedEvent event) {
         boolean created = event.getType() == org.apache.zookeeper.Watcher.Event.EventType.NodeCreated;
         if (created || event.getType() == org.apache.zookeeper.Watcher.Event.EventType.NodeDeleted) {

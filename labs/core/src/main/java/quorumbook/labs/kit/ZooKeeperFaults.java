@@ -15,23 +15,22 @@ import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.search.inject.WorkerOutages;
 
 /**
- * The faults of the extended check for a ZooKeeper client: lost requests and replies, and outages. Use them with {@link Recovery}.
- *
+ * The faults of the extended check for a ZooKeeper client: lost requests and replies, and outages. Use them with {@link Recovery}. An idle
+ * point is a place that the scenario marks with {@link #whileIdle}.
  * <ul>
- *   <li>At each request: a lost request or reply, also a second one in the recovery, and up to six in a row.
- *   <li>At each request and each {@linkplain #whileIdle idle place}: an outage of 3 s, which a usual session survives.
- *   <li>At the same places: an outage in which the clients get {@code Expired}, and new connections are refused for 2 s more;
- *       also a lost request or reply in the recovery.
- *   <li>At each idle place: the same, but new connections are refused for 11 s, which outlasts the usual wait for a connection.
- *   <li>At each idle place: the outage of 3 s, or the one with {@code Expired}, and the same again once the program has had
- *       time to recover. The action runs in the second outage.
- *   <li>At the first request: the outage with {@code Expired}, and the same again at the next request.
+ * <li>At each request: a lost request or reply, also a second one in the recovery, and up to six in a row.
+ * <li>At each request and each idle point: an outage of 3 s, which a usual session survives.
+ * <li>At the same points: an outage in which the clients get {@code Expired}, and new connections are refused for 2 s more; also a lost
+ * request or reply in the recovery.
+ * <li>At each idle point: the same, but new connections are refused for 11 s, which outlasts the usual wait for a connection.
+ * <li>At each idle point: the outage of 3 s, or the one with {@code Expired}, and the same again once the program has had time to recover.
+ * The idle point's action runs in the second outage.
+ * <li>At the first request: the outage with {@code Expired}, and the same again at the next request.
  * </ul>
  *
- * <p>The worker's proxy stages an outage, so the other workers stay connected. {@code Expired} comes without the wait for the
- * session timeout. A session that no client has resumed 3 s after a fault is ended, as its timeout would do later; until then
- * its ephemeral znodes exist. In these cases every wait lasts at least 15 s from the last fault, so that a program may back
- * off.
+ * <p>The worker's proxy simulates an outage, so the other workers stay connected. {@code Expired} comes without the wait for the session
+ * timeout. A session that no client has resumed 3 s after a fault is ended, as its timeout would do later; until then its ephemeral znodes
+ * exist. In these cases every timeout is at least 15 s from the last fault, so that a program may back off.
  */
 public final class ZooKeeperFaults {
     /** A program may back off for several seconds, as Curator does. */
@@ -49,7 +48,7 @@ public final class ZooKeeperFaults {
     /** More than the usual limits of three and five attempts. */
     private static final int LOSSES_IN_A_ROW = 6;
 
-    /** The search treats an idle place as a report of this name. */
+    /** The search treats an idle point as a report of this name. */
     private static final String IDLE = "(idle)";
 
     private final Case run;
@@ -59,7 +58,7 @@ public final class ZooKeeperFaults {
     private final AtomicBoolean isFirstRequest = new AtomicBoolean(true);
     private volatile boolean repeatsAnOutage;
 
-    /** Exposes a worker, calls it, and states what must hold whether it recovers or throws. */
+    /** Passes a worker to {@link ZooKeeperFaults#expose}, calls it, and checks what must hold whether it recovers or throws. */
     @FunctionalInterface
     public interface Scenario {
         void run(Case run, ZooKeeperFaults faults) throws Exception;
@@ -71,8 +70,8 @@ public final class ZooKeeperFaults {
     }
 
     /**
-     * The searches to pass to {@code extended(…)}. The budgets cover each request of a scenario that has up to 16. Of a longer
-     * one, each check tries a sample, so keep the scenarios short.
+     * The searches to pass to {@code extended(…)}. The budgets cover every request of a scenario with up to 16 requests. For a longer
+     * scenario, each check tries only a sample, so keep the scenarios short.
      */
     public static Search[] searches(Scenario... scenarios) {
         return new Search[] {
@@ -126,7 +125,7 @@ public final class ZooKeeperFaults {
         return asFirstFault(
                 Disturbance.disconnection(
                         "this reply is lost, and ZooKeeper is unreachable for {0} s", outage, seconds),
-                // For a read, it makes no difference which of the two is lost.
+                // Only at writes: for a read, a lost request has the same effect as a lost reply.
                 Disturbance.disconnection(
                                 "this request is lost, and ZooKeeper is unreachable for {0} s", outage, seconds)
                         .beforeRequest()
@@ -166,7 +165,7 @@ public final class ZooKeeperFaults {
                 meanwhile -> outages(worker).losingSessions(afterExpiry, meanwhile::run));
     }
 
-    /** An outage at an idle place. */
+    /** An outage at an idle point. */
     private final class IdleOutage {
         private final Worker worker;
         private final String description;
@@ -205,7 +204,7 @@ public final class ZooKeeperFaults {
         }
     }
 
-    /** Outages take seconds, so the search does not combine them. Only a few chosen cases have two. */
+    /** Allows these outages only as a case's first fault. Outages take seconds, so only a few chosen cases have two. */
     private List<Disturbance> asFirstFault(Disturbance... outages) {
         return Stream.of(outages)
                 .map(outage -> outage.where(request -> !run.wasDisturbed()))
@@ -221,8 +220,8 @@ public final class ZooKeeperFaults {
     }
 
     /**
-     * Marks a place where the program waits, or is held in {@code report}. The action runs once, in some cases during an
-     * outage, so it must not wait for this worker.
+     * Marks an idle point, where the program waits or is held in {@code report}. The action runs once, in some cases during an outage, so
+     * it must not wait for this worker.
      */
     public void whileIdle(Worker worker, Trial.Action action) throws Exception {
         run.settle();
@@ -235,7 +234,7 @@ public final class ZooKeeperFaults {
         idleAction.getAndSet(() -> {}).run();
     }
 
-    /** Waits until no outage lasts, and each session of the exposed workers has a connection or has ended. */
+    /** Waits until all outages are over, and each session of the exposed workers has a connection or has ended. */
     public void awaitReconnect() throws InterruptedException {
         run.settle();
         if (!isReconnected()) {
@@ -260,7 +259,7 @@ public final class ZooKeeperFaults {
         awaitReconnect();
     }
 
-    /** Whether the lab has ended a session of the worker, or is about to. */
+    /** Whether the exercise has ended a session of the worker, or is about to. */
     public boolean hasLostSession(Worker worker) {
         return outages(worker).hasLostSession();
     }
