@@ -12,18 +12,21 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Calls are linearizable if each can take effect at one moment between its start and its end, with the results that they had. */
+/**
+ * A linearizability checker. Calls are linearizable if each can take effect at one moment between its start and its end, so that all of
+ * them have the results that were observed.
+ */
 public final class Linearizability {
     private static final Duration FIRST_TURN = Duration.ofMillis(50);
 
     private Linearizability() {}
 
     /**
-     * A few calls that have no order, whether or not each of the other calls took effect.
+     * A small set of calls that have no valid order, whether or not each of the other calls took effect.
      *
-     * @param wrong the one that ended last; its result is the first that is impossible
-     * @param contradicts the others; empty if no order of any calls gives that result
-     * @param source the call after which that result was right for the last time, such as the write whose value a stale read returns
+     * @param wrong the call that ended last; its result is the first that is impossible
+     * @param contradicts the other calls of the set; empty if no order of any calls gives that result
+     * @param source the last call that made that result valid, such as the write whose value a stale read returns
      */
     public record Violation<I, O>(
             Operation<I, O> wrong, List<Operation<I, O>> contradicts, Optional<Operation<I, O>> source) {
@@ -31,7 +34,7 @@ public final class Linearizability {
             contradicts = List.copyOf(contradicts);
         }
 
-        /** All of these calls, by their start. */
+        /** All of these calls, sorted by their start. */
         public List<Operation<I, O>> calls() {
             return Stream.of(source.stream(), contradicts.stream(), Stream.of(wrong))
                     .flatMap(calls -> calls)
@@ -42,7 +45,7 @@ public final class Linearizability {
     }
 
     /**
-     * Returns nothing if the calls are linearizable.
+     * Returns a violation, or empty if the calls are linearizable.
      *
      * @throws TimeoutException if that was not decided within the timeout, or within the search's memory limit
      */
@@ -54,7 +57,7 @@ public final class Linearizability {
                 .collect(
                         Collectors.groupingBy(call -> model.key(call.input()), LinkedHashMap::new, Collectors.toList()))
                 .values());
-        // The keys take turns, so that a hard one does not hide the plain violation of another.
+        // The keys get growing time slices in turn, so that a slow key does not hide a simple violation of another.
         for (Duration turn = FIRST_TURN; !undecided.isEmpty(); turn = turn.multipliedBy(4)) {
             for (int keys = undecided.size(); keys > 0; keys--) {
                 List<Operation<I, O>> ofKey = undecided.removeFirst();

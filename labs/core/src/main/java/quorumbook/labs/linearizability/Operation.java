@@ -3,7 +3,7 @@ package quorumbook.labs.linearizability;
 import java.util.Optional;
 
 /**
- * One call, as its client saw it. Times have any unit, and calls whose times touch count as concurrent.
+ * One call, as its client saw it. Times may have any unit. If one call ends exactly when another starts, they count as concurrent.
  *
  * @param output empty if the call may or may not have taken effect
  * @param end the latest time at which it can have taken effect; {@link #NEVER} if there is no such time

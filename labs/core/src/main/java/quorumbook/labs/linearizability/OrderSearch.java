@@ -24,12 +24,12 @@ final class OrderSearch<S, I, O> {
     private final Set<Position<S>> visited = new HashSet<>();
     private final Deque<Prefix<S>> open = new ArrayDeque<>();
 
-    /** A call, by its index, and the state that it has left. */
+    /** A call, by its index, and the state after it. */
     record Applied<S>(int call, S state) {}
 
     private record Position<S>(BitSet done, S state) {}
 
-    /** The beginning of an order, as a linked list. A call that is left out is done, but adds no link. */
+    /** The beginning of an order, as a linked list. A call that is assumed not to have happened counts as done, but adds no link. */
     private record Prefix<S>(Position<S> position, @Nullable Link<S> last) {}
 
     private record Link<S>(Applied<S> applied, @Nullable Link<S> before) {}
@@ -107,7 +107,7 @@ final class OrderSearch<S, I, O> {
                 .orElseGet(() -> !step.state().equals(state))) {
             push(prefix, index, step.state(), new Link<>(new Applied<>(index, step.state()), prefix.last()));
         }
-        // Leaving a call out matters only once its end keeps later calls waiting.
+        // Assume that the call did not happen. This matters only once its end blocks later calls from being ordered.
         if (call.output().isEmpty() && call.end() == firstEnd && firstEnd != Operation.NEVER) {
             push(prefix, index, state, prefix.last());
         }

@@ -10,8 +10,9 @@ import java.util.stream.IntStream;
 import quorumbook.labs.linearizability.Linearizability.Violation;
 
 /**
- * Reduces calls that have no order to a few. Dropping a write could make an innocent read look wrong, so a call is never dropped: it
- * loses its result, and may then take effect or not. The results that remain contradict each other whatever the other calls did.
+ * Reduces calls that are not linearizable to a small violation. Removing a write could make a correct read look wrong, so a call is never
+ * removed: only its result is, and the call may then take effect or not. The remaining results contradict each other whatever the other
+ * calls did.
  */
 final class Shrinker<S, I, O> {
     private final SequentialModel<S, I, O> model;
@@ -26,14 +27,14 @@ final class Shrinker<S, I, O> {
         this.calls = new ArrayList<>(original);
     }
 
-    /** If the time runs out, the violation is as certain, but has more calls than it needs. */
+    /** If the time runs out, the violation is still valid, but may have more calls than necessary. */
     static <S, I, O> Violation<I, O> shrink(
             SequentialModel<S, I, O> model, List<Operation<I, O>> calls, BooleanSupplier isLate) {
         return new Shrinker<>(model, calls, isLate).run();
     }
 
     private Violation<I, O> run() {
-        // The latest calls go first, which leaves the earliest violation.
+        // Remove the results of the latest calls first, so that the earliest violation remains.
         withOutput().stream()
                 .sorted(Comparator.comparingLong(
                                 (Integer index) -> calls.get(index).end())
@@ -71,7 +72,7 @@ final class Shrinker<S, I, O> {
         calls.set(index, original.get(index));
     }
 
-    /** The last call that has made the wrong result right for a while, in an order of the calls that ended before it. */
+    /** Finds an order of the calls that ended before the wrong call, and returns the last call in it that made the wrong result valid. */
     private Optional<Operation<I, O>> source(int wrong) {
         Operation<I, O> call = original.get(wrong);
         List<Operation<I, O>> earlier = original.stream()
@@ -88,7 +89,7 @@ final class Shrinker<S, I, O> {
                 state = applied.state();
             }
         } catch (TimeoutException e) {
-            // The violation is complete without it.
+            // The source is optional, so report the violation without it.
         }
         return source;
     }
