@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The space that this user has left on a disk. A file system's free space does not show a user's quota. */
+/** Measures the disk space that this user has left, including the quota, which a file system's free space does not show. */
 final class DiskSpace {
     private static final Path QUOTA = Path.of("/usr/bin/quota");
 
@@ -45,7 +45,7 @@ final class DiskSpace {
         }
         Process quota = new ProcessBuilder(QUOTA.toString()).start();
         try {
-            // It asks every NFS server, and one may not answer.
+            // The quota command queries every NFS server, and hangs if one does not answer.
             return quota.waitFor(1, TimeUnit.SECONDS)
                     ? new String(quota.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
                     : "";
@@ -57,7 +57,7 @@ final class DiskSpace {
         }
     }
 
-    /** Finds a full quota that nothing reports. NFS may tell only when the file is closed. */
+    /** Writes a test file to detect a full quota that no tool reports. NFS may report the error only when the file is closed. */
     static boolean refusesWrites(Path folder) {
         File probe = folder.resolve(System.nanoTime() + ".probe").toFile();
         try (FileOutputStream out = new FileOutputStream(probe)) {

@@ -4,17 +4,20 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Every JVM runs in one locale. Kafka looks up {@code CLASSİC} in a Turkish one, and {@code %d} gives other digits in an Arabic one. */
+/**
+ * Runs every JVM in the same locale. In a Turkish locale Kafka would look up {@code CLASSİC}, and in an Arabic one {@code %d} gives other
+ * digits.
+ */
 public final class FixedLocale {
     public static final List<String> OPTIONS = List.of(
             "-Dfile.encoding=UTF-8", "-Duser.language=en", "-Duser.country=US", "-Duser.script=", "-Duser.variant=");
 
-    /** For a child process. The C library would translate texts such as "Address already in use", which we look for. */
+    /** For a child process. The C library would otherwise translate texts such as "Address already in use", which Quorumbook matches. */
     public static final Map<String, String> ENVIRONMENT = Map.of("LANGUAGE", "C");
 
     private FixedLocale() {}
 
-    /** The display locale stays, because it chooses the language of the lessons. */
+    /** Keeps the display locale, because it chooses the language of the lessons. */
     public static void applyToThisJvm() {
         Locale display = Locale.getDefault(Locale.Category.DISPLAY);
         Locale.setDefault(Locale.US);

@@ -7,12 +7,12 @@ import java.net.UnknownHostException;
 public final class HostName {
     private HostName() {}
 
-    /** Without its domain. */
+    /** The host name without its domain. */
     public static String get() {
         try {
             return InetAddress.getLocalHost().getHostName().replaceFirst("^([^.]*[^.\\d][^.]*)\\..*", "$1");
         } catch (UnknownHostException e) {
-            // The name does not resolve. The message begins with it.
+            // The host name does not resolve, but the exception's message begins with it.
             return String.valueOf(e.getMessage()).replaceFirst("[:.\\s].*", "");
         }
     }

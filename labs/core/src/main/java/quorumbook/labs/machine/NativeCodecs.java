@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Snappy and zstd unpack a native library into the temporary folder, and cannot load it if that is mounted {@code noexec}. LZ4
- * falls back to Java by itself.
+ * Chooses the folder into which Snappy and zstd unpack their native libraries. By default they use the temporary folder, and cannot load a
+ * library if that is mounted {@code noexec}. LZ4 falls back to Java by itself.
  */
 public final class NativeCodecs {
     private static final List<String> FOLDER_PROPERTIES = List.of("org.xerial.snappy.tempdir", "ZstdTempFolder");
@@ -19,7 +19,7 @@ public final class NativeCodecs {
 
     private NativeCodecs() {}
 
-    /** Uses the folder of a run if the temporary folder is not suitable. What killed JVMs leave there is removed with the run. */
+    /** Uses the folder of a run if the temporary folder is not suitable. Files that killed JVMs leave there are removed with the run. */
     public static void unpackInto(Path folder) {
         if (!temporaryFolderWorks() && allowsExecution(folder)) {
             chosen = Optional.of(folder.toAbsolutePath());
@@ -28,7 +28,7 @@ public final class NativeCodecs {
         }
     }
 
-    /** Before that folder is removed. */
+    /** Undoes {@link #unpackInto}. Call it before that folder is removed. */
     public static void stopUsing(Path folder) {
         if (chosen.equals(Optional.of(folder.toAbsolutePath()))) {
             chosen = Optional.empty();
@@ -36,14 +36,14 @@ public final class NativeCodecs {
         }
     }
 
-    /** For a JVM that runs as a process. */
+    /** The JVM options that pass the chosen folder to a child process. */
     public static List<String> options() {
         return chosen.stream()
                 .flatMap(folder -> FOLDER_PROPERTIES.stream().map(name -> "-D" + name + "=" + folder))
                 .toList();
     }
 
-    /** Present if neither folder can be used. */
+    /** Returns a shortage if neither the state folder nor the temporary folder allows execution. */
     public static Optional<Shortage> problem(Path state) {
         return allowsExecution(state) || temporaryFolderWorks()
                 ? Optional.empty()

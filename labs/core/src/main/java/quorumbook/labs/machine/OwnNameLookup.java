@@ -12,8 +12,9 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
 /**
- * ZooKeeper, Curator and Log4j look up the machine's own name when they load, which takes 5 to 35 s on many Macs. There, child JVMs
- * get a hosts file, and so ask no name server. This JVM keeps its name server, because it may have to find a classroom.
+ * Avoids slow DNS lookups of this machine's own name. ZooKeeper, Curator and Log4j do that lookup when they load, which takes 5 to 35 s on
+ * many Macs. On such a machine, child JVMs get a hosts file, and so query no name server. This JVM keeps its name server, because it may
+ * have to find a classroom.
  */
 public final class OwnNameLookup {
     private static final long SLOW_MILLIS = 1_000;
@@ -23,7 +24,7 @@ public final class OwnNameLookup {
 
     private OwnNameLookup() {}
 
-    /** Answers within a second of the first use of this class. */
+    /** Whether the lookup takes longer than a second. Returns at most one second after the first use of this class. */
     public static boolean isSlow() {
         return SLOW.join();
     }
@@ -38,7 +39,7 @@ public final class OwnNameLookup {
         }
     }
 
-    /** For a JVM that runs as a process. */
+    /** The JVM options that make a child process use the hosts file. Empty if the lookup is fast. */
     public static List<String> options() {
         return hostsFile.stream()
                 .filter(file -> isSlow() && Files.exists(file))
@@ -57,7 +58,7 @@ public final class OwnNameLookup {
             }
             slow.complete(false);
         };
-        // DaemonThreads is in a package that depends on this one.
+        // Using DaemonThreads here would create a package cycle.
         Thread thread = new Thread(lookUp, "quorumbook-own-name");
         thread.setDaemon(true);
         thread.start();

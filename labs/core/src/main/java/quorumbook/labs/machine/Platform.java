@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 public final class Platform {
     public static final boolean IS_WINDOWS = System.getProperty("os.name", "").startsWith("Windows");
 
-    /** How a user starts Quorumbook in its folder. Both cmd.exe and PowerShell take the form for Windows. */
+    /** The command that starts Quorumbook in its folder. Both cmd.exe and PowerShell accept the Windows form. */
     public static final String LAUNCHER = IS_WINDOWS ? ".\\quorumbook.cmd" : "./quorumbook";
 
     private Platform() {}

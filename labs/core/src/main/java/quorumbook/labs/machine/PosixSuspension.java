@@ -10,14 +10,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import quorumbook.labs.await.Eventually;
 
-/** A process that SIGSTOP has suspended, and a shell that kills it when the pipe from this JVM closes. */
+/** A process that SIGSTOP has suspended, and a watchdog shell that kills it when the pipe from this JVM closes. */
 record PosixSuspension(Process process, Process shell) implements Suspension {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Path PROC = Path.of("/proc");
     private static final boolean HAS_PROC = Files.exists(PROC.resolve("self/stat"));
     private static final boolean POSSIBLE = Platform.isOnPath("sh") && (HAS_PROC || Platform.isOnPath("ps"));
 
-    /** The shell shares our process group, so it must survive Ctrl-C and the closing of the terminal. */
+    /** The watchdog's script. The shell shares this JVM's process group, so it must ignore Ctrl-C and the closing of the terminal. */
     private static final String GUARD =
             "trap '' HUP INT QUIT TERM TSTP; kill -STOP $1; if read line; then kill -CONT $1; else kill -KILL $1; fi";
 
@@ -35,7 +35,7 @@ record PosixSuspension(Process process, Process shell) implements Suspension {
                 throw new IOException("process " + process.pid() + " still runs after a SIGSTOP");
             }
         } catch (IOException | InterruptedException e) {
-            // The caller gets nothing with which it could resume the process.
+            // Resume here, because the caller gets no Suspension with which to do so.
             suspension.sendContinue();
             throw e;
         }
@@ -68,7 +68,7 @@ record PosixSuspension(Process process, Process shell) implements Suspension {
     private String stateInProc() {
         try {
             String line = Files.readString(PROC.resolve(process.pid() + "/stat"));
-            // The name before the state is in parentheses, and may itself contain some.
+            // The state follows the command name, which is in parentheses and may itself contain parentheses.
             return line.substring(line.lastIndexOf(')') + 1).strip();
         } catch (IOException e) {
             // The process is gone.

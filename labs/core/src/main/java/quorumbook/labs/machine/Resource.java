@@ -3,18 +3,18 @@ package quorumbook.labs.machine;
 import java.util.regex.Pattern;
 import quorumbook.labs.text.Texts;
 
-/** What a machine can run out of. Space and memory are counted in megabytes. */
+/** A resource that a machine can run out of. Disk space and memory are counted in megabytes. */
 public enum Resource {
     DISK(500, "No space left on device|Disk quota exceeded"),
     OPEN_FILES(4096, "Too many open files"),
-    /** Of all the user's processes together. */
+    /** The threads of all the user's processes together. */
     THREADS(2048, Resource.NO_THREAD),
     /** The threads of a control group, such as a login session or a container. */
     TASKS(2048, Resource.NO_THREAD),
     MEMORY(1800, Resource.NO_MEMORY + "|killed from outside|did not start \\(exit status 137"),
     VIRTUAL_MEMORY(8192, Resource.NO_MEMORY + "|" + Resource.NO_THREAD);
 
-    /** A JVM that cannot start its first threads may exit without a word. */
+    /** Also matches a bare exit status of 1, because a JVM that cannot start its first threads may exit without a message. */
     private static final String NO_THREAD =
             "(?:nable to|ailed to|annot) (?:create|start) [\\w ]{0,30}thread|error(?:=|: )11\\b|did not start \\(exit status 1\\)";
 
@@ -29,12 +29,12 @@ public enum Resource {
         this.errors = Pattern.compile(errors);
     }
 
-    /** Enough for every lab. */
+    /** The amount that is enough for every exercise. */
     public int recommended() {
         return recommended;
     }
 
-    /** Whether the text has an error that the JVM reports when this runs out. */
+    /** Whether the text contains an error that the JVM reports when this resource runs out. */
     public boolean isNamedIn(String text) {
         return errors.matcher(text).find();
     }

@@ -13,12 +13,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import quorumbook.labs.text.Texts;
 
-/** Measures what this machine has left of each {@link Resource}. What cannot be measured counts as plentiful. */
+/** Measures how much this machine has left of each {@link Resource}. A resource that cannot be measured counts as unlimited. */
 public final class Resources {
-    /** A failed start gives some threads back, so a limit that was reached is not reached exactly. */
+    /** Less than this counts as exhausted. It is not 0, because a failed start releases some threads again. */
     private static final int ALMOST_NOTHING = 16;
 
-    /** Counting threads reads a file for each process, which is not worth it under a higher limit. */
+    /** Above this limit, threads are not counted, because counting reads a file for each process. */
     private static final int MANY_THREADS = 16_384;
 
     private static final Amount UNLIMITED = new Amount(Long.MAX_VALUE, 0);
@@ -46,7 +46,7 @@ public final class Resources {
         return new Resources(SystemFiles.OF_THIS_MACHINE, Optional.empty());
     }
 
-    /** Present if less than that is left. */
+    /** Returns a shortage if less than {@code needed} is left. */
     public Optional<Shortage> lack(Resource resource, long needed) {
         Amount amount = needed == 0 ? UNLIMITED : amount(resource);
         if (amount.free() >= needed) {
@@ -58,24 +58,26 @@ public final class Resources {
         return Optional.of(resource.shortage(amount.limit(), advised));
     }
 
-    /** Present if some lab would lack it. */
+    /** Returns a shortage if too little is left for some exercise. */
     public Optional<Shortage> lack(Resource resource) {
         boolean isShared = resource == Resource.THREADS || resource == Resource.TASKS;
         return lack(resource, resource.recommended() / (isShared ? 2 : 1));
     }
 
-    /** Whether servers that are only meant to save time would leave the labs enough. */
+    /** Whether enough is left for the exercises even with extra servers, which only save time. */
     public boolean allowExtraServers() {
         return Stream.of(Resource.DISK, Resource.THREADS, Resource.TASKS, Resource.MEMORY)
                 .allMatch(each -> lack(each).isEmpty());
     }
 
-    /** The same for building class-data archives, which stay on the disk. */
+    /** Whether enough is left to build CDS archives, which also take permanent disk space. */
     public boolean allowArchives() {
         return lack(Resource.DISK, 2L * Resource.DISK.recommended()).isEmpty() && allowExtraServers();
     }
 
-    /** The shortage behind these errors. On a machine that has enough, such an error is the program's own, as after a leak. */
+    /**
+     * The shortage that explains these error messages. Empty if the machine has enough: the program then caused the error, as by a leak.
+     */
     public Optional<Shortage> causeOf(String errors) {
         return Stream.of(Resource.values())
                 .filter(each -> each.isNamedIn(errors))
@@ -83,7 +85,7 @@ public final class Resources {
                 .findFirst();
     }
 
-    /** The same for an exception and its causes. */
+    /** Like {@link #causeOf(String)}, for an exception and its causes. */
     public Optional<Shortage> causeOf(Throwable failure) {
         return causeOf(Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(20)
@@ -91,7 +93,7 @@ public final class Resources {
                 .toString());
     }
 
-    /** The message of a failure, followed by the shortage that it shows. */
+    /** The message of a failure, followed by the shortage that caused it, if there is one. */
     public static String explained(String message) {
         return withoutDisk()
                 .causeOf(message)
@@ -100,7 +102,7 @@ public final class Resources {
                 .orElse(message);
     }
 
-    /** What is used up at this moment. A server cannot log that its disk is full. */
+    /** Finds a resource that is exhausted right now. Logs cannot show that, because a server cannot log that its disk is full. */
     public Optional<Shortage> exhausted() {
         return Stream.of(Resource.DISK, Resource.THREADS, Resource.TASKS)
                 .flatMap(each -> lack(each, ALMOST_NOTHING).stream())
@@ -157,7 +159,7 @@ public final class Resources {
                 .orElse(UNLIMITED);
     }
 
-    /** In bytes, with swap. Only Linux ends processes for lack of memory. */
+    /** The available memory in bytes, including swap. It is measured only on Linux, the only system that kills processes for lack of it. */
     private long memory() {
         String info = system.text("proc/meminfo");
         long available = number(info, "MemAvailable:").orElse(Integer.MAX_VALUE) << 10;

@@ -3,7 +3,7 @@ package quorumbook.labs.machine;
 import quorumbook.labs.text.Texts;
 
 /**
- * Something that the machine lacks, in whole sentences without paths, because verdicts are given to other people.
+ * A resource that the machine lacks. The texts are whole sentences without paths, because verdicts are given to other people.
  *
  * @param problem the resource and the amount needed
  * @param remedy the setting to change

@@ -3,8 +3,8 @@ package quorumbook.labs.machine;
 import java.io.IOException;
 
 /**
- * A child process whose threads all stand still. Such a process cannot notice that this JVM has ended, so something outside both
- * kills it then, even if this JVM was killed.
+ * A child process whose threads are all suspended. Such a process cannot notice that this JVM has exited, so a watchdog shell or the
+ * operating system kills it then, even if this JVM was killed.
  */
 public sealed interface Suspension permits PosixSuspension, WindowsSuspension {
     static boolean isPossible() {

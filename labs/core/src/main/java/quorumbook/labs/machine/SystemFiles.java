@@ -8,12 +8,13 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads what Linux tells in {@code /proc}, {@code /sys} and {@code /etc}. On other systems every answer is empty. */
+/** Reads Linux's system files in {@code /proc}, {@code /sys} and {@code /etc}. A missing file, as on other systems, reads as empty. */
 record SystemFiles(Path root) {
     static final SystemFiles OF_THIS_MACHINE = new SystemFiles(Path.of("/"));
 
     String text(String name) {
-        // Files.readString begins with one byte, and some of these files answer only the first read.
+        // Not Files.readString: it first reads a single byte, and some of these files return data only to the first
+        // read.
         try {
             return String.join("\n", Files.readAllLines(root.resolve(name), StandardCharsets.ISO_8859_1));
         } catch (IOException e) {

@@ -1,4 +1,6 @@
-/** What differs between the machines that labs run on. Not part of the API for course authors. */
+/**
+ * Adapts to the machine that runs the exercises: its operating system, locale and resource limits. Not part of the API for course authors.
+ */
 @NullMarked
 package quorumbook.labs.machine;
 
