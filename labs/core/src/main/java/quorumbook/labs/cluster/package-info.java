@@ -1,6 +1,6 @@
 /**
- * One cluster interface for all backends: which nodes there are, where they answer, what can be done to them and with
- * which proof. Knows nothing of processes or containers (the backends, found by {@code ServiceLoader}), of labs or lessons.
+ * The cluster API that all backends implement: the nodes, their addresses, the actions on them, and the proofs of those actions. The
+ * package does not depend on processes or containers, whose backends are found by {@code ServiceLoader}, or on exercises and lessons.
  */
 @NullMarked
 package quorumbook.labs.cluster;
