@@ -1,6 +1,6 @@
 package quorumbook.labs.cluster.config;
 
-/** What every broker of a lab has in common: faults are noticed in seconds, and Kafka's own topics stay small. */
+/** The settings that all brokers of an exercise share. They make Kafka detect faults in seconds, and keep its internal topics small. */
 final class BrokerText {
     private static final int INTERNAL_PARTITIONS = 5;
 
@@ -19,7 +19,7 @@ final class BrokerText {
                 .with("log.cleaner.dedupe.buffer.size", 4194304);
     }
 
-    /** Share groups (queues for Kafka) keep their state in one more topic. */
+    /** Share groups (queues for Kafka) store their state in another internal topic. */
     static Properties share(Properties text, int brokers) {
         return text.with("share.coordinator.state.topic.replication.factor", Math.min(3, brokers))
                 .with("share.coordinator.state.topic.min.isr", minimum(brokers))

@@ -18,23 +18,23 @@ import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.SideBySide;
 import quorumbook.labs.cluster.Software;
 
-/** Writes what the servers of one cluster read. */
+/** Generates the configuration and the initial data files for each server of one cluster. */
 public final class ConfigWriter {
     private final ClusterSpec spec;
     private final KRaftIdentity identity;
 
-    /** @param identity what a formatted KRaft node carries; shapes without KRaft ignore it */
+    /** @param identity the data of a formatted KRaft node; ignored for a cluster without KRaft */
     public ConfigWriter(ClusterSpec spec, KRaftIdentity identity) {
         this.spec = spec;
         this.identity = identity;
     }
 
-    /** Whether the shape's nodes carry a {@link KRaftIdentity}, so that a checkpoint must be had first. */
+    /** Whether the cluster's nodes need a {@link KRaftIdentity}. The caller must then obtain a checkpoint first. */
     public static boolean needsCheckpoint(ClusterSpec spec) {
         return spec instanceof KRaft || spec instanceof SideBySide;
     }
 
-    /** The files of one node; a KRaft node gets a new {@code directory.id} each time, as a new disk would. */
+    /** The files of one node. A KRaft node gets a new {@code directory.id} on each call, as a new disk would. */
     public NodeFiles files(NodeId id, Layout layout) {
         NodeSpec node = spec.node(id);
         Software software = node.software();
@@ -70,7 +70,7 @@ public final class ConfigWriter {
                 : new KafkaOnZooKeeperText(spec).write(node, layout);
     }
 
-    /** Whatever it is; nothing if there is nothing. */
+    /** The file's text without any validation, or an empty string if the file does not exist. */
     private static String asItStands(Path file) {
         try {
             return Files.isRegularFile(file) ? new String(Files.readAllBytes(file), UTF_8) : "";

@@ -6,22 +6,22 @@ import quorumbook.labs.cluster.Software;
 import quorumbook.labs.machine.FixedLocale;
 
 /**
- * How a server's JVM is started so that three of them are at home on a small machine: small heaps, one collector thread,
- * the first-tier compiler. All of it is understood by JDK 17 to 25.
+ * The options of a server's JVM. Small heaps, the serial collector and the first-tier compiler let three servers fit on a small machine.
+ * JDK 17 to 25 support all of these options.
  */
 public final class JvmFlags {
     private static final List<String> SMALL = List.of(
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
             "-XX:-UsePerfData",
-            // A stale or foreign archive is skipped without a word; errors still show.
+            // Suppress the warnings about an outdated or incompatible CDS archive, but still print errors.
             "-Xlog:disable",
             "-Xlog:all=error:stderr",
             "-Djava.awt.headless=true");
 
     private JvmFlags() {}
 
-    /** Sizes, speed and locale. */
+    /** The options for memory sizes, a fast start and a fixed locale. */
     public static List<String> tuned(Software software) {
         return Stream.of(SMALL, FixedLocale.OPTIONS, sizes(software))
                 .flatMap(List::stream)
@@ -29,28 +29,29 @@ public final class JvmFlags {
     }
 
     /**
-     * The class-data archive to use; one that is missing or does not fit is passed over in silence.
+     * The options for using a CDS archive. The JVM silently ignores an archive that is missing or incompatible.
      *
-     * @param file as the JVM sees it
+     * @param file the archive's path as the server's JVM sees it
      */
     public static List<String> usingArchive(String file) {
         return List.of(
                 "-XX:SharedArchiveFile=" + file,
                 "-Xshare:auto",
-                // At its own address: moved elsewhere, all of it becomes memory of each server alone, 60 MB for Kafka.
+                // Map the archive at its default address. A relocated archive is not shared, which costs each Kafka
+                // server 60 MB.
                 "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:ArchiveRelocationMode=0");
     }
 
-    /** The class-data archive to write when the JVM ends in good order. */
+    /** The option that makes the JVM write a CDS archive when it exits normally. */
     public static List<String> writingArchive(String file) {
         return List.of("-XX:ArchiveClassesAtExit=" + file);
     }
 
     /**
-     * System properties that belong to the server.
+     * The system properties that configure the server.
      *
-     * @param logConfig the file named by {@link NodeFiles#logName}, as the server sees it: absolute, or {@code ./…}
+     * @param logConfig the path of the file {@link NodeFiles#logName} as the server sees it: absolute, or {@code ./…}
      */
     public static List<String> properties(Software software, String logConfig) {
         Stream<String> log = Stream.of(LogConfig.property(software, logConfig.replace('\\', '/')));
@@ -78,24 +79,28 @@ public final class JvmFlags {
         return switch (software) {
             case ZOOKEEPER ->
                 List.of(
-                        // create -t, and container znodes that vanish while one watches
+                        // Allow TTL znodes (create -t), and delete empty container znodes soon enough for a learner to
+                        // watch.
                         "-Dzookeeper.extendedTypesEnabled=true",
                         "-Dznode.container.checkIntervalMs=500",
-                        // Where a zoo.cfg says nothing of them: no web page at port 8080, all questions answered.
+                        // Defaults for a zoo.cfg without these keys: no admin server on port 8080, and all four-letter
+                        // commands allowed.
                         "-Dzookeeper.admin.enableServer=false",
                         "-Dzookeeper.4lw.commands.whitelist=*",
-                        // A server that was cut off for long calls out again within a second, not within a minute.
+                        // A server that was isolated for a long time resends its vote within a second, instead of
+                        // within a minute.
                         "-Dzookeeper.fastleader.maxNotificationInterval=1000",
-                        // A transaction log grows by so many kilobytes at once; by 64 MB it would be slow to read.
+                        // The transaction log grows in steps of this many kilobytes. With steps of 64 MB, it would be
+                        // slow to read.
                         "-Dzookeeper.preAllocSize=64",
-                        // A transaction is the kernel's before it is acknowledged, so no crash of a server loses it.
-                        // It need not reach the disk: if the machine loses power, the exercise is over anyway.
+                        // Skip fsync. A transaction is passed to the kernel before it is acknowledged, so a server
+                        // crash cannot lose it. A power failure could, but that ends the exercise anyway.
                         "-Dzookeeper.forceSync=no",
-                        // Who finds out that a client has sent something reads it too: to hand it to somebody else
-                        // would cost a small machine more than the reading.
+                        // The selector thread reads requests itself. On a small machine, a handoff to a worker thread
+                        // costs more than the read.
                         "-Dzookeeper.nio.numWorkerThreads=0",
-                        // A member of an ensemble asks Java which TLS it can, though it uses none (X509Util); all the
-                        // certificates that the JDK trusts need not be read for that.
+                        // An ensemble member queries Java's TLS support although it uses no TLS (X509Util). This avoids
+                        // loading all the certificates that the JDK trusts for that query.
                         "-Djavax.net.ssl.trustStore=NONE",
                         "-Dzookeeper.jmx.log4j.disable=true");
             case KAFKA -> List.of("-Dlog4j2.disable.jmx=true");

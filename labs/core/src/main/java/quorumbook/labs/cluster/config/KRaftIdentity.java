@@ -7,8 +7,9 @@ import org.apache.kafka.common.Uuid;
 import quorumbook.labs.cluster.NodeSpec;
 
 /**
- * What {@code kafka-storage format} would leave in a node's data folder. Laid by hand, it saves a JVM per node; with {@code
- * meta.properties} alone a cluster would start too, but with only {@code metadata.version} finalised, unlike any real one.
+ * The files that {@code kafka-storage format} would create in a node's data folder. Writing them directly saves one JVM start per node. A
+ * cluster would also start with {@code meta.properties} alone, but then only {@code metadata.version} would be finalised, unlike in any
+ * real cluster.
  */
 public final class KRaftIdentity {
     /** The first snapshot of the metadata log, with the features of a new cluster. Only controllers have it. */
@@ -25,15 +26,15 @@ public final class KRaftIdentity {
     }
 
     /**
-     * A new cluster's.
+     * Creates the identity of a new cluster, with a random cluster id.
      *
-     * @param checkpoint the {@link #CHECKPOINT} of that version of Kafka; with static voters it names no node
+     * @param checkpoint the {@link #CHECKPOINT} for this version of Kafka; with static voters it names no node, so all nodes can share it
      */
     public static KRaftIdentity fresh(byte[] checkpoint) {
         return new KRaftIdentity(Uuid.randomUuid().toString(), checkpoint.clone());
     }
 
-    /** For shapes without KRaft, and for nodes that Kafka's own tool formats: nothing is laid. */
+    /** An identity without files, for clusters without KRaft and for nodes that Kafka's own tool formats. */
     public static KRaftIdentity none() {
         return new KRaftIdentity("", new byte[0]);
     }
@@ -58,8 +59,8 @@ public final class KRaftIdentity {
     }
 
     /**
-     * A configuration with which {@code kafka.tools.StorageTool format -t <any id> -c <file>} leaves a {@value #CHECKPOINT}
-     * in {@code dataFolder} that fits every KRaft node of ours.
+     * A configuration with which {@code kafka.tools.StorageTool format -t <any id> -c <file>} creates a {@value #CHECKPOINT} in
+     * {@code dataFolder}. That checkpoint is valid for every KRaft node that Quorumbook starts.
      */
     public static String formatConfiguration(String dataFolder) {
         return Properties.empty()

@@ -6,7 +6,7 @@ import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.NodeSpec.Duty;
 
-/** server.properties of Kafka with its own metadata quorum. */
+/** Generates {@code server.properties} for a node of a KRaft cluster. */
 record KRaftText(KRaft kraft) {
     String write(NodeSpec node, Layout layout) {
         Properties text = Listeners.write(quorum(kraft, node, layout), node, layout);
@@ -21,7 +21,8 @@ record KRaftText(KRaft kraft) {
                 .with("controller.quorum.voters", voters(spec, layout))
                 .with("controller.listener.names", Listeners.CONTROLLER)
                 .with("log.dirs", layout.dataFolder())
-                // A controller holds each change back for 25 ms, in case that others follow: here they come singly.
+                // By default a controller waits 25 ms to batch changes. In an exercise they come one at a time, so that
+                // only adds delay.
                 .with("controller.quorum.append.linger.ms", 0)
                 .with("broker.session.timeout.ms", Timeouts.BROKER_SESSION.toMillis())
                 .with("broker.heartbeat.interval.ms", Timeouts.BROKER_HEARTBEAT.toMillis());

@@ -6,11 +6,12 @@ import quorumbook.labs.cluster.KafkaOnZooKeeper;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 
-/** server.properties of Kafka 3.9 in ZooKeeper mode, and of the KRaft controller to which it can migrate. */
+/** Generates {@code server.properties} for Kafka 3.9 in ZooKeeper mode, and for the KRaft controller to which it can migrate. */
 record KafkaOnZooKeeperText(ClusterSpec spec) {
-    // A broker that starts beside its ensemble ends if it finds none in time; unset, that is the session time-out.
+    // A broker starts together with its ensemble, and exits if it cannot connect in this time. The default is the
+    // session timeout.
     private static final int CONNECTION_MILLIS = 60_000;
-    // A broker that the controller does not accept ends after this time, and so before /await gives up.
+    // A broker that the controller does not accept exits after this time, which is before /await times out.
     private static final int REGISTRATION_MILLIS = 30_000;
 
     String write(NodeSpec node, Layout layout) {

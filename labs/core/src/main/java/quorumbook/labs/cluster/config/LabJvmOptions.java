@@ -14,7 +14,7 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import quorumbook.labs.cluster.ServerSettings;
 
-/** What a lab's {@link ServerSettings} add to a server's JVM. The options come after {@link JvmFlags}, and so override them. */
+/** The JVM options that an exercise's {@link ServerSettings} add to a server. They come after {@link JvmFlags}, and so override those. */
 record LabJvmOptions(ServerSettings settings) {
     private static final String AGENT_JAR = "metrics-agent.jar";
 

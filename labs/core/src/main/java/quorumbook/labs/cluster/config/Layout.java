@@ -5,19 +5,19 @@ import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.NodeId;
 
 /**
- * Where one node lives and where it finds the others. Every node may have a view of its own, so that each link between two
- * can lead through a relay.
+ * The paths and addresses in one node's configuration. Each node may see its peers at different addresses, so that every link between two
+ * nodes can pass through a proxy of its own.
  *
- * @param dataFolder as the server sees it: absolute, or {@code ./…} from the folder that it is started in
- * @param serverLog the file that the server writes its log to, likewise; empty text: standard output
- * @param binds what the node itself opens
- * @param seen every node of the shape, as seen from this one; for itself what it tells others about itself. A ZooKeeper
- *     server does not connect to its peers' client doors: their hosts may be empty
+ * @param dataFolder the path as the server sees it: absolute, or {@code ./…} from its working directory
+ * @param serverLog the server's log file, in the same form; an empty string means standard output
+ * @param binds the addresses on which this node listens
+ * @param seen the addresses at which this node reaches each node of the cluster; its own entry is what it advertises. A ZooKeeper server
+ *     does not connect to its peers' client ports, so their hosts may be empty.
  */
 public record Layout(String dataFolder, String serverLog, Address binds, Map<NodeId, Address> seen) {
     public Layout {
         seen = Map.copyOf(seen);
-        // Properties files take a backslash for an escape; every JVM takes a slash.
+        // A backslash is an escape character in a properties file, and every JVM accepts forward slashes in a path.
         dataFolder = dataFolder.replace('\\', '/');
         serverLog = serverLog.replace('\\', '/');
     }
@@ -30,7 +30,7 @@ public record Layout(String dataFolder, String serverLog, Address binds, Map<Nod
         return address;
     }
 
-    /** {@code host:port}, or {@code :port} when open on every interface. */
+    /** Formats an endpoint as {@code host:port}, or as {@code :port} if it listens on every interface. */
     static String written(Endpoint endpoint) {
         return endpoint.host() + ":" + endpoint.port();
     }

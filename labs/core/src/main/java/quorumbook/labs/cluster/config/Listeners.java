@@ -9,7 +9,7 @@ import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.NodeSpec.Duty;
 import quorumbook.labs.cluster.Software;
 
-/** Kafka's listeners: one for clients, a second for the brokers where their address differs, one for the quorum. */
+/** Generates Kafka's listener settings: one listener for clients, another for brokers if their address differs, and one for the quorum. */
 final class Listeners {
     static final String CONTROLLER = "CONTROLLER";
     private static final String CLIENT = "CLIENT";

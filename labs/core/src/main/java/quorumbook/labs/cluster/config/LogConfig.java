@@ -8,7 +8,7 @@ import java.io.UncheckedIOException;
 import java.util.Objects;
 import quorumbook.labs.cluster.Software;
 
-/** The log configuration of each line-up: its own log framework, one line format, a bounded file. */
+/** Generates a server's log configuration. Each product has its own log framework, but all get one line format and a size limit. */
 final class LogConfig {
     private LogConfig() {}
 
@@ -20,7 +20,7 @@ final class LogConfig {
         };
     }
 
-    /** The system property that names the file to the framework, and the value's form. */
+    /** The JVM option that tells the product's log framework to read this configuration file. */
     static String property(Software software, String file) {
         return switch (software) {
             case ZOOKEEPER -> "-Dlogback.configurationFile=" + file;

@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What lies beside a server before it starts.
+ * The files and options that a server needs before it starts.
  *
  * @param name {@code zoo.cfg} or {@code server.properties}
- * @param text the configuration that a learner is shown
- * @param logName the name of the log configuration
- * @param logText the log configuration
- * @param data what the data folder holds before the first start, by name, and again after a wipe
- * @param jvmOptions what the lab adds to the command line of the server
+ * @param text the content of that file, which the learner is shown
+ * @param logName the file name of the log configuration
+ * @param logText the content of the log configuration
+ * @param data the files in the data folder before the first start and after a wipe, by name
+ * @param jvmOptions the options that the exercise adds to the server's command line
  */
 public record NodeFiles(
         String name, String text, String logName, String logText, Map<String, byte[]> data, List<String> jvmOptions) {

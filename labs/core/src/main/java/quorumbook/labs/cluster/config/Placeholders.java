@@ -13,9 +13,9 @@ import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.NodeId;
 
 /**
- * Translates between the addresses and folders in one node's configuration file and names that mean the same on every cluster:
- * {@code {zk3}} (host, quorum port and election port), {@code {zk3.client}}, {@code {kafka1.port}}, {@code {zookeeper}},
- * {@code {voters}} and {@code {data}}. A submission is graded on other ports, and perhaps in another runtime.
+ * Replaces the addresses and folders in one node's configuration file with placeholders, and back. That is needed because a submission is
+ * graded on other ports, and perhaps in another runtime. The placeholders are {@code {zk3}} (host, quorum port and election port),
+ * {@code {zk3.client}}, {@code {kafka1.port}}, {@code {zookeeper}}, {@code {voters}} and {@code {data}}.
  */
 public final class Placeholders {
     private static final String DATA = "{data}";
@@ -30,7 +30,7 @@ public final class Placeholders {
     /** What each placeholder stands for in this node's file. */
     private final Map<String, String> values = new TreeMap<>();
 
-    /** The placeholder of each quorum address in any file. As processes, each server reaches a peer through its own relay. */
+    /** The placeholder for each quorum address in any node's file. As processes, each server reaches a peer through its own proxy. */
     private final Map<String, String> peers = new HashMap<>();
 
     /** Only containers have this listener, so a portable value leaves it out. */
@@ -40,7 +40,7 @@ public final class Placeholders {
     Placeholders(Map<NodeId, ConfigFile> originals, NodeId node) {
         ConfigFile own = Objects.requireNonNull(originals.get(node));
         originals.forEach(this::learn);
-        // Last, so that this node's view of its peers counts.
+        // Read this node's file last, so that its addresses for its peers override those from the other files.
         learn(node, own);
         own.get("dataDir").or(() -> own.get("log.dirs")).ifPresent(folder -> values.put(DATA, folder));
         brokersListener = Stream.of(own.get(ADVERTISED).orElse("").split(","))
@@ -73,7 +73,7 @@ public final class Placeholders {
         }
     }
 
-    /** The value with placeholders for the lab's addresses and folders. Anything else stays as it is. */
+    /** The value with placeholders for the cluster's addresses and folders. Anything else stays as it is. */
     public String portable(String key, String value) {
         if (key.startsWith("server.")) {
             return portableServer(value);
@@ -117,7 +117,7 @@ public final class Placeholders {
                 .orElse(listener);
     }
 
-    /** The value as this node's file needs it. */
+    /** The value with each placeholder replaced by the address or folder that this node uses. */
     public String resolve(String key, String portable) {
         String value = portable;
         for (Map.Entry<String, String> placeholder : values.entrySet()) {

@@ -3,7 +3,7 @@ package quorumbook.labs.cluster.config;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Lines of {@code key=value} in the order in which a reader should meet them. */
+/** Builds the text of a properties file, and keeps its lines and comments in the order in which they were added. */
 record Properties(String text) {
     static Properties empty() {
         return new Properties("");
@@ -13,7 +13,7 @@ record Properties(String text) {
         return new Properties(text + key + "=" + value + "\n");
     }
 
-    /** Appends these, and removes the earlier lines with the same keys. */
+    /** Appends these settings, and removes the earlier lines with the same keys. */
     Properties overriddenBy(Map<String, String> settings) {
         if (settings.isEmpty()) {
             return this;

@@ -10,7 +10,7 @@ import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.Software;
 
-/** The files of a one-node Kafka cluster that belongs to no lab, and so keeps Kafka's usual timeouts. */
+/** Generates the files of a one-node Kafka cluster that belongs to no exercise, and so keeps Kafka's usual timeouts. */
 public final class StandaloneFiles {
     public static final NodeSpec NODE = KRaft.combined(1).nodes().get(0);
     public static final String DATA = "data";
@@ -18,7 +18,7 @@ public final class StandaloneFiles {
 
     private StandaloneFiles() {}
 
-    /** @param settings added to the defaults, or in their place */
+    /** @param settings added to the defaults; they override a default with the same key */
     public static NodeFiles of(KRaftIdentity identity, Map<String, String> settings) throws IOException {
         Properties all = new Properties();
         all.putAll(Map.of(

@@ -2,20 +2,20 @@ package quorumbook.labs.cluster.config;
 
 import java.time.Duration;
 
-/** How long servers wait before they give somebody up, as we configure them: what happens after a fault cannot come sooner. */
+/** The timeouts with which the servers are configured to detect a failure. A server cannot react to a fault sooner than these allow. */
 public final class Timeouts {
-    /** In ticks ZooKeeper counts the time-outs of its sessions. */
+    /** The tick, which is the unit in which ZooKeeper counts session timeouts. */
     public static final Duration ZOOKEEPER_TICK = Duration.ofMillis(500);
 
-    /** After which a controller gives up a broker that has sent no heartbeat. */
+    /** The time without a heartbeat after which a controller considers a broker dead. */
     public static final Duration BROKER_SESSION = Duration.ofSeconds(6);
 
     public static final Duration BROKER_HEARTBEAT = Duration.ofSeconds(1);
 
-    /** After which a leader takes a follower that does not keep up out of the ISR. */
+    /** The time after which a leader removes a lagging follower from the ISR. */
     public static final Duration REPLICA_LAG = Duration.ofSeconds(3);
 
-    /** Of a broker's own session, in ZooKeeper mode. */
+    /** The timeout of a broker's ZooKeeper session, in ZooKeeper mode. */
     public static final Duration BROKER_IN_ZOOKEEPER = Duration.ofSeconds(4);
 
     private Timeouts() {}

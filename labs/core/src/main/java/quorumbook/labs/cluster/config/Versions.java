@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.Properties;
 import quorumbook.labs.cluster.Software;
 
-/** The products' versions as the build knows them: those of the jars, and of the images beside them. */
+/** The versions of ZooKeeper and Kafka, as set in the build. They apply to both the server jars and the container images. */
 public record Versions(String zookeeper, String kafka, String kafkaOnZooKeeper) {
     private static final Versions BUILT = read();
 

@@ -8,7 +8,7 @@ import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.NodeSpec.Duty;
 
-/** zoo.cfg: small ticks, so that a lost server is noticed in seconds. */
+/** Generates {@code zoo.cfg}. Its ticks are short, so that a failed server is detected in seconds. */
 record ZooKeeperText(Ensemble ensemble) {
     String write(NodeSpec node, Layout layout) {
         Properties text = Properties.empty()
@@ -16,7 +16,8 @@ record ZooKeeperText(Ensemble ensemble) {
                 .with("tickTime", Timeouts.ZOOKEEPER_TICK.toMillis())
                 .with("initLimit", 10)
                 .with("syncLimit", 4)
-                // The cases of a fault search all connect from one address, for which the default is 60.
+                // All cases of a fault search connect from one address, and the default limit is 60 connections per
+                // address.
                 .with("maxClientCnxns", 300)
                 .with("admin.enableServer", false)
                 .with("4lw.commands.whitelist", "*");

@@ -1,7 +1,7 @@
 /**
- * A shape and where its nodes find each other → the files that real servers read, and how their JVMs are started. The only
- * place where a configuration key, a server's flag or a product's version is written. Knows nothing of processes,
- * containers, or whether anything runs; it writes no file itself.
+ * Generates the configuration files and JVM options of the servers, from a cluster spec and the nodes' addresses. This is the only package
+ * that contains configuration keys, server flags or product versions. It writes no file itself, and does not depend on processes or
+ * containers.
  */
 @NullMarked
 package quorumbook.labs.cluster.config;
