@@ -14,8 +14,8 @@ import quorumbook.labs.cluster.config.KRaftIdentity;
 import quorumbook.labs.text.Texts;
 
 /**
- * What {@code kafka-storage format} leaves in a data folder, made once per image: every further cluster on that image starts
- * without formatting.
+ * Provides the KRaft checkpoint file that {@code kafka-storage format} creates. The tool runs once per image and its result is cached, so
+ * every further cluster on that image starts without formatting.
  */
 record Checkpoint(Engine engine, Labels labels, ImageInfoCache cache) {
     private static final String FOLDER = "/tmp/format";

@@ -19,16 +19,16 @@ import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.driver.DriverCluster;
 
 /**
- * Class-data archives, one volume per image: with it a server starts with half the work. An image's own JVM must write it, so a
- * small cluster is started once for that. A node without one, or with one that does not fit, starts as always.
+ * Manages the CDS archives, in one Docker volume per image. An archive halves the work of starting a server. The image's own JVM must write
+ * it, so a small cluster is started once as a training run. A node with a missing or incompatible archive starts normally.
  */
 record ClassData(Engine engine, Labels labels, ImageInfoCache cache) {
     private static final Logger LOG = LoggerFactory.getLogger(ClassData.class);
     private static final Duration READY = Duration.ofMinutes(2);
-    /** Ending a server includes writing its archive. */
+    /** The timeout for stopping a server is long, because its JVM writes the archive while it exits. */
     private static final int WRITING_SECONDS = 120;
 
-    /** The archive for a node on that image, if one was made. */
+    /** The archive for a node on this image, if one has been created. */
     ContainerSpec.Archive of(ImageStore.Found image) {
         return isMade(image) ? new ContainerSpec.Archive.Read(volume(image)) : new ContainerSpec.Archive.None();
     }
@@ -37,7 +37,7 @@ record ClassData(Engine engine, Labels labels, ImageInfoCache cache) {
         return cache.read(mark(image)).isPresent() && volumeExists(volume(image));
     }
 
-    /** The smallest cluster in which a server of that kind loads what it will need. */
+    /** The smallest cluster in which a server of this kind loads the classes that it will need. */
     static ClusterSpec shape(Software software) {
         return switch (software) {
             case ZOOKEEPER -> Ensemble.of(3);
@@ -46,7 +46,7 @@ record ClassData(Engine engine, Labels labels, ImageInfoCache cache) {
         };
     }
 
-    /** Which node of that shape writes. */
+    /** The node of the training cluster that writes the archive. */
     private static NodeSpec writer(Software software) {
         return shape(software).nodes().stream()
                 .filter(node -> node.software() == software)
@@ -54,13 +54,15 @@ record ClassData(Engine engine, Labels labels, ImageInfoCache cache) {
                 .orElseThrow();
     }
 
-    /** What {@link Launch} asks while the archive of this software is made. */
+    /** The choice of archives for a training run: one node writes the archive for this software, and the others read existing ones. */
     Launch.Archives writing(Software software) {
         return (node, image) ->
                 node.equals(writer(software)) ? new ContainerSpec.Archive.Write(volume(image)) : of(image);
     }
 
-    /** Lets the cluster work, then ends the writing server in good order, which is when it writes. */
+    /**
+     * Does the training run: starts the cluster, waits until it is ready, and stops the writer gracefully so that it writes the archive.
+     */
     void make(Software software, ImageStore.Found image, Launch launch) {
         removeVolume(volume(image));
         engine.ask(
@@ -77,7 +79,7 @@ record ClassData(Engine engine, Labels labels, ImageInfoCache cache) {
         LOG.info("made the class-data archive of {}", image.name());
     }
 
-    /** Takes away the archives of images that are used no more. */
+    /** Removes the archives of images that are no longer used. */
     void tidy(Set<ImageStore.Found> used) {
         List<String> names = used.stream().map(this::volume).toList();
         Optional.ofNullable(engine.ask(
@@ -109,7 +111,7 @@ record ClassData(Engine engine, Labels labels, ImageInfoCache cache) {
             engine.ask(
                     "removing a volume", docker -> docker.removeVolumeCmd(name).exec());
         } catch (NotFoundException | ConflictException e) {
-            // None there, or a cluster still uses it: the next tidying finds it.
+            // The volume does not exist, or a cluster still uses it. In that case a later clean-up removes it.
         }
     }
 

@@ -9,14 +9,14 @@ import java.util.stream.Collectors;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 
-/** What a node is, the engine says; what was asked of it, we remember. */
+/** Determines the {@link Condition} of each node, from the container state that Docker reports and from whether a stop was requested. */
 final class Conditions {
     private final Collection<ContainerNode> nodes;
     private final Listing listing;
-    /** Nodes that are down because a verb, or the shape, wants them down. */
+    /** The nodes that are down on purpose: an action has stopped them, or they have not been started yet. */
     private final Set<NodeId> down = ConcurrentHashMap.newKeySet();
 
-    /** Of created nodes, none of them started. */
+    /** @param nodes containers that have been created but not started */
     Conditions(Engine engine, Collection<ContainerNode> nodes) {
         this.nodes = nodes;
         this.listing = Listing.of(engine, nodes);
@@ -31,7 +31,7 @@ final class Conditions {
         down.remove(node.id());
     }
 
-    /** After each verb, whatever became of it. */
+    /** Must be called after each action, even a failed one, so that the next query does not return cached states. */
     void mayHaveChanged() {
         listing.forget();
     }
@@ -54,7 +54,7 @@ final class Conditions {
                         ContainerNode::id, node -> listed(node, states.getOrDefault(node.container(), ""))));
     }
 
-    /** The list lags while a container begins or ends: one that is not as we have left it is asked after. */
+    /** Docker's list lags while a container starts or exits. So a container that is not in the expected state is inspected directly. */
     private Condition listed(ContainerNode node, String state) {
         boolean wantedDown = down.contains(node.id());
         return switch (state) {

@@ -46,7 +46,7 @@ public final class ContainerBackend implements Backend {
 
     private final Map<String, String> environment;
     private final ClientPorts clientPorts;
-    /** The kinds of server that have started on this engine, and answered at their ports. */
+    /** The kinds of server that have already started on this engine and answered on their ports. */
     private final Set<Software> proven = ConcurrentHashMap.newKeySet();
 
     private Optional<Engine> connected = Optional.empty();
@@ -112,7 +112,7 @@ public final class ContainerBackend implements Backend {
         return Set.copyOf(all);
     }
 
-    /** A link is cut with a tool that Kafka's image has and ZooKeeper's has not; nothing is pulled for it. */
+    /** Cutting a link needs the {@code ip} command, which is in Kafka's image but not in ZooKeeper's. No image is pulled only for that. */
     private boolean hasToolbox(ClusterSpec spec) {
         if (spec.nodes().stream().anyMatch(node -> node.software() == Software.KAFKA)) {
             return true;
@@ -135,7 +135,7 @@ public final class ContainerBackend implements Backend {
                 launch(spec, run, progress, (node, image) -> archives.of(image)).begin(clientPorts));
     }
 
-    /** A cluster that begins stopped starts no server, so a temporary one shows in time whether its images work here. */
+    /** A cluster that is stopped at first would reveal a broken image too late, so a temporary cluster tests each image beforehand. */
     @Override
     public Cluster bringUp(
             ClusterSpec spec, Run run, Duration deadline, Progress progress, Consumer<Cluster> launched) {
@@ -155,8 +155,8 @@ public final class ContainerBackend implements Backend {
     }
 
     /**
-     * What runs servers that somebody else installs, in folders and at ports of this machine: a container has neither, and
-     * a configuration that was written for the one place would have to be rewritten for the other.
+     * The backend for servers that the learner installs. Their configuration names folders and ports of this machine, which a container
+     * does not have, so it would have to be rewritten to run in one.
      */
     private static Backend beside() {
         return Backends.named("processes")
@@ -216,7 +216,7 @@ public final class ContainerBackend implements Backend {
             return List.of();
         }
         try {
-            // A connection of its own: this run may want no containers, and then nothing needs a guard.
+            // Connect without engine(), which would start Ryuk although this run may not use containers at all.
             return new Sweep(Engine.connect(address), labels, run).dead();
         } catch (DockerException e) {
             throw new ClusterException(

@@ -27,7 +27,7 @@ final class ContainerDriver implements ClusterDriver {
     private final Set<Capability> capabilities;
     private final Conditions conditions;
 
-    /** Of created nodes, none of them started. */
+    /** The containers in {@code resources} must have been created but not started. */
     ContainerDriver(Engine engine, ContainerResources resources, ContainerLinks links, Set<Capability> capabilities) {
         this.resources = resources;
         this.links = links;
@@ -35,7 +35,7 @@ final class ContainerDriver implements ClusterDriver {
         this.conditions = new Conditions(engine, resources.nodes());
     }
 
-    /** Starts every node at once; for a launch. */
+    /** Starts all nodes except the spares in parallel, when the cluster is launched. */
     void startAll() {
         Together.map(
                 resources.nodes().stream()
@@ -102,10 +102,10 @@ final class ContainerDriver implements ClusterDriver {
         return EffectVerifier.ended(end(id, ContainerNode::kill), "killed");
     }
 
-    /** Ends the node in the given way, without verifying it. */
+    /** Stops or kills the node with the given action, without verifying the effect. */
     ContainerNode end(NodeId id, Consumer<ContainerNode> how) {
         ContainerNode node = resources.node(id);
-        // Before, so that nobody who looks meanwhile sees a death that nobody asked for.
+        // Mark the node first, so that a concurrent query does not report the exit as a crash.
         conditions.wantDown(node);
         how.accept(node);
         return node;

@@ -18,7 +18,7 @@ import quorumbook.labs.cluster.config.NodeFiles;
 import quorumbook.labs.cluster.driver.FileDriver;
 import quorumbook.labs.text.Texts;
 
-/** A server's files in its container, whether or not that runs. A copy is the tar archive that the engine gives out. */
+/** Accesses a server's files in its container, whether or not that is running. A backup is the tar archive that Docker returns. */
 record ContainerFiles(ContainerNode node) implements FileDriver {
     @Override
     public NodeFiles original() {
@@ -67,7 +67,7 @@ record ContainerFiles(ContainerNode node) implements FileDriver {
 
     @Override
     public void restoreFrom(Path copy) throws IOException {
-        // The archive begins with the folder's own name.
+        // The archive's paths begin with the data folder's own name, so it is extracted into the parent folder.
         String above = data().substring(0, Math.max(1, data().lastIndexOf('/')));
         try (InputStream archive = Files.newInputStream(copy)) {
             empty();

@@ -18,18 +18,18 @@ import quorumbook.labs.cluster.driver.LinkFault;
 import quorumbook.labs.text.Texts;
 
 /**
- * Link faults between containers. An isolated node leaves the network of its peers. Each end of a cut link drops what it
- * would send to the other's address. A short-lived container that shares the server's network sets that route, so
- * the server's own container needs no rights and no tools.
+ * Injects link faults between containers. An isolated node is disconnected from the network of its peers. For a cut link, each end gets a
+ * blackhole route to the other's address. A short-lived container that shares the server's network sets that route, so the server's own
+ * container needs no privileges and no tools.
  */
 final class ContainerLinks implements LinkDriver {
     private final Engine engine;
     private final ContainerResources resources;
     private final Labels labels;
-    /** An image with the {@code ip} command, which Kafka's has and ZooKeeper's has not. */
+    /** An image with the {@code ip} command. Kafka's image has it, and ZooKeeper's does not. */
     private final String toolbox;
 
-    /** The pairs whose link is cut → at which end which address leads nowhere. */
+    /** For each pair of nodes whose link is cut, the address to which each of the two has a blackhole route. */
     private final Map<Set<NodeId>, Map<NodeId, String>> cuts = new ConcurrentHashMap<>();
 
     ContainerLinks(Engine engine, ContainerResources resources, Labels labels, String toolbox) {
@@ -49,7 +49,7 @@ final class ContainerLinks implements LinkDriver {
     @Override
     public List<String> cut(NodeId one, NodeId other) {
         if (!resources.node(other).isRunning()) {
-            // It has no address now, so restore() sets the routes.
+            // A stopped node has no address, so restore() sets the routes when it starts.
             cuts.put(Set.of(one, other), Map.of());
             return List.of(Texts.of("{0} is not running, and the link stays cut when it starts", other));
         }
@@ -75,7 +75,7 @@ final class ContainerLinks implements LinkDriver {
 
     @Override
     public List<String> delay(NodeId one, NodeId other, Duration by) {
-        // No image that is used here has the command for that.
+        // None of the images in use has a command that delays traffic.
         throw new ClusterException(refusal(one, LinkFault.DELAY));
     }
 
@@ -99,7 +99,7 @@ final class ContainerLinks implements LinkDriver {
         return EffectVerifier.rejoined(node, resources.networks(), healed);
     }
 
-    /** Heals every link of the node; returns what was done. */
+    /** Heals every cut link of the node, and returns a sentence for each. */
     private List<String> heal(NodeId node) {
         List<String> healed = new ArrayList<>();
         for (Set<NodeId> pair : List.copyOf(cuts.keySet())) {
@@ -116,7 +116,7 @@ final class ContainerLinks implements LinkDriver {
         return healed;
     }
 
-    /** Cuts again what was cut before the node was started anew: it has a new network, and perhaps another address. */
+    /** Cuts a restarted node's links again, because its container has a new network stack and perhaps another address. */
     void restore(NodeId started) {
         for (Set<NodeId> pair : List.copyOf(cuts.keySet())) {
             NodeId peer = pair.stream()

@@ -21,12 +21,12 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.text.Texts;
 
-/** One server's container: what can be done to it, and what it looks like from outside. Decides nothing. */
+/** One server's container, with the Docker operations on it. The callers decide whether an operation is allowed. */
 public record ContainerNode(Engine engine, Labels labels, ContainerSpec containerSpec, String name, String container) {
     private static final int TERM_SECONDS = 10;
     private static final Map<String, String> BOUNDED_LOG = Map.of("max-size", "8m", "max-file", "2");
 
-    /** Creates the container, on the access network and among its peers, with its files in place; starts nothing. */
+    /** Creates the container, connects it to the access network and the peer network, and copies its files in. Does not start it. */
     static ContainerNode create(
             Engine engine, ContainerSpec containerSpec, String name, Networks networks, Labels labels) {
         NodeId id = containerSpec.node().id();
@@ -51,7 +51,7 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
                 .withNetworkMode(networks.access())
                 .withExtraHosts(
                         networks.addresses().hostsSeenBy(containerSpec.node().id()))
-                // A port chosen by the engine would be open to the network, and another one after every start.
+                // A port that Docker chooses would be open to the network, and would change on every start.
                 .withPortBindings(
                         new PortBinding(Ports.Binding.bindIpAndPort("127.0.0.1", containerSpec.port()), inside))
                 .withLogConfig(new LogConfig(LogConfig.LoggingType.JSON_FILE, BOUNDED_LOG));
@@ -59,8 +59,8 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
         CreateContainerCmd command = docker.createContainerCmd(
                         containerSpec.image().name())
                 .withName(name)
-                // Engines hand out the host name as an alias on the access network too, where peers would be looked for
-                // in vain.
+                // Docker also resolves the host name on the access network, where peers cannot connect. So it must
+                // differ from the alias.
                 .withHostName("server-" + alias)
                 .withEntrypoint("java")
                 .withCmd(containerSpec.arguments())
@@ -72,8 +72,8 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
     }
 
     /**
-     * Publishes the ports of these nodes for a moment, without starting a server. The engine binds a port only when its container
-     * starts, and by then nobody can choose another.
+     * Tests that the ports of these nodes can be published, without starting a server. Docker binds a port only when its container starts,
+     * and by then it is too late to choose another.
      */
     static void tryPorts(List<ContainerNode> nodes, Networks networks) {
         ContainerNode any = nodes.get(0);
@@ -101,7 +101,7 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
         return containerSpec.node().id();
     }
 
-    /** What the engine says of it; a container that somebody removed is an error. */
+    /** The state that Docker reports. Throws {@link ClusterException} if another program has removed the container. */
     ContainerState state() {
         try {
             return ask(
@@ -122,12 +122,12 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
         effect("starting", docker -> docker.startContainerCmd(container).exec());
     }
 
-    /** TERM, and KILL if that is not heard. */
+    /** Sends SIGTERM, and SIGKILL if the server does not exit in time. */
     void stop() {
         stop(TERM_SECONDS);
     }
 
-    /** TERM, and KILL if that is not heard in so many seconds. */
+    /** Sends SIGTERM, and SIGKILL if the server does not exit within this many seconds. */
     void stop(int seconds) {
         Duration patience = Duration.ofSeconds(seconds).plus(Engine.PATIENCE);
         effect(
@@ -178,7 +178,7 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
                             .withRemoveVolumes(true)
                             .exec());
         } catch (NotFoundException | ConflictException e) {
-            // Gone already, or being removed by somebody else.
+            // The container is already gone, or another caller is removing it.
         }
     }
 
@@ -193,7 +193,7 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
                 return Boolean.TRUE;
             });
         } catch (NotModifiedException e) {
-            // It is so already, which is for the proof to see.
+            // The container is already in the requested state. The caller verifies the state afterwards.
         }
     }
 

@@ -38,7 +38,7 @@ final class ContainerResources {
         this.copyFolder = copyFolder;
     }
 
-    /** Should the program end before it is cleared, it goes then. */
+    /** Registers a shutdown hook that removes these resources if the JVM exits before {@link #clear} is called. */
     ContainerResources guarded() {
         Runtime.getRuntime().addShutdownHook(hook);
         return this;
@@ -68,7 +68,7 @@ final class ContainerResources {
         return cleared;
     }
 
-    /** Ends every server and takes away all that was created. */
+    /** Removes the containers, networks and backups, and releases the ports. */
     void clear() {
         if (cleared) {
             return;
@@ -77,13 +77,13 @@ final class ContainerResources {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {
-            // The program is ending: the hook runs, and finds nothing left to do.
+            // The JVM is shutting down, so the hook will run anyway and find nothing left to remove.
         }
     }
 
     private void removeAll() {
         cleared = true;
-        // Whoever closes a cluster may have been told to stop.
+        // The calling thread may have been interrupted, and the removal must still finish.
         ShutdownGuard.undisturbed(() -> {
             removeEach();
             return true;
@@ -100,7 +100,7 @@ final class ContainerResources {
             ports.close();
             Folders.delete(copyFolder);
         } catch (IOException | RuntimeException e) {
-            // An engine that is gone has ended the servers; what it still keeps of them, the next sweep removes.
+            // If Docker has stopped, so have the servers. A later run removes the leftovers.
             LOG.warn("closing {} was not complete", spec.describe(), e);
         }
     }

@@ -15,13 +15,13 @@ import quorumbook.labs.cluster.config.NodeFiles;
 /**
  * Everything that is needed to create a node's container.
  *
- * @param anew the files again, as for a new disk
- * @param port on this machine's loopback, the same for the container's life
- * @param archive the flags and the mount of its class-data archive
+ * @param anew generates the files again, as for a new disk
+ * @param port the client port on this machine's loopback address, which stays the same for the container's life
+ * @param archive the JVM flags and the mount for the CDS archive
  */
 record ContainerSpec(
         NodeSpec node, ImageStore.Found image, NodeFiles files, Supplier<NodeFiles> anew, int port, Archive archive) {
-    /** How the container meets the class-data archive of its image: not at all, reading, or writing it. */
+    /** How the container uses the CDS archive of its image: not at all, for reading, or for writing. */
     sealed interface Archive {
         Optional<String> volume();
 
@@ -72,12 +72,12 @@ record ContainerSpec(
         return ImageLayout.CONFIG + "/" + files.name();
     }
 
-    /** Whom to run as; empty: whom the image says. Only root may write to a fresh volume, which an archive's is. */
+    /** The user to run as, or empty for the image's default. Writing an archive needs root, because only root may write to a new volume. */
     Optional<String> user() {
         return archive instanceof Archive.Write ? Optional.of("0:0") : layout().user();
     }
 
-    /** The arguments of {@code java}. No folder on the class path: an archive would not fit it. */
+    /** The arguments of {@code java}. The class path must contain no folder, because the CDS archive would not match it. */
     List<String> arguments() {
         List<String> arguments = new ArrayList<>(JvmFlags.tuned(node.software()));
         arguments.addAll(archive.flags());
@@ -88,7 +88,7 @@ record ContainerSpec(
         return arguments;
     }
 
-    /** Every file that is there before the first start, by absolute path. */
+    /** Every file that is copied into the container before its first start, by absolute path. */
     Map<String, byte[]> allFiles() {
         Map<String, byte[]> all = new TreeMap<>(dataFiles(files));
         // The server owns the folder, because dynamic reconfiguration writes files next to zoo.cfg.
@@ -98,13 +98,14 @@ record ContainerSpec(
         return all;
     }
 
-    /** What the data folder holds before a first start. */
+    /** The initial contents of the data folder, by absolute path. */
     Map<String, byte[]> dataFiles(NodeFiles files) {
         Map<String, byte[]> data = new TreeMap<>();
         files.data().forEach((name, content) -> {
             data.put(layout().data() + "/" + name, content);
             if (name.contains("/")) {
-                // The engine would create the folder for root, and the server could not write there.
+                // Add the subfolder explicitly. Otherwise Docker would make root its owner, and the server could not
+                // write there.
                 data.put(layout().data() + "/" + name.substring(0, name.lastIndexOf('/') + 1), new byte[0]);
             }
         });

@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import quorumbook.labs.text.Texts;
 
-/** What can be read out of a container, whether or not it runs. */
+/** Reads files and the log from a container, whether or not it is running. */
 record Contents(Engine engine, String container, String called) {
-    /** A file by its absolute path; empty if there is none. */
+    /** Reads a file by its absolute path. Empty if there is none. */
     Optional<byte[]> file(String path) {
         return file(path, Integer.MAX_VALUE);
     }
@@ -46,12 +46,13 @@ record Contents(Engine engine, String container, String called) {
         }
     }
 
-    /** The last lines of what it wrote to its standard streams. */
+    /** The last lines of the container's standard output and standard error. */
     List<String> log(int lines) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         return engine.ask(Texts.of("reading the server log of {0}", called), docker -> {
             try (ResultCallback.Adapter<Frame> frames = new Collected(bytes)) {
-                // The timeout of ask throws. A part of the log would look as if the rest had not happened.
+                // No timeout here: the engine call has one, which throws. A partial log would look as if the rest had
+                // not happened.
                 docker.logContainerCmd(container)
                         .withStdOut(true)
                         .withStdErr(true)

@@ -30,7 +30,7 @@ final class EffectVerifier {
         return List.of(Texts.of("container {0} runs as process {1}", node.name(), state.getPidLong()));
     }
 
-    /** A server with a bad configuration may have exited again before the first look. */
+    /** Also accepts an exited container, because a server with a bad configuration may exit before the first poll. */
     static List<String> started(ContainerNode node) {
         ContainerState state = see(
                 node, "started", seen -> Boolean.TRUE.equals(seen.getRunning()) || "exited".equals(seen.getStatus()));
@@ -74,7 +74,7 @@ final class EffectVerifier {
         return evidence;
     }
 
-    /** What was healed, and the node's address if it runs. */
+    /** The evidence for a rejoin: the links that were healed, and the node's address if it is running. */
     static List<String> rejoined(ContainerNode node, Networks networks, List<String> healed) {
         List<String> evidence = new ArrayList<>(healed);
         if (node.isRunning()) {

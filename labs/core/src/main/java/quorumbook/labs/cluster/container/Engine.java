@@ -25,7 +25,7 @@ import quorumbook.labs.text.Texts;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A connection to a Docker engine on which no question hangs: an engine that is gone or frozen becomes a sentence. */
+/** A connection to a Docker engine. Every call has a timeout, so a stopped or frozen engine causes a readable error and not a hang. */
 public final class Engine {
     static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -37,17 +37,17 @@ public final class Engine {
         this.address = address;
     }
 
-    /** The first question makes the connection, so that its deadline applies to that too. */
+    /** Connects lazily. The first call opens the connection, so that the call's timeout covers that too. */
     public static Engine connect(EngineAddress address) {
         return new Engine(address);
     }
 
     /**
-     * Avoids Testcontainers' own start-up, which would wait for Ryuk's image (two minutes where it cannot be pulled) and, inside
-     * a container, for yet another image.
+     * Avoids Testcontainers' own start-up, which would wait for Ryuk's image (two minutes where it cannot be pulled) and, inside a
+     * container, for yet another image.
      *
-     * <p>Testcontainers takes any failed ping for an old engine, and falls back to an API version that new engines refuse. So a
-     * client is kept only after it has had an answer.
+     * <p>Testcontainers treats any failed ping as a sign of an old engine, and falls back to an API version that new engines refuse. So a
+     * client is cached only after the engine has answered it.
      */
     private DockerClient client() throws IOException {
         Optional<DockerClient> known = client;
@@ -73,10 +73,10 @@ public final class Engine {
     }
 
     /**
-     * The answer to one question.
+     * Sends one request to the engine, and returns the result.
      *
-     * @param doing what the question is for, as in "while starting zk1"
-     * @throws DockerException what the engine itself answered: not found, conflict, …
+     * @param doing describes the request for error messages, such as "starting zk1"
+     * @throws DockerException if the engine replies with an error, such as not found or conflict
      * @throws ClusterException if the engine does not answer
      */
     public <T> T ask(String doing, Function<DockerClient, T> question) {
@@ -87,7 +87,7 @@ public final class Engine {
         return await(doing, patience, calls.submit(() -> question.apply(client())));
     }
 
-    /** As {@link #ask}, for an answer that comes through a callback. */
+    /** Like {@link #ask}, for a response that arrives through a callback. */
     public static void await(String doing, Future<?> answer) {
         await(doing, PATIENCE, answer);
     }
@@ -107,7 +107,7 @@ public final class Engine {
         }
     }
 
-    /** What {@link #ask} throws for that failure of the client. */
+    /** Converts a failure of the Docker client into the exception that {@link #ask} throws. */
     public static RuntimeException said(Throwable cause, String doing) {
         if (cause instanceof DockerException
                 || cause instanceof DockerClientException
@@ -126,12 +126,12 @@ public final class Engine {
                 cause);
     }
 
-    /** For an error reply that the caller cannot handle. It is no bug of ours. */
+    /** Wraps an error reply that the caller cannot handle, so that it is not reported as a bug in Quorumbook. */
     public static ClusterException refusal(DockerException reply) {
         return new ClusterException(Texts.of("The Docker engine refused a request ({0}).", reason(reply)), reply);
     }
 
-    /** The engine's own words, without the HTTP status and the JSON that docker-java leaves around them. */
+    /** The engine's error message, without the HTTP status and the JSON that docker-java leaves around it. */
     static String reason(Throwable failure) {
         return reason(rootMessage(failure));
     }

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Where a Docker engine would answer, by the environment and by custom. */
+/** The address of a Docker engine, taken from the environment or from the usual locations. */
 public sealed interface EngineAddress {
-    /** As {@code DOCKER_HOST} writes it. */
+    /** The address in the form of {@code DOCKER_HOST}. */
     URI uri();
 
-    /** A socket that we can question ourselves, in milliseconds. */
+    /** A Unix domain socket, which {@link EngineProbe} can query in milliseconds without a Docker client. */
     record UnixSocket(Path path) implements EngineAddress {
         @Override
         public URI uri() {
@@ -20,7 +20,7 @@ public sealed interface EngineAddress {
         }
     }
 
-    /** Without TLS. */
+    /** A TCP address without TLS. */
     record Tcp(String host, int port) implements EngineAddress {
         @Override
         public URI uri() {
@@ -28,10 +28,10 @@ public sealed interface EngineAddress {
         }
     }
 
-    /** TLS or a named pipe, which only a Docker client can speak to. */
+    /** An address with TLS, or a named pipe. Only a full Docker client can connect to it. */
     record Foreign(URI uri) implements EngineAddress {}
 
-    /** Whether ports that the engine publishes on its loopback are on ours. */
+    /** Whether the engine is on this machine, so that the ports that it publishes on loopback are reachable from here. */
     default boolean isHere() {
         String host = uri().getHost();
         return !(this instanceof Tcp || "tcp".equals(uri().getScheme()) || "ssh".equals(uri().getScheme()))
@@ -41,7 +41,10 @@ public sealed interface EngineAddress {
                 || host.equals("[::1]");
     }
 
-    /** {@code DOCKER_HOST}; else the current Docker context, if its engine is on this machine; else the first usual socket that exists. */
+    /**
+     * Returns {@code DOCKER_HOST} if it is set. Otherwise returns the current Docker context if its engine is on this machine, or else the
+     * first of the usual sockets that exists.
+     */
     static EngineAddress find(Map<String, String> environment) {
         String named = environment.getOrDefault("DOCKER_HOST", "");
         if (!named.isBlank()) {

@@ -19,7 +19,7 @@ import quorumbook.labs.cluster.Finding;
 import quorumbook.labs.cluster.Finding.Level;
 import quorumbook.labs.text.Texts;
 
-/** Checks whether labs can run in containers on this machine, without loading a Docker client where possible. */
+/** Checks whether exercises can run in containers on this machine, without loading a Docker client where possible. */
 public record EngineCheck(EngineAddress address, Images images) {
     /** Docker Desktop's Resource Saver takes up to 10 s to wake. Where nothing listens, the probe fails at once. */
     private static final Duration ENGINE_WAKES = Duration.ofSeconds(15);
@@ -30,14 +30,14 @@ public record EngineCheck(EngineAddress address, Images images) {
     private static final String PULL = "To pull now: quorumbook doctor --pull";
     private static final String CGROUPS =
             "Enable them in the kernel or, for a rootless engine, delegate them to your user.";
-    /** Podman needs a second of processor time to answer {@code /version}. */
+    /** Queried first, because Podman needs a second of CPU time to answer {@code /version}. */
     private static final String PING = "/_ping";
 
     private static final Pattern VERSION = Pattern.compile("\"Version\":\"([^\"]+)\"");
     private static final Pattern MEMORY = Pattern.compile("\"MemTotal\":([0-9]+)");
     private static final long GIGABYTE = 1L << 30;
 
-    /** What answers at the address: its version, or why nothing does. */
+    /** The result of contacting the engine: its name and version, or the reason why it does not answer. */
     private record Answer(boolean isThere, String words, boolean isPodman) {
         Answer(boolean isThere, String words) {
             this(isThere, words, false);
@@ -63,7 +63,7 @@ public record EngineCheck(EngineAddress address, Images images) {
                         limits, Texts.of(CGROUPS)));
     }
 
-    /** Without its controller, Docker drops a limit on memory or processes with only a warning, and refuses one on CPU. */
+    /** If a cgroup controller is missing, Docker drops a limit on memory or processes with only a warning, and refuses a limit on CPU. */
     private Optional<String> unenforcedLimits() {
         String info = reply("/info");
         String lacking = Stream.of(
@@ -167,7 +167,7 @@ public record EngineCheck(EngineAddress address, Images images) {
             }
             EngineProbe.Reply version = new EngineProbe(address).get("/version", ENGINE_WAKES);
             if (version.status() != 200) {
-                // Docker Desktop's socket answers so while its engine is starting or stuck.
+                // Docker Desktop's socket returns an error status while its engine is starting or stuck.
                 return new Answer(
                         false,
                         Texts.of(
@@ -179,7 +179,7 @@ public record EngineCheck(EngineAddress address, Images images) {
                                         .orElse("")));
             }
             Matcher matcher = VERSION.matcher(version.body());
-            // The platform's own version may come first; the engine's follows it.
+            // The platform's own version may come earlier in the reply, but the first "Version" field is the engine's.
             return new Answer(
                     true, Texts.of("Docker engine {0}", matcher.find() ? matcher.group(1) : "of unknown version"));
         } catch (IOException e) {
@@ -187,7 +187,7 @@ public record EngineCheck(EngineAddress address, Images images) {
         }
     }
 
-    /** Why {@code --runtime auto} should take processes although something listens at the address. */
+    /** Why {@code --runtime auto} should use processes although something listens at the address. */
     Optional<String> reasonToAvoid() {
         if (!address.isHere()) {
             return Optional.empty();
@@ -198,20 +198,20 @@ public record EngineCheck(EngineAddress address, Images images) {
         } catch (SocketTimeoutException e) {
             return Optional.of(Texts.of("the Docker engine did not answer within {0} s", AUTO_WAITS.toSeconds()));
         } catch (IOException e) {
-            // availability() says why.
+            // Nothing listens there, which availability() reports with its reason.
             return Optional.empty();
         }
     }
 
-    /** Why labs would fail on this engine, or their faults would not work. */
+    /** Why exercises would fail on this engine, or their faults would not work. */
     private Optional<String> unsupportedEngine(boolean isPodman) {
         if (isPodman) {
-            // It ignores the network option that keeps an isolated server from its peers.
+            // Podman ignores the network option enable_icc=false, which separates an isolated server from its peers.
             return Optional.of("the engine is Podman, which cannot isolate a server");
         }
         String info = reply("/info");
         if (info.contains("\"name=rootless\"")) {
-            // That option needs the kernel module br_netfilter, which a rootless engine cannot load.
+            // The option enable_icc=false needs the kernel module br_netfilter, which a rootless engine cannot load.
             return Optional.of("rootless Docker cannot create the labs' networks");
         }
         return info.contains("\"OSType\":\"windows\"")
@@ -219,7 +219,7 @@ public record EngineCheck(EngineAddress address, Images images) {
                 : Optional.empty();
     }
 
-    /** Empty text if the engine does not answer. */
+    /** The body of the reply, or an empty string if the engine does not answer. */
     private String reply(String path) {
         try {
             return new EngineProbe(address).get(path, ENGINE_WAKES).body();
@@ -243,7 +243,7 @@ public record EngineCheck(EngineAddress address, Images images) {
                         Level.NOTE, "engine's memory", found, "Give the engine 2 GB; six servers take half of that.");
     }
 
-    /** No registry is asked: with mirrors and credentials, only a pull shows whether an image can be pulled. */
+    /** Looks only at local images. With mirrors and credentials, only a real pull shows whether a registry can supply an image. */
     private List<String> missingImages() {
         EngineProbe probe = new EngineProbe(address);
         return images.all().stream().filter(image -> !probe.hasImage(image)).toList();

@@ -25,8 +25,8 @@ import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.text.Texts;
 
 /**
- * Asks an engine one question over its bare socket. Whether containers can be used is decided at every start of the program:
- * this takes milliseconds, loading a Docker client takes a second or more. Only a named pipe or TLS needs that client.
+ * Sends one HTTP request to an engine directly over its socket. Quorumbook checks at every start whether it can use containers. Such a
+ * request takes milliseconds, while loading a Docker client takes a second or more. Only a named pipe or TLS needs that client.
  */
 record EngineProbe(EngineAddress address) {
     private static final String PODMAN_HEADER = "Libpod-Api-Version";
@@ -36,10 +36,10 @@ record EngineProbe(EngineAddress address) {
     record Reply(int status, String body, Optional<String> podman) {}
 
     /**
-     * The reply to a GET.
+     * Sends a GET request, and returns the reply.
      *
      * @throws SocketTimeoutException if the connection is accepted, but the reply does not come in time
-     * @throws IOException if nobody answers
+     * @throws IOException if no engine answers
      */
     Reply get(String path, Duration deadline) throws IOException {
         if (address instanceof EngineAddress.Foreign) {
@@ -52,7 +52,7 @@ record EngineProbe(EngineAddress address) {
         }
     }
 
-    /** Domain sockets and pipes have no timeout. A second thread reads, and the caller closes the connection under it. */
+    /** Domain sockets and pipes have no timeout. So a second thread reads, and the caller unblocks it by closing the connection. */
     private static Reply await(Callable<Reply> exchange, Duration deadline) throws IOException {
         try {
             FutureTask<Reply> reply = new FutureTask<>(exchange);
@@ -68,7 +68,7 @@ record EngineProbe(EngineAddress address) {
         }
     }
 
-    /** False also if the engine does not answer. */
+    /** Also returns false if the engine does not answer. */
     boolean hasImage(String image) {
         try {
             return get("/images/" + image + "/json", Duration.ofSeconds(5)).status() == 200;
@@ -115,7 +115,7 @@ record EngineProbe(EngineAddress address) {
     }
 
     private static Reply exchange(SocketChannel channel, String path) throws IOException {
-        // HTTP/1.0: the reply ends where the connection ends, never in chunks.
+        // With HTTP/1.0 the reply is never chunked, and ends when the connection closes.
         String question = "GET " + path + " HTTP/1.0\r\nHost: docker\r\n\r\n";
         channel.write(ByteBuffer.wrap(question.getBytes(UTF_8)));
         return parse(new String(Channels.newInputStream(channel).readAllBytes(), UTF_8));

@@ -10,9 +10,9 @@ import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.io.DaemonThreads;
 
 /**
- * Lets Testcontainers' Ryuk watch over what we create, where its image is here or can be pulled: it removes the containers seconds
- * after this program was killed, our own sweep only at the next start. It comes up in the background, so a cluster never waits for
- * it. {@code TESTCONTAINERS_RYUK_DISABLED=true} does without.
+ * Starts Testcontainers' Ryuk, if its image is present or can be pulled. Ryuk removes Quorumbook's containers seconds after this JVM is
+ * killed, whereas {@link Sweep} removes them only at the next start. It starts in the background, so a cluster never waits for it.
+ * {@code TESTCONTAINERS_RYUK_DISABLED=true} turns it off.
  */
 final class Guard {
     private static final Logger LOG = LoggerFactory.getLogger(Guard.class);
@@ -31,7 +31,8 @@ final class Guard {
         if (Boolean.parseBoolean(environment.get("TESTCONTAINERS_RYUK_DISABLED"))) {
             return false;
         }
-        // Inside a container Testcontainers would ask the network for this machine's address, with one more image.
+        // Inside a container, Testcontainers would need yet another image to find the host's address, unless that
+        // address is given.
         return !DockerClientConfigUtils.IN_A_CONTAINER || environment.containsKey("TESTCONTAINERS_HOST_OVERRIDE");
     }
 
@@ -46,9 +47,9 @@ final class Guard {
 
     private static void connect(ImageStore store) {
         try {
-            // Testcontainers would retry a failing pull for two minutes.
+            // Pull the image here, because Testcontainers would retry a failing pull for two minutes.
             pull(store, Progress.silent());
-            // Starts Ryuk, and tells it the label that everything of this JVM carries.
+            // This call starts Ryuk, and passes it the label that all containers and networks of this JVM have.
             DockerClientFactory.instance().client();
         } catch (RuntimeException e) {
             LOG.info("Ryuk does not run here; the next start sweeps instead", e);

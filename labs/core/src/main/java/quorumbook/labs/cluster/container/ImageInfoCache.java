@@ -21,15 +21,15 @@ public record ImageInfoCache(Path folder) {
         try {
             return Files.exists(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
         } catch (IOException e) {
-            // As if it were not there: it can be made again.
+            // Treat an unreadable file as missing, because it can be created again.
             return Optional.empty();
         }
     }
 
     /**
-     * Does the work unless another workbook is at the same work; tells whether it did.
+     * Runs the work unless another Quorumbook process is already running it, and returns whether it ran.
      *
-     * @param name of the work, the same in every workbook
+     * @param name identifies the work across all processes
      */
     boolean alone(String name, Runnable work) {
         try {
@@ -46,7 +46,7 @@ public record ImageInfoCache(Path folder) {
         }
     }
 
-    /** All of it or nothing, however many write it at once. */
+    /** Writes the file atomically, even if several processes write it at once. */
     public void write(String name, byte[] content) {
         try {
             AtomicFiles.writeOwnerOnly(folder.resolve(name), content);

@@ -17,27 +17,27 @@ import quorumbook.labs.cluster.config.Layout;
 import quorumbook.labs.text.Texts;
 
 /**
- * The paths and the user of a server's image, and where our files go in it. It describes the official images of ZooKeeper
- * and Kafka, and any image with the same paths and {@code java} on its path.
+ * The paths and the user of a server's image, and the locations of Quorumbook's files in it. It describes the official images of ZooKeeper
+ * and Kafka, and any image with the same paths and {@code java} on its {@code PATH}.
  *
- * @param data a volume of the image, writable for {@code user}
- * @param libraries the server's jars as a class path; relative to the image's working folder for ZooKeeper, whose folder
- *     bears its version
- * @param user whom to run as; empty: whom the image says
+ * @param data the data folder, which is a volume of the image and writable for {@code user}
+ * @param libraries the server's jars as a class path; for ZooKeeper it is relative to the image's working directory, because the name of
+ *     that directory contains the version
+ * @param user the user to run as, or empty for the image's default
  */
 public record ImageLayout(String data, String libraries, Optional<String> user) {
-    /** Where our configuration lies. */
+    /** The folder for the generated configuration files. */
     static final String CONFIG = "/quorumbook";
 
-    /** Where the class-data archive is mounted. */
+    /** Where the CDS archive is mounted. */
     static final String ARCHIVE_FOLDER = "/quorumbook-archive";
 
     static final String ARCHIVE = ARCHIVE_FOLDER + "/classes.jsa";
 
-    /** The user that both images' data folders belong to. */
+    /** The id of the user who owns the data folder in both images. */
     static final int OWNER = 1000;
 
-    /** Owns no file of an image. */
+    /** The id of the user {@code nobody}, who owns no file in any image. */
     public static final int NOBODY = 65534;
 
     private static final String ANYWHERE = "";
@@ -48,7 +48,7 @@ public record ImageLayout(String data, String libraries, Optional<String> user) 
 
     static ImageLayout of(Software software) {
         return software == Software.ZOOKEEPER
-                // The image's entry point would step down from root; ours is plain java.
+                // The image's entry point would switch from root to this user, but the container runs java directly.
                 ? new ImageLayout("/data", "lib/*", Optional.of(OWNER + ":" + OWNER))
                 : new ImageLayout("/var/lib/kafka/data", "/opt/kafka/libs/*", Optional.empty());
     }
@@ -56,7 +56,7 @@ public record ImageLayout(String data, String libraries, Optional<String> user) 
     /**
      * Refuses an image that has another layout.
      *
-     * @throws ClusterException with what is missed
+     * @throws ClusterException with a message that says what is missing
      */
     static void check(Software software, ImageStore.Found image) {
         if (software == Software.ZOOKEEPER
@@ -76,7 +76,9 @@ public record ImageLayout(String data, String libraries, Optional<String> user) 
         return node.duty() == Duty.CONTROLLER ? KAFKA_VOTES : KAFKA_CLIENT;
     }
 
-    /** Every node's view is the same but for the door of ZooKeeper's clients, which servers bind and brokers look up. */
+    /**
+     * All nodes see the same addresses, except for ZooKeeper's client port. Servers bind it on all interfaces, and brokers use a host name.
+     */
     static Layout layout(ClusterSpec spec, NodeSpec self, ToIntFunction<NodeId> publishedOn) {
         Map<NodeId, Address> seen = new HashMap<>();
         List<NodeSpec> nodes = spec.nodes();

@@ -16,7 +16,7 @@ import quorumbook.labs.cluster.JvmShutdown;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.text.Texts;
 
-/** One pull of an image. It may take any time while it makes progress. */
+/** One pull of an image. It has no overall timeout, and fails only if it stops making progress. */
 final class ImagePull extends ResultCallback.Adapter<PullResponseItem> {
     private static final long POLL_MILLIS = 200;
     private static final long MEGABYTE = 1_000_000;
@@ -37,15 +37,16 @@ final class ImagePull extends ResultCallback.Adapter<PullResponseItem> {
     }
 
     /**
-     * Waits for the end, and returns the reason if the pull failed.
+     * Waits until the pull has finished, and returns the reason if it failed.
      *
-     * @throws ClusterException if the user skips it
+     * @throws ClusterException if the user skips the pull
      */
     Optional<String> await(Duration stallLimit, Progress progress) throws InterruptedException {
         lastChange = System.nanoTime();
         do {
             progress.skippable(phase(), () -> cancelled = true);
-            // A shutdown hook waits for the cluster that this pull is for.
+            // Also give up when the JVM shuts down, because a shutdown hook waits for the cluster that needs this
+            // image.
             if (cancelled || JvmShutdown.hasBegun()) {
                 throw new ClusterException(
                         Texts.of("The pull of {0} was skipped. quorumbook doctor --pull fetches all images.", image));
@@ -68,7 +69,8 @@ final class ImagePull extends ResultCallback.Adapter<PullResponseItem> {
     @Override
     public void onNext(PullResponseItem item) {
         if (cancelled) {
-            // There was no stream to close before the engine's first reply. This makes the client close it.
+            // A cancellation before the engine's first reply had no stream to close. This exception makes the client
+            // close it now.
             throw new CancellationException();
         }
         ResponseItem.ErrorDetail failure = item.getErrorDetail();
@@ -78,7 +80,7 @@ final class ImagePull extends ResultCallback.Adapter<PullResponseItem> {
         String id = String.valueOf(item.getId());
         Optional<ResponseItem.ProgressDetail> detail = Optional.ofNullable(item.getProgressDetail());
         long current = detail.map(ResponseItem.ProgressDetail::getCurrent).orElse(0L);
-        // An engine may repeat an unchanged state, which is no progress.
+        // An engine may repeat an unchanged state, which does not count as progress.
         String state = item.getStatus() + " " + current;
         if (!state.equals(states.put(id, state))) {
             lastChange = System.nanoTime();

@@ -11,7 +11,7 @@ import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.text.Texts;
 
 /**
- * The engine's images: looks them up, and pulls what is missing.
+ * Looks up images in the Docker engine, and pulls those that are missing.
  *
  * @param stallLimit how long a pull may go without progress
  */
@@ -20,18 +20,18 @@ public record ImageStore(Engine engine, Duration stallLimit) {
         this(engine, Duration.ofSeconds(60));
     }
 
-    /** An image that is here: what it says its working folder is, and its id, which changes with its content. */
+    /** An image that is present in the engine, with its working directory and its id, which changes with its content. */
     public record Found(String name, String id, String workingFolder) {
-        /** The id's first characters, for names. */
+        /** The first 12 hex digits of the id, for use in names. */
         public String shortId() {
             return id.substring(id.indexOf(':') + 1).substring(0, 12);
         }
     }
 
     /**
-     * The image, pulled if need be.
+     * Returns the image, and pulls it first if necessary.
      *
-     * @param setting the environment variable that names another image, for the message
+     * @param setting the environment variable with which the user can choose another image, for the error message
      * @throws ClusterException if the pull fails or is skipped
      */
     public Found need(String image, String setting, Progress progress) {

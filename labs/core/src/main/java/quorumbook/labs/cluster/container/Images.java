@@ -11,7 +11,7 @@ import org.testcontainers.utility.ImageNameSubstitutor;
 import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.config.Versions;
 
-/** Which image each line-up runs on: the official ones unless the environment or a system property names another. */
+/** The image name for each kind of server. It is the official image, unless the environment or a system property names another. */
 public record Images(String zookeeper, String kafka, String kafkaOnZooKeeper) {
     /**
      * Reads the settings; a system property wins over the environment.
@@ -41,7 +41,7 @@ public record Images(String zookeeper, String kafka, String kafkaOnZooKeeper) {
         return Stream.of(zookeeper, kafka, kafkaOnZooKeeper).distinct().toList();
     }
 
-    /** {@code QUORUMBOOK_IMAGE_ZOOKEEPER} and its like. */
+    /** The environment variable that overrides the image, such as {@code QUORUMBOOK_IMAGE_ZOOKEEPER}. */
     static String variable(Software software) {
         return switch (software) {
             case ZOOKEEPER -> "QUORUMBOOK_IMAGE_ZOOKEEPER";
@@ -58,7 +58,7 @@ public record Images(String zookeeper, String kafka, String kafkaOnZooKeeper) {
         };
     }
 
-    /** The name under the user's Testcontainers settings, such as {@code hub.image.name.prefix}. */
+    /** Applies the user's Testcontainers settings, such as {@code hub.image.name.prefix}, to an image name. */
     static String substituted(String image) {
         try {
             return ImageNameSubstitutor.instance()
@@ -75,7 +75,7 @@ public record Images(String zookeeper, String kafka, String kafkaOnZooKeeper) {
         return software == Software.ZOOKEEPER ? "zookeeper" : "apache/kafka";
     }
 
-    /** A name without a tag would pull every tag there is. */
+    /** Adds {@code :latest} to a name without a tag or digest, because Docker would otherwise pull all tags of the image. */
     public static String tagged(String image) {
         boolean exact = image.contains("@")
                 || image.substring(image.lastIndexOf('/') + 1).contains(":");

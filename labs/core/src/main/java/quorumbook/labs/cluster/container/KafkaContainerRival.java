@@ -15,8 +15,8 @@ import quorumbook.labs.cluster.Rival;
 import quorumbook.labs.cluster.Run;
 
 /**
- * Testcontainers' own {@code KafkaContainer} on the same image: one node, whatever the shape. Its jar is laid beside the
- * program by the build and is not on the program's class path, which has no other use for it.
+ * A benchmark baseline that starts Testcontainers' {@code KafkaContainer} on the same image. It always starts one node, whatever the spec
+ * says. The build copies its jar to a separate folder outside the class path, because nothing else uses it.
  */
 final class KafkaContainerRival implements Rival {
     private static final String JAR = "labs/core/target/comparison/testcontainers-kafka.jar";
@@ -29,7 +29,7 @@ final class KafkaContainerRival implements Rival {
         this.image = image;
     }
 
-    /** Empty where its jar is not; else Testcontainers is connected to the engine. */
+    /** Empty if the jar is missing. Otherwise this also connects Testcontainers to the engine. */
     static Optional<Rival> find(String image) {
         Path jar =
                 Path.of(System.getProperty("quorumbook.home", "")).resolve(JAR).toAbsolutePath();

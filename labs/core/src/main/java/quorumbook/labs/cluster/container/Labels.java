@@ -22,8 +22,11 @@ import quorumbook.labs.io.LockFile;
 import quorumbook.labs.text.Texts;
 
 /**
- * The marks on everything that we create in an engine: whose it is, and of which run. Several people and machines may share
- * an engine, so a run's id alone would not do: the home is a random id kept in the state folder.
+ * The Docker labels on everything that Quorumbook creates. Several users and machines may share an engine, so a run's id alone would not
+ * identify the owner.
+ *
+ * @param home a random id of the owner, which is stored in the state folder
+ * @param run the id of the current run
  */
 public record Labels(String home, String run) {
     public static final String RUN = "quorumbook.run";
@@ -35,7 +38,7 @@ public record Labels(String home, String run) {
         return new Labels(home(run.state().resolve("containers-home")), run.id());
     }
 
-    /** For containers, networks and volumes that die with the run; Testcontainers' own let Ryuk find them too. */
+    /** The labels for containers, networks and volumes that end with the run. They include Testcontainers' labels, so Ryuk finds them. */
     public Map<String, String> ofRun() {
         Map<String, String> labels = new LinkedHashMap<>(DockerClientFactory.DEFAULT_LABELS);
         labels.put(DockerClientFactory.TESTCONTAINERS_SESSION_ID_LABEL, DockerClientFactory.SESSION_ID);
@@ -44,12 +47,12 @@ public record Labels(String home, String run) {
         return labels;
     }
 
-    /** For what outlives a run: class-data archives. */
+    /** The labels for resources that outlive a run, such as CDS archives. */
     Map<String, String> ofHome() {
         return Map.of(APP, "quorumbook", HOME, home);
     }
 
-    /** The filter that matches what is ours, of any run. */
+    /** The label filter that matches the resources of all runs with this state folder. */
     List<String> filter() {
         return List.of(APP + "=quorumbook", HOME + "=" + home);
     }
@@ -64,8 +67,8 @@ public record Labels(String home, String run) {
     }
 
     /**
-     * The first run writes it, and one that begins at the same moment waits for that. An empty one, such as a full disk
-     * leaves, never counts: all who share the engine and have one would sweep each other's containers.
+     * The first run writes the id under a lock, so a run that starts at the same moment waits and reads it. An empty file, as a full disk
+     * leaves it, counts as missing. Otherwise all users of the engine with an empty id would remove each other's containers.
      */
     private static String begin(Path file) throws IOException {
         Files.createDirectories(file.getParent());

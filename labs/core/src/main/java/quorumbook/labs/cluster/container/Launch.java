@@ -29,7 +29,7 @@ import quorumbook.labs.cluster.config.KRaftIdentity;
 import quorumbook.labs.cluster.config.NodeFiles;
 import quorumbook.labs.text.Texts;
 
-/** One cluster on its way from a shape to running containers; on failure nothing is left behind. */
+/** Creates and starts the containers of one cluster. If that fails, it removes everything that it has created. */
 final class Launch {
     private static final Logger LOG = LoggerFactory.getLogger(Launch.class);
     private static final AtomicInteger NUMBER = new AtomicInteger();
@@ -46,7 +46,7 @@ final class Launch {
     private final String toolbox;
     private final Progress progress;
 
-    /** Which class-data archive a node gets. */
+    /** Chooses the CDS archive for a node. */
     @FunctionalInterface
     interface Archives {
         ContainerSpec.Archive of(NodeSpec node, ImageStore.Found image);
@@ -75,10 +75,11 @@ final class Launch {
         this.progress = progress;
     }
 
-    /** The cluster's driver, with the nodes running unless the shape is stopped at first. */
+    /** Creates the cluster and returns its driver. The nodes are running, unless the spec says that they are stopped at first. */
     ContainerDriver begin(ClientPorts clientPorts) {
         for (int attempt = 1; ; attempt++) {
-            // The engine may refuse a standard port that looks free from here, and would do so each time.
+            // Retry on random ports, because the engine may refuse a standard port that appears free to this JVM, and
+            // would do so each time.
             ClientPorts wanted = attempt == 1 ? clientPorts : ClientPorts.RANDOM;
             ContainerDriver driver = ShutdownGuard.never(() -> create(wanted));
             try {
@@ -135,7 +136,7 @@ final class Launch {
         return new ContainerSpec(node, image, files.get(), files, ports.of(node.id()), archives.of(node, image));
     }
 
-    /** After a failure half-way: what was created is known by its name alone. */
+    /** Cleans up after a partial failure. It removes the containers by name, because their ids were lost with the exception. */
     private void removeAll(String name, Networks networks) {
         try {
             Together.map(spec.nodes(), node -> {
@@ -148,7 +149,7 @@ final class Launch {
         }
     }
 
-    /** The last text is Docker Desktop's, also for a port that Windows has reserved. */
+    /** The last of these messages is Docker Desktop's, which it also gives for a port that Windows has reserved. */
     static boolean isPortTaken(DockerException e) {
         String said = String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT);
         return Stream.of(

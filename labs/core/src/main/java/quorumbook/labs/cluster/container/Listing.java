@@ -12,11 +12,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The engine's word for each container of a cluster, such as {@code running}: by one question, and not more often than five
- * times a second. Asking after each container at each look kept half a processor from the servers that were awaited.
+ * Caches the Docker state of each container of a cluster, such as {@code running}. It gets all states in one request, at most five times a
+ * second. Inspecting each container on every poll took half a processor away from the servers that were being waited for.
  */
 final class Listing {
-    /** An engine takes as long to notice that a container has ended by itself. */
+    /** Caching for this long loses little, because Docker itself takes as long to notice that a container has exited. */
     private static final Duration FRESH = Duration.ofMillis(200);
 
     private final Supplier<Map<String, String>> question;
@@ -46,7 +46,7 @@ final class Listing {
         return listed.stream().collect(Collectors.toMap(Container::getId, Container::getState));
     }
 
-    /** By the containers' ids; one that was removed is missing. */
+    /** The states by container id. A removed container has no entry. */
     Map<String, String> states() {
         Answer before = Objects.requireNonNull(last.get());
         long now = nanoTime.getAsLong();
@@ -54,12 +54,12 @@ final class Listing {
             return before.states();
         }
         Answer anew = new Answer(question.get(), now + FRESH.toNanos());
-        // Not kept if something was done while the engine answered.
+        // Do not cache the result if the cache was invalidated during the request.
         last.compareAndSet(before, anew);
         return anew.states();
     }
 
-    /** Something was done to a container: what the engine has said before is not told again. */
+    /** Discards the cached states, after an action on a container. */
     void forget() {
         last.set(new Answer(Map.of(), nanoTime.getAsLong()));
     }

@@ -18,9 +18,12 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.PortClaim;
 import quorumbook.labs.cluster.StandardPort;
 
-/** Ports that were free a moment ago; while a node is down, a claim keeps other workbooks from its port. */
+/**
+ * The client ports of a cluster's containers. They were free when chosen, and a {@link PortClaim} reserves each against other Quorumbook
+ * processes, even while its node is down.
+ */
 final class LoopbackPorts implements AutoCloseable {
-    /** The local port, the remote address, and the state TCP_LISTEN. */
+    /** Matches a line of {@code /proc/net/tcp}: the local port, the remote address, and the state TCP_LISTEN. */
     private static final Pattern LISTENING = Pattern.compile(":(\\p{XDigit}{4}) \\S+ 0A ");
 
     private final Map<NodeId, Integer> ports;
@@ -31,7 +34,7 @@ final class LoopbackPorts implements AutoCloseable {
         this.claims = List.copyOf(claims);
     }
 
-    /** Chooses a port for each node, and keeps other workbooks from them. */
+    /** Chooses and claims a port for each node. */
     static LoopbackPorts choose(List<NodeId> nodes, ClientPorts clientPorts) {
         return choose(nodes, clientPorts, System.getProperty("os.version", ""));
     }
@@ -55,8 +58,8 @@ final class LoopbackPorts implements AutoCloseable {
     }
 
     /**
-     * With mirrored networking, WSL 2 keeps a TCP port reserved on Windows for 60 s after a brief bind (GnsPortTracker.cpp), and
-     * Docker Desktop has to publish it there. If a Windows program has the port, the launch tries others.
+     * Tests ports without binding them. With mirrored networking, WSL 2 keeps a TCP port reserved on Windows for 60 s after a brief bind
+     * (GnsPortTracker.cpp), and Docker Desktop has to publish it there. If a Windows program has the port, the launch tries others.
      */
     private static PortClaim claimWithoutBinding(Optional<StandardPort> preferred) {
         Set<Integer> used = portsInUse();
@@ -87,7 +90,7 @@ final class LoopbackPorts implements AutoCloseable {
         return Objects.requireNonNull(ports.get(node));
     }
 
-    /** The cluster is gone. */
+    /** Releases the claims, after the cluster has been removed. */
     @Override
     public void close() {
         claims.forEach(PortClaim::close);

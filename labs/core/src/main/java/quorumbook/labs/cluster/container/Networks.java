@@ -18,18 +18,18 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.text.Texts;
 
 /**
- * The two networks of a cluster. Servers speak to each other over {@code peers}, by name; clients on this machine come in
- * over {@code access}, on which servers cannot reach each other. So a server that left {@code peers} is isolated, and still
- * tells a client what it believes.
+ * The two Docker networks of a cluster. Servers connect to each other by name over {@code peers}. Clients on this machine connect over
+ * {@code access}, on which servers cannot reach each other. So a server that is disconnected from {@code peers} is isolated, but clients
+ * can still query it.
  */
 record Networks(Engine engine, String access, String peers, Subnet addresses) {
     private static final int ATTEMPTS = 5;
     private static final Logger LOG = LoggerFactory.getLogger(Networks.class);
 
     static Networks create(Engine engine, Labels labels, String cluster, List<NodeId> nodes) {
-        // Without icc a container on this network reaches no other one. Without masquerading it gets no answer from
-        // beyond this machine: where a proxy answers for every address, a broker takes "HTTP" for the length of a
-        // message and dies of it.
+        // Without inter-container communication (icc), a container on this network reaches no other. Without
+        // masquerading, it gets no answer from outside this machine. That matters where an HTTP proxy answers for every
+        // address: a broker would read the bytes "HTTP" as the length of a message, and crash.
         String access = create(
                 engine,
                 docker -> docker.createNetworkCmd()
@@ -57,8 +57,9 @@ record Networks(Engine engine, String access, String peers, Subnet addresses) {
     }
 
     /**
-     * The engine keeps a node's address over a restart only in a subnet that was asked for. Without that, two controllers
-     * that were both down may come back with each other's address, and a broker's open connection leads to the wrong one.
+     * Finds a free subnet by creating a temporary network. Docker preserves a node's address across a restart only in an explicitly
+     * configured subnet. Without one, two controllers that were both down may restart with each other's address, and a broker's open
+     * connection then leads to the wrong controller.
      */
     private static Subnet freeSubnet(Engine engine, Labels labels, String cluster, List<NodeId> nodes) {
         String probe = create(
@@ -85,10 +86,12 @@ record Networks(Engine engine, String access, String peers, Subnet addresses) {
     }
 
     /**
-     * This machine must have an address here, so no {@code inhibit_ipv4}. When a container ends, Docker 20.10 takes it off
-     * {@code access} first, and leads its published port to this network for a moment. Without a route to it, what a client
-     * sends then leaves the machine, and a stranger's answer can end a Kafka client for good. The option would hide nothing:
-     * servers reach this machine over {@code access} as well, and the sandbox is on no network.
+     * Creates the peer network. This machine must have an address on it, so the option {@code inhibit_ipv4} is not set. When a container
+     * exits, Docker 20.10 disconnects it from {@code access} first, and briefly forwards its published port to this network. Without a
+     * route to this network, a client's packets would then leave the machine, and a reply from an unrelated host can break a Kafka client
+     * permanently.
+     *
+     * <p>The option would not add any protection: servers also reach this machine over {@code access}, and the sandbox is on no network.
      */
     private static String peers(Engine engine, Labels labels, String cluster, Subnet subnet) {
         return create(
@@ -138,7 +141,7 @@ record Networks(Engine engine, String access, String peers, Subnet addresses) {
                         .exec());
     }
 
-    /** The node's address among its peers; empty when it is isolated or not running. */
+    /** The node's IP address on the peer network. Empty if the node is isolated or not running. */
     Optional<String> addressAmongPeers(NodeId node, String container) {
         return engine
                 .ask(
@@ -165,7 +168,7 @@ record Networks(Engine engine, String access, String peers, Subnet addresses) {
                     "removing a network",
                     docker -> docker.removeNetworkCmd(network).exec());
         } catch (NotFoundException | ConflictException e) {
-            // Gone already, or being removed by somebody else.
+            // The network is already gone, or another caller is removing it.
         }
     }
 }

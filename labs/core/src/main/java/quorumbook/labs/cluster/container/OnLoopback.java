@@ -9,8 +9,8 @@ import java.util.Objects;
 import org.testcontainers.core.CreateContainerCmdModifier;
 
 /**
- * Puts the ports of containers that Testcontainers starts by itself on this machine's loopback, as ours are. It would open them to
- * the network: whoever reaches Ryuk there can have it remove any container of this machine.
+ * Binds the ports of the containers that Testcontainers starts by itself to the loopback address, like those of the servers. By default
+ * they would be open to the network, and anyone who can reach Ryuk can make it remove any container on this machine.
  */
 public final class OnLoopback implements CreateContainerCmdModifier {
     private static final String ADDRESS = "127.0.0.1";

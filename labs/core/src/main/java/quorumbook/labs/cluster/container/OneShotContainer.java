@@ -18,18 +18,18 @@ public final class OneShotContainer {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int LINES = 20;
 
-    /** @param file the file asked for, empty if it left none */
+    /** The last lines of the command's output, and the requested file if the command has created it. */
     public record Outcome(List<String> said, Optional<byte[]> file) {}
 
     private OneShotContainer() {}
 
     /**
-     * Runs it to its end.
+     * Runs the container until it exits.
      *
-     * @param doing as in "while wiping zk1"
-     * @param leaves absolute path of a file to bring back
-     * @param finds files that it finds, by absolute path
-     * @throws ClusterException if it failed; the message ends with what it said
+     * @param doing describes the work for error messages, such as "wiping zk1"
+     * @param leaves the absolute path of a file to read from the container afterwards, or an empty string for none
+     * @param finds files to copy into the container beforehand, by absolute path
+     * @throws ClusterException if the command fails; the message ends with its output
      */
     public static Outcome run(
             Engine engine,

@@ -11,19 +11,19 @@ import quorumbook.labs.await.Patient;
 import quorumbook.labs.cluster.ClusterException;
 
 /**
- * Protects Docker operations that would leak a network or a container if they were cut short. They ignore interrupts,
- * the JVM's shutdown waits for them, and none begins after that.
+ * Protects Docker operations that would leak a network or a container if they were aborted. They ignore interrupts, the JVM's shutdown
+ * waits for them, and no new one begins after that.
  */
 final class ShutdownGuard {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
-    /** One for each work under way; the program's end takes all, and gives none back. */
+    /** Each running operation holds one permit. The shutdown hook acquires all permits, and never releases them. */
     private static final Semaphore LEAVES = new Semaphore(Integer.MAX_VALUE);
 
     static {
         try {
             Runtime.getRuntime().addShutdownHook(new Thread(ShutdownGuard::end, "containers-halfway"));
         } catch (IllegalStateException e) {
-            // The program is ending already.
+            // The JVM is already shutting down.
             LEAVES.drainPermits();
         }
     }
@@ -31,9 +31,9 @@ final class ShutdownGuard {
     private ShutdownGuard() {}
 
     /**
-     * Does the work, beside other such work.
+     * Runs the work uninterruptibly, and makes the JVM's shutdown wait for it. Several threads may call this at once.
      *
-     * @throws ClusterException if the program is ending
+     * @throws ClusterException if the JVM is shutting down
      */
     static <T> T never(Supplier<T> work) {
         if (!LEAVES.tryAcquire()) {
@@ -46,7 +46,7 @@ final class ShutdownGuard {
         }
     }
 
-    /** Does the work, at the program's end too. A caller that is interrupted stays so, and waits all the same. */
+    /** Runs the work even during shutdown. If the caller is interrupted, it still waits, and its interrupt flag stays set. */
     static <T> T undisturbed(Supplier<T> work) {
         FutureTask<T> task = new FutureTask<>(work::get);
         Engine.daemons("containers-undisturbed").newThread(task).start();
@@ -57,7 +57,7 @@ final class ShutdownGuard {
         }
     }
 
-    /** What takes longer than our patience, the next start sweeps. */
+    /** Waits for the running operations. If one exceeds the timeout, the next run removes its leftovers. */
     private static void end() {
         try {
             boolean unused = LEAVES.tryAcquire(Integer.MAX_VALUE, PATIENCE.toSeconds(), TimeUnit.SECONDS);

@@ -7,16 +7,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Soft links in a stranger's folder, followed by comparing names alone: nothing is opened, so none leads to what was not read.
+ * Resolves the symbolic links in an untrusted folder by comparing path names only. It opens no file, so a link cannot expose anything that
+ * has not already been read.
  *
- * @param folder its path, as the stranger's program knows it
- * @param targets by the link's path in the folder
+ * @param folder the folder's path as the untrusted program sees it
+ * @param targets the target of each link, by the link's path in the folder
  */
 record SoftLinks(String folder, Map<String, String> targets) {
-    /** Many links to long names would make many more of them. */
+    /** Limits the length of the added names, because many links to long names would multiply them. */
     private static final int LONGEST = 200;
 
-    /** The same files, and under their other names those that lie behind a link. A link to a link leads nowhere. */
+    /** Returns the files, plus an entry under the link's path for each file that a link leads to. A link to a link is not followed. */
     Map<String, byte[]> follow(Map<String, byte[]> files) {
         Map<String, byte[]> all = new TreeMap<>(files);
         targets.forEach((link, target) -> inFolder(link, target)
@@ -29,7 +30,7 @@ record SoftLinks(String folder, Map<String, String> targets) {
         return all;
     }
 
-    /** Where the link leads, from the folder on; empty if that is elsewhere. */
+    /** The link's target relative to the folder. Empty if the target is outside the folder. */
     private Optional<String> inFolder(String link, String target) {
         Deque<String> steps = new ArrayDeque<>();
         String way = target.startsWith("/") ? target : folder + "/" + link + "/../" + target;

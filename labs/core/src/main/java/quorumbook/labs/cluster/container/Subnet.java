@@ -4,19 +4,19 @@ import java.util.List;
 import quorumbook.labs.cluster.NodeId;
 
 /**
- * The addresses of one cluster's servers among themselves, one for each for the life of the cluster.
+ * The IP addresses of one cluster's servers on their peer network. Each server has one address for the life of the cluster.
  *
- * @param written such as {@code 172.18.0.0/16}
+ * @param written the subnet in CIDR notation, such as {@code 172.18.0.0/16}
  */
 record Subnet(String written, List<NodeId> nodes) {
-    /** The subnet's own address and its gateway's come first. */
+    /** The offset of the first node's address. The subnet's own address and its gateway's come before it. */
     private static final int FIRST = 2;
 
     static Subnet of(String written, List<NodeId> nodes) {
         return new Subnet(written, List.copyOf(nodes));
     }
 
-    /** The node's address: no subnet that an engine hands out is so small that its last octet overflows. */
+    /** The node's address. Only the last octet changes, because no subnet that Docker assigns is so small that it would overflow. */
     String of(NodeId node) {
         String base = written.substring(0, written.indexOf('/'));
         int dot = base.lastIndexOf('.') + 1;
@@ -25,8 +25,8 @@ record Subnet(String written, List<NodeId> nodes) {
     }
 
     /**
-     * Every server by name, as lines of a hosts file: an isolated one still finds itself, and nobody waits for a name
-     * server to say that it does not know the isolated one.
+     * The hosts file entries for all servers. With them an isolated server can still resolve its own name, and its peers do not wait for a
+     * failing DNS lookup of that name.
      */
     String[] hostsSeenBy(NodeId viewer) {
         return nodes.stream()

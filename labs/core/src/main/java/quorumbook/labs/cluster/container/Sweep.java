@@ -16,15 +16,15 @@ import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.Together;
 import quorumbook.labs.text.Texts;
 
-/** Removes the containers and networks of runs that died, by their labels. Several sweeps at once do no harm. */
+/** Removes the containers and networks that dead runs have left, and finds them by their labels. Several processes may do so at once. */
 public record Sweep(Engine engine, Labels labels, Run run) {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
-    /** What the engine answers to who would remove a network that containers are in. */
+    /** The HTTP status with which Docker refuses to remove a network that still has containers. */
     private static final int IN_USE = 403;
 
     private static final Pattern OF_RUN = Pattern.compile("\"" + Pattern.quote(Labels.RUN) + "\":\\s*\"([^\"]+)\"");
 
-    /** Whether a dead run has left anything. Every start asks, so it is found out without a Docker client. */
+    /** Whether a dead run has left a container or a network. This runs at every start, so it avoids loading a Docker client. */
     static boolean isDue(EngineProbe probe, Labels labels, Run run) {
         String ours = URLEncoder.encode(
                 "{\"label\":[\"" + String.join("\",\"", labels.filter()) + "\"]}", StandardCharsets.UTF_8);
@@ -34,12 +34,12 @@ public record Sweep(Engine engine, Labels labels, Run run) {
                     + probe.get("/networks?filters=" + ours, PATIENCE).body();
             return OF_RUN.matcher(left).results().anyMatch(found -> !run.isAlive(found.group(1)));
         } catch (IOException e) {
-            // Where no engine answers, nothing of ours can be removed.
+            // If no engine answers, there is nothing that could be removed.
             return false;
         }
     }
 
-    /** What was removed, a sentence each. */
+    /** Removes the leftovers, and returns sentences that say what was removed. */
     public List<String> dead() {
         return remove(id -> !run.isAlive(id));
     }
@@ -76,7 +76,7 @@ public record Sweep(Engine engine, Labels labels, Run run) {
         return removed;
     }
 
-    /** Containers that are still in it are being removed by another sweep, which removes the network after them. */
+    /** If the network still has containers, another process is removing them, and will remove the network afterwards. */
     private void removeUnused(Network network) {
         try {
             Networks.remove(engine, network.getId());

@@ -18,14 +18,14 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 import quorumbook.labs.cluster.DataSum;
 
-/** The form in which an engine takes files into a container and gives them out. */
+/** Writes and reads the tar archives in which Docker copies files into and out of a container. */
 public final class Tar {
-    /** Whoever writes a file by hand writes less. */
+    /** The size limit for {@link #smallFiles}. A file that is written by hand is smaller than this. */
     private static final long SMALL = 64 << 10;
 
     private Tar() {}
 
-    /** Files by absolute path, all owned by the user that the servers run as. A path that ends with a slash is a folder. */
+    /** Archives files by absolute path, all owned by the user that the servers run as. A path that ends with a slash is a folder. */
     static InputStream of(Map<String, byte[]> files) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes)) {
@@ -46,8 +46,8 @@ public final class Tar {
     }
 
     /**
-     * Files of this machine in one folder there, readable for everybody. Closing it removes the temporary file that it is
-     * read from: jars are too large for the heap.
+     * Archives local files into one folder of the container, readable for all users. The archive is a temporary file, because jars are too
+     * large for the heap. Closing the stream deletes that file.
      */
     public static InputStream ofFiles(String folder, List<Path> files) throws IOException {
         Path draft = Files.createTempFile("quorumbook-", ".tar");
@@ -65,7 +65,7 @@ public final class Tar {
         return Files.newInputStream(draft, StandardOpenOption.DELETE_ON_CLOSE);
     }
 
-    /** An empty folder of nobody's, who can do there what they like. */
+    /** An archive with one empty folder, which the user {@code nobody} owns and may write to. */
     public static InputStream ofFolder(String name) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes)) {
@@ -80,7 +80,7 @@ public final class Tar {
         return new ByteArrayInputStream(bytes.toByteArray());
     }
 
-    /** The small files in an archive of that folder, by paths in it, up to where it breaks off. */
+    /** Reads the small files from an archive of this folder, by their paths in it. A truncated archive is read as far as it goes. */
     public static Map<String, byte[]> smallFiles(String folder, InputStream archive) {
         Map<String, byte[]> files = new TreeMap<>();
         Map<String, String> links = new TreeMap<>();
@@ -93,7 +93,7 @@ public final class Tar {
                 }
             }
         } catch (IOException e) {
-            // What came before is whole.
+            // The archive is truncated, but the files that were read before are complete.
         }
         return new SoftLinks(folder, links).follow(files);
     }
@@ -101,7 +101,7 @@ public final class Tar {
     private static void take(TarArchiveEntry entry, InputStream content, Map<String, byte[]> files) throws IOException {
         String name = inFolder(entry.getName());
         if (entry.isLink()) {
-            // Another name of a file that came before.
+            // A hard link is another name for an earlier file in the archive.
             Optional.ofNullable(files.get(inFolder(entry.getLinkName()))).ifPresent(same -> files.put(name, same));
         } else if (entry.getLinkFlag() == TarConstants.LF_NORMAL && entry.getSize() <= SMALL) {
             files.put(name, content.readAllBytes());
@@ -112,7 +112,7 @@ public final class Tar {
         return name.substring(name.indexOf('/') + 1);
     }
 
-    /** What an archive of one folder holds, by paths in that folder. */
+    /** The checksums of the files in an archive of one folder, by their paths in that folder. */
     static DataSum sum(InputStream archive) throws IOException {
         DataSum sum = DataSum.ofNothing();
         try (TarArchiveInputStream tar = new TarArchiveInputStream(archive)) {

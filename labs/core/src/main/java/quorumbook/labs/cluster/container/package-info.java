@@ -1,7 +1,7 @@
 /**
- * Clusters as containers on a Docker engine: engine, images, networks, nodes, and the sweep of what dead runs have left.
- * Testcontainers finds the way to the engine and guards with Ryuk where it can; the servers themselves are started with
- * plain {@code java}. Knows nothing of what a configuration says ({@code cluster.config}) or of labs and lessons.
+ * Runs clusters as containers on a Docker engine. The package manages images, networks and nodes, and removes the leftovers of dead runs.
+ * Testcontainers provides the connection to the engine, and Ryuk where that is available. The servers are started with plain {@code java}.
+ * The package does not depend on the contents of a configuration (see {@code cluster.config}), or on exercises and lessons.
  */
 @NullMarked
 package quorumbook.labs.cluster.container;
