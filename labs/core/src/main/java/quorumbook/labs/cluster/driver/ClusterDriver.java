@@ -17,9 +17,9 @@ import quorumbook.labs.machine.Resources;
 import quorumbook.labs.machine.Shortage;
 
 /**
- * Starts and ends the servers of one cluster in one runtime. {@link DriverCluster} has checked that the node exists and that
- * its condition allows the operation, and holds the cluster's lock; only {@link #stop} runs for several nodes at once. An
- * operation returns once it has seen its effect, with at least one sentence of evidence. Queries come from any thread.
+ * Starts and stops the servers of one cluster in one runtime. Before an operation, {@link DriverCluster} has checked that the node exists
+ * and that its condition allows the operation, and holds the cluster's lock. Only {@link #stop} runs for several nodes at once. An
+ * operation returns at least one sentence of evidence, after it has observed its effect. Queries may come from any thread.
  */
 public interface ClusterDriver extends AutoCloseable {
     /** The backend's name. */
@@ -32,7 +32,7 @@ public interface ClusterDriver extends AutoCloseable {
     /** Never {@link Condition#ISOLATED}, which the cluster keeps track of. */
     Condition condition(NodeId node);
 
-    /** Of every node; it may lag as {@code Cluster.conditions} allows. */
+    /** The condition of every node. It may lag as much as {@code Cluster.conditions} allows. */
     default Map<NodeId, Condition> conditions() {
         return spec().nodes().stream().map(NodeSpec::id).collect(Collectors.toMap(id -> id, this::condition));
     }
@@ -55,7 +55,7 @@ public interface ClusterDriver extends AutoCloseable {
 
     LinkDriver links();
 
-    /** Where copies of data folders go. {@link #close} deletes it. */
+    /** The folder for backups of data folders. {@link #close} deletes it. */
     Path copyFolder();
 
     /** Called after each operation, whether or not it succeeded. */
@@ -71,19 +71,19 @@ public interface ClusterDriver extends AutoCloseable {
         return Optional.empty();
     }
 
-    /** Those of this machine, with the disk if the servers write to the state folder. */
+    /** The resources of this machine. They include the disk if the servers write to the state folder. */
     default Resources machine() {
         return Resources.withoutDisk();
     }
 
-    /** What a node that has died ran out of, if its log or its runtime shows that. */
+    /** The resource that a crashed node ran out of, if its log or its runtime shows that. */
     default Optional<Shortage> causeOfDeath(NodeId node, String log) {
         return Optional.empty();
     }
 
     boolean isClosed();
 
-    /** Ends every server and removes every trace. It does not wait for the lock, and may be called again. */
+    /** Shuts down every server and removes everything that was created. It does not wait for the lock, and may be called again. */
     @Override
     void close();
 }
