@@ -14,9 +14,9 @@ import quorumbook.labs.cluster.config.Versions;
 /** The image name for each kind of server. It is the official image, unless the environment or a system property names another. */
 public record Images(String zookeeper, String kafka, String kafkaOnZooKeeper) {
     /**
-     * Reads the settings; a system property wins over the environment.
+     * Reads the settings. A system property takes precedence over the environment.
      *
-     * @param property looks up a system property, null if unset
+     * @param property looks up a system property, and returns empty if it is not set
      */
     public static Images configured(Map<String, String> environment, Function<String, Optional<String>> property) {
         Versions versions = Versions.built();
