@@ -21,14 +21,14 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.Workbook;
 
-/** What the prompt says about the assignments of the learner's class. */
+/** Builds the prompt's messages about the assignments of the learner's class. */
 final class DueDates {
-    /** Late work may still earn points. */
+    /** Past assignments stay visible for a while, because late work may still earn points. */
     private static final Duration SHOWN_AFTER_DUE = Duration.ofDays(14);
 
     private DueDates() {}
 
-    /** The first part of {@code /lessons}, since the lessons fill several screens. */
+    /** The list of assignments. {@code /lessons} shows it first, because the lessons fill several screens. */
     static Page page(Workbook workbook) throws InterruptedException {
         Instant now = Instant.now();
         List<DueDate> dates = workbook.classroom().dueDates().stream()
@@ -63,7 +63,7 @@ final class DueDates {
                 .done();
     }
 
-    /** Meanwhile, another computer may have replaced a hand-in. */
+    /** A note if the class is not connected, because another computer may have replaced a hand-in since the last response. */
     static Page offlineNote(Workbook workbook) {
         return workbook.classroom().isConnected()
                 ? Page.empty()

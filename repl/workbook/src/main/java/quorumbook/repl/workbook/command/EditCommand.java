@@ -32,7 +32,7 @@ import quorumbook.repl.workbook.program.Starter;
 final class EditCommand implements CommandHandler<Workbook> {
     private static final String STARTER = "--starter";
 
-    /** Servers and tools read these files, so they are saved and never run. */
+    /** Matches configuration files. Servers and tools read them, so they are saved but never run. */
     private static final Pattern SETTINGS = Pattern.compile("myid|.*\\.(?:cfg|conf|config|properties|json)");
 
     private final ScratchFiles scratch = new ScratchFiles();
@@ -44,7 +44,7 @@ final class EditCommand implements CommandHandler<Workbook> {
 
     @Override
     public Reply run(Workbook workbook, Words words) throws InterruptedException {
-        // If this ends another attempt, the learner must be asked before writing anything.
+        // Start the session before the editor opens, because the learner must confirm if that ends another attempt.
         workbook.session().start();
         if (words.text().equals(STARTER)) {
             return restoreStarter(workbook);
@@ -123,9 +123,9 @@ final class EditCommand implements CommandHandler<Workbook> {
                         notes);
     }
 
-    /** In an exercise that gives the learner a folder, a relative path begins there. */
+    /** Edits a configuration file. If the exercise gives the learner a folder, a relative path is resolved against it. */
     private static Reply editSettings(Workbook workbook, Path typed) throws IOException, InterruptedException {
-        // A new attempt empties its folder while it is being prepared.
+        // Wait first, because a new attempt empties its folder while it is being prepared.
         workbook.session().awaitReady();
         Path file = Optional.ofNullable(workbook.session().given().values().get("folder"))
                 .filter(folder -> new File(folder).isDirectory())
@@ -163,7 +163,7 @@ final class EditCommand implements CommandHandler<Workbook> {
         return errors.isEmpty() ? Reply.run(text) : Reply.failed(CompileErrors.page(errors));
     }
 
-    /** A new file begins with the program so far. Returns whether it was created. */
+    /** Creates the file with the current program or starter, unless it exists. Returns whether it was created. */
     static boolean createIfMissing(Workbook workbook, Path file) throws IOException {
         boolean isMissing = !Files.exists(file, LinkOption.NOFOLLOW_LINKS);
         if (isMissing) {

@@ -13,7 +13,7 @@ import quorumbook.repl.page.failure.FailurePage;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.web.LastFailure;
 
-/** The line below a failure that leads to the page of its steps. */
+/** Builds the line below a failed check that offers the page with the failing case's steps. */
 final class FailureOffer {
     /** After a failure, the live page opens at the failing case. */
     static final String COMMAND = "/web";
@@ -41,7 +41,7 @@ final class FailureOffer {
                     .verbatim(Tone.PLAIN, Message.of("See every step: {0}", file.toUri()))
                     .done();
         } catch (IOException | RuntimeException e) {
-            // The verdict is shown without it.
+            // The verdict can still be shown without this page.
             LoggerFactory.getLogger(FailureOffer.class).warn("The page of a failing case was not written.", e);
             return Page.empty();
         }

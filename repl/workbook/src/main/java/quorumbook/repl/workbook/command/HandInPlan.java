@@ -30,12 +30,12 @@ final class HandInPlan {
     private final List<LessonId> missing = new ArrayList<>();
     private final List<LessonId> unchanged = new ArrayList<>();
 
-    /** Solved, but by another program or in the IDE project of an earlier release, so that no solution was saved. */
+    /** Exercises that were solved without a saved solution: by another program, or in the IDE project of an earlier release. */
     private final List<LessonId> withoutSource = new ArrayList<>();
 
     private final boolean replaces;
 
-    /** What a hand-in would replace. */
+    /** How the work that a hand-in would replace compares with the new work. */
     enum Earlier {
         NONE,
         SAME,
@@ -43,9 +43,9 @@ final class HandInPlan {
     }
 
     /**
-     * @param exercises those that may be handed in
-     * @param replaces whether the open attempt is handed in even if it may be worth less than other work
-     * @param earlier compares unsolved work with what is there already
+     * @param exercises the exercises that may be handed in
+     * @param replaces whether the open attempt is handed in even if it may be worth less than an earlier hand-in
+     * @param earlier compares unsolved work with the earlier hand-in
      */
     HandInPlan(
             Workbook workbook,
@@ -61,7 +61,8 @@ final class HandInPlan {
         for (LessonId id : exercises) {
             boolean mayBeAssigned = dates.isEmpty()
                     || dates.stream().anyMatch(date -> date.exercises().contains(id.toString()));
-            // What has passed goes before what was typed since: that may be a line or two of another try.
+            // Prefer the solution that has passed to later inputs, which may be only the first lines of another
+            // attempt.
             Optional<String> solution = solution(workbook, id);
             if (solution.isPresent()) {
                 submissions.put(id, solution.get());
@@ -98,7 +99,7 @@ final class HandInPlan {
         }
     }
 
-    /** One unreadable program must not keep the other exercises from being handed in. */
+    /** The exercise's work; empty, with a warning, if it cannot be read, so that the other exercises are still handed in. */
     static Optional<String> work(Workbook workbook, LessonId id) throws InterruptedException {
         try {
             return workbook.navigator().work(id);
@@ -128,7 +129,7 @@ final class HandInPlan {
         return replaces && isOpen(id);
     }
 
-    /** Whether that submission may take the place of other work, although that could be worth more. */
+    /** Whether the submission may replace an earlier hand-in, even one that could be worth more. */
     boolean mayReplace(LessonId id) {
         return hasPassed(id) || isForced(id);
     }
@@ -149,7 +150,7 @@ final class HandInPlan {
         return Stream.of(withheld, leftOut, withoutSource).flatMap(List::stream).anyMatch(this::isOpen);
     }
 
-    /** @param command as it was typed, without {@code --replace} */
+    /** @param command the command as it was typed, without {@code --replace} */
     Page warnings(String command) {
         Page.Writing page = Page.writing();
         for (LessonId id : submissions.keySet()) {

@@ -17,7 +17,7 @@ import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.program.LearnerProgram;
 
-/** Climbs the ladder of hints of the check that failed, a rung at a time. */
+/** Shows the next hint for the check that failed. Each use of {@code /hint} reveals one more. */
 final class HintCommand implements CommandHandler<Workbook> {
     private final Map<String, Integer> climbed = new HashMap<>();
 
@@ -69,7 +69,7 @@ final class HintCommand implements CommandHandler<Workbook> {
                 .done());
     }
 
-    /** A lesson's hints are about the check's claim, which a program that threw has not got to. */
+    /** A note if the program threw an exception. The lesson's hints are about the check's claim, and do not explain that failure. */
     private static Page aboutAnException(Workbook workbook, String check) {
         return workbook.session().latestReport().stream()
                 .flatMap(report -> report.judged().stream()

@@ -16,9 +16,9 @@ final class JobOrServer {
     private JobOrServer() {}
 
     /**
-     * The lines to run. Empty if the learner has chosen neither.
+     * The lines to run; empty if the learner has chosen neither.
      *
-     * @param forServers the line as {@link Shorthand} has written it out
+     * @param forServers the line as {@link Shorthand} has expanded it
      */
     static Optional<String> choose(Command command, Words words, String forServers, AttemptSession session) {
         boolean mayEndJob = (command == Command.KILL || command == Command.STOP)

@@ -13,12 +13,13 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.Workbook;
 
-/** Joins a teacher's class, after saying what that shares. */
+/** Shows what joining a class shares with the teacher, and then joins. */
 final class JoinCommand implements CommandHandler<Workbook> {
 
     @Override
     public Reply run(Workbook workbook, Words typed) throws InterruptedException {
-        // The whole line of the projector may be pasted into the page's field for the invitation, or before the name.
+        // Learners may paste the whole line that the teacher projects. So remove a repeated "/join", and the
+        // placeholder before the name.
         Words words = new Words(
                 typed.text().replaceFirst("^\\s*/join\\s+", "").replaceFirst("\\s(?:YOUR )?NAME(?=\\s+\\S)", ""));
         if (words.isEmpty()) {

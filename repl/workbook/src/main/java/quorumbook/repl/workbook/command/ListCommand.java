@@ -14,7 +14,7 @@ final class ListCommand implements CommandHandler<Workbook> {
 
     @Override
     public Reply run(Workbook workbook, Words words) throws Exception {
-        workbook.definitions(); // restores those of an earlier start
+        workbook.definitions(); // Restores the definitions of an earlier start.
         List<String> snippets = workbook.session().interpreters().snippets();
         if (snippets.isEmpty()) {
             return Reply.done(Page.of(Span.faint("No Java typed in this attempt yet.")));

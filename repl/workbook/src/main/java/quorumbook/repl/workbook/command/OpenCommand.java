@@ -93,7 +93,7 @@ final class OpenCommand implements CommandHandler<Workbook> {
                                 command, MainMethod.withCall(inputs, arguments).orElse(inputs))));
     }
 
-    /** The file that the words name. The program and its copies need no folder. */
+    /** Resolves the file that the arguments name. The program's file and its copies can be named without their folder. */
     static Path resolve(Workbook workbook, Words words) {
         return workbook.openProgram()
                 .map(program -> program.file().resolve(words.path()))
@@ -108,7 +108,7 @@ final class OpenCommand implements CommandHandler<Workbook> {
         return bothExist ? Files.isSameFile(own.get(), file) : own.equals(Optional.of(file));
     }
 
-    /** Lets the program take over the file's code, and failures name its lines. */
+    /** Prepares the program to adopt the file's code, and registers the file so that failures can name its lines. */
     static void beforeRunning(Workbook workbook, Path file, String text) throws InterruptedException {
         if (workbook.openProgram().isPresent()) {
             workbook.lesson().edits().orElseThrow().beforeOpening(file, text);

@@ -23,7 +23,7 @@ import quorumbook.repl.workbook.OpenLesson;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.program.ProgramEdits;
 
-/** Connects a terminal or a piped script to the workbook. Closing it ends the live page. */
+/** Connects a terminal or a piped script to the workbook. Closing it stops the live page. */
 public final class PromptConversation implements Conversation, AutoCloseable {
     private static final String UNDECODABLE = "That line has bytes that are not text in the terminal's encoding, so it"
             + " was not run. Set the terminal and LANG to UTF-8.";
@@ -70,7 +70,7 @@ public final class PromptConversation implements Conversation, AutoCloseable {
                 .filter(command -> dispatcher.isUnfinished(text.substring(0, text.lastIndexOf('\n'))));
     }
 
-    /** Only a person's line is read in this way. A script or a file keeps its meaning as Java. */
+    /** Advice for an input that is neither Java nor a command. Only typed input is tested; in a script or a file it is run as Java. */
     private Optional<Page> advice(String text) {
         if (!workbook.screen().isAttended()) {
             return Optional.empty();
@@ -147,7 +147,7 @@ public final class PromptConversation implements Conversation, AutoCloseable {
         return commands.web().around(input, () -> runAndAdvanceOffer(input, this::runInput));
     }
 
-    /** The lines of a file that a command runs do not come here. */
+    /** Runs an input that was entered directly. The lines of a file that a command runs do not pass through this method. */
     private Turn runInput(String input) {
         Optional<Command> named = Command.in(input);
         if (named.isEmpty()) {
@@ -182,7 +182,7 @@ public final class PromptConversation implements Conversation, AutoCloseable {
         Turn turn = run.apply(text);
         workbook.mirror().forgetNotices();
         workbook.lesson().edits().ifPresent(ProgramEdits::endText);
-        // An example that never reached its servers is offered again.
+        // If an example failed because the servers were not ready, it is offered again.
         boolean wasReady = session.hasLab() ? session.attemptNow().isPresent() : session.isStarted();
         if (session.equals(lesson.session()) && (turn == Turn.DONE || wasReady)) {
             lesson.reading().entered(text.strip());

@@ -124,7 +124,7 @@ final class QuizRound {
         return page.done();
     }
 
-    /** Without the recordings, as in the student's edition, only the check is named. */
+    /** Shows the recorded failure that a question refers to. Without recordings, as in the student edition, only the check is named. */
     private Page failure(LessonId lesson, Question.RecordedFailure claimed) {
         Optional<Report> recorded = recorded(lesson, claimed);
         if (recorded.isPresent()) {

@@ -14,7 +14,7 @@ import quorumbook.repl.attempt.command.ResetReasons;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Shows each {@link quorumbook.labs.Lab#reasonToReset} once in an attempt. It uses what is already known, and never waits. */
+/** Shows each {@link quorumbook.labs.Lab#reasonToReset} once per attempt. It uses only existing observations, and never blocks. */
 final class ResetAdvice {
     private final Set<String> shown = new HashSet<>();
     private Optional<Attempt> shownIn = Optional.empty();
@@ -25,7 +25,7 @@ final class ResetAdvice {
         lastChange = Instant.now();
     }
 
-    /** Otherwise a verdict or a hint would suggest that the attempt can still be repaired. */
+    /** Shows the reason again after a verdict or a hint, which would otherwise suggest that the attempt can still be repaired. */
     void repeatUnlessSolved(AttemptSession session) {
         if (session.latestReport().filter(Report::isSolved).isEmpty()) {
             shown.clear();

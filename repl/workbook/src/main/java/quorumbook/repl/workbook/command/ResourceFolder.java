@@ -15,7 +15,10 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.runtime.OwnLibraries;
 
-/** The folder from which an opened file would load resources in its own project. It is not added silently, since no grader has it. */
+/**
+ * Finds the folder from which an opened file would load resources in its own project. The learner is advised to add it to the class path.
+ * It is not added automatically, because the grader does not have it.
+ */
 final class ResourceFolder {
     private static final Set<String> LOADING_METHODS =
             Set.of("getResource", "getResourceAsStream", "getSystemResource", "getSystemResourceAsStream", "getBundle");
@@ -34,7 +37,7 @@ final class ResourceFolder {
                         fromWorkingFolder(folder)))));
     }
 
-    /** The folder of Maven's and Gradle's layout, or else the source folder, if it has a file that the program names. */
+    /** The resource folder of the Maven and Gradle layout. Otherwise the source folder, if it has a file that the program names. */
     static Optional<Path> of(Path file, String submission) {
         Optional<Path> standard = folders(file)
                 .filter(folder -> folder.endsWith("java"))

@@ -37,7 +37,7 @@ final class ReviewCommand implements CommandHandler<Workbook> {
         return Reply.done(page.done());
     }
 
-    /** Says when there is something to review. */
+    /** A line that says when the next review is due. */
     static Page outlook(Quizzes quizzes) {
         return quizzes.daysUntilNext()
                 .map(days -> days <= 0

@@ -25,7 +25,7 @@ import quorumbook.repl.workbook.program.JobVariables;
 import quorumbook.repl.workbook.program.LearnerProgram;
 import quorumbook.repl.workbook.program.ProgramEdits;
 
-/** The steps that commands take with the open exercise's program, as it is saved at one moment. */
+/** Compiles, loads and runs the open exercise's program for commands. It uses the text that was saved when this object was created. */
 final class SavedProgram {
     private final OpenLesson lesson;
     private final LearnerProgram program;
@@ -56,7 +56,7 @@ final class SavedProgram {
         return hasFailed ? edits.notices().trialVariables(source) : Page.empty();
     }
 
-    /** Returns false if there is a program, and its errors were shown. */
+    /** Loads the program if the learner has written one. Returns false if it has errors, which have then been shown. */
     static boolean loadIfWritten(Workbook workbook) throws InterruptedException {
         return workbook.openProgram().isEmpty()
                 || workbook.programs().origin(workbook.lesson().id()).isEmpty()
@@ -123,9 +123,9 @@ final class SavedProgram {
     }
 
     /**
-     * The statements and commands of the file that this attempt has not run. A grader runs them too.
+     * The statements and commands of the file that this attempt has not run yet. A grader runs them too.
      *
-     * @param allStatements whether Java runs again, to try the changed code
+     * @param allStatements whether all Java statements run again, to try the changed code
      */
     List<ParsedInput> actions(boolean allStatements) {
         List<ParsedInput> due = edits.dueActions(source);
@@ -136,7 +136,7 @@ final class SavedProgram {
                 .toList();
     }
 
-    /** Runs the actions and then the command. An action counts as run once it begins, so those after a Ctrl-C stay due. */
+    /** Runs the actions and then the command. An action counts as run once it begins, so those after a Ctrl-C remain pending. */
     Reply run(List<ParsedInput> actions, String command, Reply.Ending atEnd) {
         Iterator<ParsedInput> remaining = actions.iterator();
         return Reply.run(
@@ -163,7 +163,7 @@ final class SavedProgram {
                     "A job cannot get the value of {0}. Declare a variable with the expression that made it.",
                     String.join(", ", variables.missingResults())));
         }
-        // As a member, a block would be an initializer, which must not loop forever.
+        // Wrap the call in a method. As a class member, a block would be an initializer, which must not loop forever.
         String asMethod = "void backgroundCall() throws Throwable {\n"
                 + ParsedInput.of(call).terminated() + "\n}";
         List<CompileProblem> errorsOfCall = program.errorsOfOtherFile("", variables.declarations() + asMethod);
@@ -175,7 +175,7 @@ final class SavedProgram {
         return Reply.done(JobStarted.page(number).then(note));
     }
 
-    /** Loads the program and names it. Returns false if it has shown why it cannot. */
+    /** Loads the program, and prints which file is being checked. Returns false if loading failed; the reason has then been shown. */
     boolean beginCheck() throws InterruptedException {
         if (!load()) {
             lesson.session().forgetReport();

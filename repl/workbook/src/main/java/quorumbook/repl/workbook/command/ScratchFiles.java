@@ -25,7 +25,7 @@ import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.program.LessonDefinitions;
 import quorumbook.repl.workbook.program.SourceEdits;
 
-/** The text of {@code /edit} where no program is asked for. It has the definitions, and the Java that did not compile. */
+/** Manages the file that {@code /edit} opens in a lesson without a program. It holds the definitions, and Java that did not compile. */
 final class ScratchFiles {
     /** The session's definitions when each file was last run. */
     private final Map<Path, List<String>> known = new HashMap<>();
@@ -37,7 +37,9 @@ final class ScratchFiles {
                 : workbook.book().starter(workbook.lesson().id()).orElse("");
     }
 
-    /** Adds what was defined at the prompt. After a restart the file's own version may be the newer one, so it stays. */
+    /**
+     * Adds the definitions that were typed at the prompt. After a restart, the file's version of a definition is kept, as it may be newer.
+     */
     void addDefinitions(Workbook workbook, Path file) throws IOException, InterruptedException {
         ProgramSource before = parse(workbook, Files.exists(file) ? SavedText.read(file) : starter(workbook));
         ProgramSource text = before;
@@ -78,7 +80,7 @@ final class ScratchFiles {
                 () -> removeWhatRan(workbook, file, succeeded));
     }
 
-    /** Java that threw has run too. A command that failed stays, so that it can be corrected. */
+    /** Removes the inputs that have run, including Java that threw. A command that failed stays, so that it can be corrected. */
     private void removeWhatRan(Workbook workbook, Path file, Set<String> succeeded)
             throws IOException, InterruptedException {
         List<String> definitions = workbook.definitions();

@@ -16,12 +16,14 @@ import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.search.LessonSearch;
 import quorumbook.repl.workbook.search.SearchIndex;
 
-/** Explains a common error or setting, and lists the lessons that contain some words, each with the command that opens the place. */
+/**
+ * Searches the glossary and the lessons. It explains a common error or setting, and lists each matching lesson with a command to open it.
+ */
 final class SearchCommand implements CommandHandler<Workbook> {
-    /** So many fit on a screen of 24 rows. */
+    /** The number of hits with an excerpt that fit on a screen of 24 rows. */
     private static final int WITH_EXCERPT = 5;
 
-    /** An explanation takes the rows of so many excerpts. */
+    /** One glossary entry takes as many rows as this number of excerpts. */
     private static final int EXPLANATION_SIZE = 2;
 
     @Override
@@ -63,7 +65,7 @@ final class SearchCommand implements CommandHandler<Workbook> {
         return Reply.done(page.done());
     }
 
-    /** A teacher's course may not have the lesson. */
+    /** Shows a glossary entry with its lessons, except for those that a teacher's course does not have. */
     private static void explain(Glossary.Entry entry, Book book, Page.Writing page) {
         page.line(Span.faint(String.join(", ", entry.terms())));
         page.markdown(entry.text(Translator.current()));

@@ -11,8 +11,8 @@ import quorumbook.repl.attempt.command.PredictCommand;
 import quorumbook.repl.attempt.command.Words;
 
 /**
- * Writes out a line such as {@code /start 4, 5} before it is run and saved. The handlers do not take these forms: a stored hand-in
- * may have such a line that failed at the prompt, and it must fail for the grader too.
+ * Expands an abbreviated line such as {@code /start 4, 5} before it is run and saved. The handlers must not accept these forms themselves:
+ * a stored hand-in may have such a line that failed at the prompt, and it must fail in the grader too.
  */
 final class Shorthand {
     private Shorthand() {}

@@ -11,13 +11,13 @@ import quorumbook.repl.attempt.command.Sights;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Status;
 
-/** The lesson, the number of running jobs and, for each server, its name and role. */
+/** Builds the status line: the lesson, the number of running jobs, and the name and role of each server. */
 final class StatusLine {
     private StatusLine() {}
 
     static Status of(String name, AttemptSession session) {
         List<Span> servers = new ArrayList<>();
-        // Before the servers, because a narrow terminal cuts the end.
+        // The jobs come before the servers, because a narrow terminal truncates the line.
         int jobs = session.interpreters().tools().jobs().running().size();
         if (jobs > 0) {
             servers.add(Span.strong(jobs == 1 ? Texts.of("1 job") : Texts.of("{0} jobs", jobs)));

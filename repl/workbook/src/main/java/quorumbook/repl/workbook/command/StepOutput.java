@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** Reads the output of one step of {@code /try}, as it comes from the prompt's thread and from the jobs. Thread-safe. */
 final class StepOutput implements Consumer<String> {
-    /** Enough for a text that arrives in pieces. A job may print without end. */
+    /** Limits the buffer, because a job may print forever. It is long enough to find an expected text that arrives in pieces. */
     private static final int KEPT_CHARACTERS = 1000;
 
     private static final Pattern ELEMENTS = Pattern.compile("(?<=[\\[{])[^\\[\\]{}\\n]+(?=[\\]}])");
@@ -23,7 +23,7 @@ final class StepOutput implements Consumer<String> {
     private String latest = "";
     private OptionalInt failingLine = OptionalInt.empty();
 
-    /** @param fileName of the program */
+    /** @param fileName the name of the program's file */
     StepOutput(List<String> promised, String fileName) {
         this.promised = promised;
         this.missing = new LinkedHashSet<>(promised);
@@ -40,14 +40,14 @@ final class StepOutput implements Consumer<String> {
         }
     }
 
-    /** The promise of 42 is not kept by 1042, nor by a value whose variable is $42. */
+    /** Matches whole words only: an expected 42 is not found in 1042, or in the variable name $42. */
     private boolean hasAppeared(String text) {
         return Pattern.compile("(?<![\\w$])" + Pattern.quote(withSortedElements(text)) + "(?!\\w)")
                 .matcher(withSortedElements(latest))
                 .find();
     }
 
-    /** A right program may report a set or a map in any order. */
+    /** Sorts the elements in brackets, because a correct program may print a set or a map in any order. */
     private static String withSortedElements(String text) {
         return ELEMENTS.matcher(text)
                 .replaceAll(found -> Matcher.quoteReplacement(

@@ -13,9 +13,12 @@ import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.input.ShellLines;
 
-/** What a person types that is neither Java nor a command, such as {@code exit?}, {@code check} or {@code what now}. */
+/** Recognises typed input that is neither Java nor a command, such as {@code exit?}, {@code check} or {@code what now}. */
 final class StrayInput {
-    /** Words, with the punctuation of a sentence. A space before the question mark begins a conditional expression. */
+    /**
+     * Words with the punctuation of a sentence. A question mark after a space does not match, because it may be Java's conditional
+     * operator.
+     */
     private static final Pattern WORDS = Pattern.compile(
             "[:\\\\]?(?<first>\\p{L}[\\p{L}\\d]*+)(?:['’]\\p{L}++)?(?<more>(?:[,，]?\\h++[\\p{L}\\d][\\p{L}\\d'’-]*+){0,30}+)(?<end>[?!？！。]*+|\\.++)");
 
@@ -52,7 +55,7 @@ final class StrayInput {
         if (isCommand(first)) {
             return Optional.of(Message.of("Commands begin with a slash. Did you mean /{0}?", first));
         }
-        // The compiler's message fits a single unknown name.
+        // For a single unknown name, the compiler's error message is good enough.
         return words.group("more").isEmpty() && words.group("end").isEmpty() && !line.matches(".*['’].*")
                 ? Optional.empty()
                 : Optional.of(whatWorks());
@@ -66,7 +69,7 @@ final class StrayInput {
                 || (line.matches("[\\p{L}\\d, -]+") && advice(line, isDeclared).equals(Optional.of(whatWorks())));
     }
 
-    /** Without a question or exclamation mark, it may begin a statement or a declaration: {@code int x}, {@code Map}. */
+    /** Whether the words may begin a statement or a declaration, as {@code int x} or {@code Map} do. Never true after a "?" or "!". */
     private static boolean isJava(Matcher words) {
         String first = words.group("first");
         return words.group("end").matches("\\.?")
@@ -89,7 +92,10 @@ final class StrayInput {
         return Stream.of(Command.values()).anyMatch(command -> command.word().equals(word));
     }
 
-    /** The last of several lines, if it is a command. Then it continues nothing, unless the lines before it are text. */
+    /**
+     * The last of several lines, if it is a command and therefore does not continue them. Empty if it is inside a text block, a comment, a
+     * here-document or a continued line.
+     */
     static Optional<String> commandAtEnd(String text) {
         int start = text.lastIndexOf('\n') + 1;
         String before = text.substring(0, start);

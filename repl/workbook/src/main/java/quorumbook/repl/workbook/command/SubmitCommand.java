@@ -65,7 +65,7 @@ final class SubmitCommand implements CommandHandler<Workbook> {
                 return Reply.failed(
                         Page.of(Span.warning("Nothing was handed in.")).then(warnings));
             }
-            workbook.session().exercise(); // says what to do where there is none
+            workbook.session().exercise(); // Throws with advice for the learner if the lesson has no exercise.
             return Reply.refused("You have typed nothing in this attempt. Solve the exercise, then /submit writes it.");
         }
         Reply reply = toClass ? handIn(workbook, plan) : writeAll(workbook, folder, plan);
@@ -94,7 +94,7 @@ final class SubmitCommand implements CommandHandler<Workbook> {
         return classroom.isQueued(id.toString()) ? HandInPlan.Earlier.NONE : HandInPlan.Earlier.SAME;
     }
 
-    /** Writing the same work again does no harm. */
+    /** Never returns {@code SAME}, because writing the same work to a file again does no harm. */
     private static HandInPlan.Earlier inFile(Path file, String work) {
         try {
             boolean isOther = Files.isRegularFile(file) && !Submission.isSameWork(SavedText.read(file), work);
@@ -175,12 +175,12 @@ final class SubmitCommand implements CommandHandler<Workbook> {
         return folder.resolve(exercise.track()).resolve(exercise.name() + ".jsh");
     }
 
-    /** Graders take neither of the two, since they cannot know which is meant. */
+    /** The learner's own Java file for the exercise. If the {@code .jsh} file exists too, a grader accepts neither, as it cannot choose. */
     private static Path program(Path folder, LessonId exercise) {
         return folder.resolve(exercise.track()).resolve(exercise.name() + ".java");
     }
 
-    /** Nobody types an attempt twice for having tried the exercise once more. */
+    /** Copies an existing file with different content to a numbered name, so that a new attempt does not destroy the earlier one. */
     private static Optional<Path> keepOlder(Path file, String submission) throws IOException {
         if (!differs(file, submission)) {
             return Optional.empty();

@@ -18,7 +18,7 @@ import quorumbook.repl.page.timeline.SummaryPage;
 import quorumbook.repl.page.timeline.Timeline;
 import quorumbook.repl.workbook.Workbook;
 
-/** Draws the attempt as lanes, or writes it as a page for a browser. */
+/** Shows the attempt's timeline in the terminal, or writes it as an HTML page. */
 final class TimelineCommand implements CommandHandler<Workbook> {
     private static final String ALL = "--all";
     private static final String HTML = "--html";

@@ -8,13 +8,13 @@ import quorumbook.labs.Attempt;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.repl.attempt.AttemptSession;
 
-/** The topics that there are, for whoever types the name of one. */
+/** Lists the cluster's topics for tab completion. */
 final class Topics {
     private static final long PATIENCE_MILLIS = 400;
 
     private Topics() {}
 
-    /** Sorted; none if the brokers do not say within 0.4 s. */
+    /** The sorted names; empty if the brokers do not respond within 0.4 s. */
     static List<String> of(AttemptSession session) {
         return session.attemptNow()
                 .filter(attempt -> !attempt.cluster().bootstrapServers().isEmpty())

@@ -13,7 +13,7 @@ import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.workbook.Workbook;
 
-/** Runs the lesson's lines to try on the saved program: all steps, or one. It gives no verdict. */
+/** Runs the lesson's section "Try your program" on the saved program: all steps, or one. It gives no verdict. */
 final class TryCommand implements CommandHandler<Workbook> {
     private Optional<Start> lastStart = Optional.empty();
 
@@ -22,7 +22,7 @@ final class TryCommand implements CommandHandler<Workbook> {
     @Override
     public Reply run(Workbook workbook, Words words) throws Exception {
         AttemptSession session = workbook.session();
-        session.exercise(); // says what to do where there is none
+        session.exercise(); // Throws with advice for the learner if the lesson has no exercise.
         int count = workbook.lesson()
                 .reading()
                 .linesToTry()
@@ -45,7 +45,8 @@ final class TryCommand implements CommandHandler<Workbook> {
         }
         Start start = new Start(session.attempt(), session.typed().all().size());
         List<NodeId> faulty = TryRun.serversNotRunning(start.attempt());
-        // Without a line of the learner's since the last run, that run was stopped while it restarted them.
+        // If the learner has typed nothing since the last run, that run was interrupted while it restarted the servers.
+        // Do not refuse then.
         if (!faulty.isEmpty() && !lastStart.equals(Optional.of(start))) {
             return Reply.refused(Message.of(
                     "The lines to try need all servers, so bring back {0} first. /cluster shows their state.", faulty));

@@ -30,11 +30,14 @@ import quorumbook.repl.workbook.LinesToTry.TryStep;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.program.LearnerProgram;
 
-/** One run of {@code /try}. It gives the prompt the lines of each step, and ends at the first step whose output lacks what the lesson promises. */
+/**
+ * One run of {@code /try}. It feeds the lines of each step to the prompt, and stops at the first step whose output lacks the text that the
+ * lesson expects.
+ */
 final class TryRun implements Reply.Scripts {
     private static final Duration WAIT_AT_PROMPT = Duration.ofSeconds(30);
 
-    /** Nobody waits for a script, and it cannot simply run the step again. */
+    /** Longer than at the prompt, because no person is waiting, and a script cannot run the step again. */
     private static final Duration WAIT_IN_SCRIPT = Duration.ofMinutes(2);
 
     private final AttemptSession session;
@@ -77,7 +80,7 @@ final class TryRun implements Reply.Scripts {
         if (output.isPresent()) {
             endStep(output.get());
         }
-        // A stop in the middle of a restart must not leave servers down.
+        // Start any servers that are down, because the step may have been interrupted in the middle of a restart.
         List<NodeId> down = serversNotRunning(session.attempt());
         isStartingServers = !isStartingServers && !down.isEmpty();
         if (isStartingServers) {
@@ -107,7 +110,7 @@ final class TryRun implements Reply.Scripts {
         return english.get(step).lines();
     }
 
-    /** Muted, because the end of the last run's jobs and the events of its watches do not belong to this run. */
+    /** Removes the last run's jobs, threads and data. The screen is muted, because their final output does not belong to this run. */
     private void cleanUp() throws InterruptedException {
         Interpreters interpreters = session.interpreters();
         screen.mute(Texts.of("removing what the last run has left"));
@@ -131,7 +134,7 @@ final class TryRun implements Reply.Scripts {
         if (hasFailed && !isStartingServers) {
             return Turn.FAILED;
         }
-        // The line itself may have the promised text.
+        // Do not scan the echo of the input, because it may itself contain the expected text.
         screen.setReader(Optional.empty());
         screen.show(Page.writing().verbatim(Tone.CODE, input).done());
         screen.setReader(output.map(each -> each));

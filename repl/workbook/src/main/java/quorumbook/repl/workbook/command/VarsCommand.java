@@ -15,7 +15,7 @@ final class VarsCommand implements CommandHandler<Workbook> {
 
     @Override
     public Reply run(Workbook workbook, Words words) throws Exception {
-        workbook.definitions(); // restores those of an earlier start
+        workbook.definitions(); // Restores the definitions of an earlier start.
         Page.Writing page = Page.writing();
         List<List<Span>> given = rows(workbook.session().given());
         page.table(List.of(), given);

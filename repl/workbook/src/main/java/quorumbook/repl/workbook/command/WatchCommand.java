@@ -26,7 +26,7 @@ import quorumbook.repl.page.Tone;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.program.LearnerProgram;
 
-/** Checks a file each time it is saved. A file other than the exercise's program is first run from the exercise's beginning. */
+/** Checks a file each time it is saved. Unless it is the exercise's program, the exercise is reset and the file is run first. */
 final class WatchCommand implements CommandHandler<Workbook> {
     private static final Duration A_WHILE = Duration.ofHours(1);
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
@@ -39,7 +39,7 @@ final class WatchCommand implements CommandHandler<Workbook> {
         if (words.isEmpty() && program.isEmpty()) {
             return Reply.refused("Which file? /watch my-answer.jsh");
         }
-        workbook.session().exercise(); // says what to do where there is none
+        workbook.session().exercise(); // Throws with advice for the learner if the lesson has no exercise.
         Path file = words.isEmpty() ? program.orElseThrow().file().path() : OpenCommand.resolve(workbook, words);
         if (Files.isDirectory(file)) {
             return Reply.refused(Message.of("{0} is a folder. /watch takes one file.", file));
@@ -65,7 +65,7 @@ final class WatchCommand implements CommandHandler<Workbook> {
         return Reply.runAll(saved::next);
     }
 
-    /** The versions of a file, one after the other. */
+    /** Waits for each saved version of a file, and returns the script that checks it. */
     private static final class Saved {
         private final Workbook workbook;
         private final Path file;
@@ -88,7 +88,7 @@ final class WatchCommand implements CommandHandler<Workbook> {
                 }
             } while (!isProgram && !compiles());
             if (isProgram) {
-                // The attempt goes on, with its predictions and topics.
+                // Do not reset, so that the attempt keeps its predictions and topics.
                 return Optional.of(check);
             }
             long lines = JavaSources.of(latest)
@@ -105,7 +105,7 @@ final class WatchCommand implements CommandHandler<Workbook> {
             return Optional.of(latest + "\n" + check + "\n");
         }
 
-        /** An IDE saves half-written code by itself. That shows its errors, and does not reset the attempt. */
+        /** Shows any compile errors without resetting the attempt, because an IDE's autosave also writes unfinished code. */
         private boolean compiles() throws InterruptedException {
             if (workbook.openProgram().isPresent()) {
                 List<CompileProblem> errors = OpenCommand.errors(workbook, file, latest);
@@ -132,7 +132,7 @@ final class WatchCommand implements CommandHandler<Workbook> {
             return !evaluation.hadNoEffect();
         }
 
-        /** Returns false if the learner first presses Enter for the page of the last failure. */
+        /** Waits until the file changes. Returns false if the learner presses Enter before that, to open the page of the last failure. */
         private boolean awaitChange() throws InterruptedException {
             workbook.screen()
                     .busy(Message.of(
@@ -156,7 +156,9 @@ final class WatchCommand implements CommandHandler<Workbook> {
             return opensPage ? Optional.empty() : Optional.of(text());
         }
 
-        /** The one before while there is none, and while an editor is at it. */
+        /**
+         * The file's text. Returns the previous text if the file is missing, unreadable or blank, as it may be while an editor saves it.
+         */
         private String text() {
             try {
                 String text = SolutionFiles.read(file);

@@ -42,7 +42,7 @@ final class WebCommand implements CommandHandler<Workbook>, AutoCloseable {
         return page.isPresent();
     }
 
-    /** Runs a text that was entered. No click comes between its inputs, and the page gets its output. */
+    /** Runs an entered text, and sends its output to the live page. Commands from the page cannot run between its inputs. */
     Turn around(String text, Supplier<Turn> run) {
         clicks.inputStarted(text.strip());
         try {
