@@ -16,26 +16,26 @@ import quorumbook.repl.input.Language;
 import quorumbook.repl.input.RequiredConstants;
 
 /**
- * Decides what a hand-in, and the file for {@code /restore}, keep of an attempt. The session only records the lines that can affect
- * a verdict, with {@linkplain Fact facts} about each. On other servers and without pauses, the result must do what those lines did.
- *
+ * Converts an attempt to the lines of a hand-in, or of the file for {@code /restore}. The session records only the lines that can affect a
+ * verdict, with {@linkplain Fact facts} about each. The result must have the same effect on other servers, and without the learner's
+ * pauses.
  * <ol>
- *   <li>Every recorded line stays, in its order, even if it failed. A comment then says so ({@link EndMarks}).
- *   <li>Whatever the screen showed may have been typed back. So addresses, ports and the session's id are written by their
- *       servers' names ({@link ServerNames}), and a variable such as {@code $5} is declared ({@link ScratchVariables}).
- *   <li>A wait stays if it had an effect: servers settled, or a znode expired. Time spent reading does not ({@link Waits}).
- *   <li>A check is not repeated. If it brought servers back, the commands that do the same take its place.
- *   <li>A line that was stopped with Ctrl-C is stopped again, after at most half a minute.
- *   <li>In a hand-in, given values are written by their names, so that it fits other values where the exercise allows that.
+ * <li>Every recorded line is kept in its order, even if it failed. A comment then marks the failure ({@link EndMarks}).
+ * <li>The learner may have typed any value that the screen showed. So addresses, ports and the session id are replaced by forms that work
+ * on any cluster ({@link ServerNames}), and a variable such as {@code $5} is declared ({@link ScratchVariables}).
+ * <li>A pause becomes a wait command if servers settled or a znode expired during it. Other pauses are dropped ({@link Waits}).
+ * <li>A check is not repeated. If it restored servers, it is replaced by the commands that do the same.
+ * <li>A line that was stopped with Ctrl-C is stopped again, after at most half a minute.
+ * <li>In a hand-in, given values are replaced by their names, so that it works with other values where the exercise allows that.
  * </ol>
  */
 public final class HandInLines {
-    /** A shorter value may mean something else. */
+    /** Shorter given values are not replaced by their names, because they may occur by chance. */
     private static final int SHORTEST = 4;
 
     private static final Duration LATEST_STOP = Duration.ofSeconds(30);
 
-    /** A grader may have to start the tools' JVM, and a consumer has to join its group, before it does what the learner saw. */
+    /** A tool runs at least this long, because a grader may have to start the tools' JVM, and a consumer has to join its group first. */
     private static final Duration EARLIEST_STOP_OF_A_TOOL = Duration.ofSeconds(15);
 
     private HandInLines() {}
@@ -67,15 +67,15 @@ public final class HandInLines {
                 .orElse(line);
     }
 
-    /** For a definition that the attempt uses, and that is not among its lines. */
+    /** Applies {@link ServerNames} to a definition that the attempt uses, but that is not among its lines. */
     public static String withServerNames(String java, TypedLines typed) {
         return new ServerNames(typed.addresses()).in(new Typed(java)).text();
     }
 
     /**
-     * Adds the comments on failed and stopped lines.
+     * Adds the comments that mark failed and stopped lines.
      *
-     * @param given the values that the text has by their names
+     * @param given the given values that were replaced by their names in the text
      */
     public static String withEndMarks(String text, TypedLines typed, Map<String, String> given) {
         if (typed.all().stream().noneMatch(line -> line.has(Fact.Failed.class) || line.has(Fact.Stopped.class))) {
@@ -91,8 +91,8 @@ public final class HandInLines {
     }
 
     /**
-     * The inputs with each given value written by its name: {@code ${name}} in a {@code zk} or {@code kafka-} line, an
-     * expression in Java. What is typed of a command answers questions about this draw, and stays.
+     * Replaces each given value by its name: {@code ${name}} in a {@code zk} or {@code kafka-} line, and an expression in Java. Commands
+     * other than {@code /await deleted} stay unchanged, because their arguments answer questions about these particular values.
      */
     public static List<String> withGivenNames(List<String> typed, Map<String, String> given) {
         return withGivenNames(typed, given, typed);

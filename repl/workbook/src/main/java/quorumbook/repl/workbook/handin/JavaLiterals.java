@@ -14,8 +14,8 @@ import quorumbook.repl.input.JavaScanner;
 import quorumbook.repl.input.RequiredConstants;
 
 /**
- * Writes values in the literals of Java as expressions: {@code "/shop-4f2a/x"} becomes {@code (given("app") +
- * "/x")}. A literal stays as it is where Java takes nothing but a constant.
+ * Replaces values in Java literals by expressions: {@code "/shop-4f2a/x"} becomes {@code (given("app") + "/x")}. A literal stays unchanged
+ * where Java requires a constant.
  */
 final class JavaLiterals {
     private static final Pattern NUMBER = Pattern.compile("(?<![\\w.$])\\d\\w*+(?!\\.)");
@@ -25,20 +25,20 @@ final class JavaLiterals {
     private final Pattern value;
 
     /**
-     * @param texts the expression for each value that is to be found in strings
-     * @param numbers the expression for each number literal, which is given in lower case
+     * @param texts maps each value to find in strings to its expression
+     * @param numbers maps each number literal, in lower case, to its expression
      */
     JavaLiterals(Map<String, String> texts, Map<String, String> numbers) {
         this.texts = texts;
         this.numbers = numbers;
-        // An escape is read as one: the t of a tab begins no value.
+        // Match escape sequences first, so that the t of an escaped tab is not taken as the start of a value.
         this.value = Pattern.compile(texts.keySet().stream()
                 .sorted(Comparator.comparing(String::length).reversed())
                 .map(JavaLiterals::whole)
                 .collect(Collectors.joining("|", "\\\\.|", "")));
     }
 
-    /** A number is no part of a longer one. */
+    /** The pattern for a value. A number does not match inside a longer number. */
     private static String whole(String value) {
         return value.matches("\\d+") ? "(?<!\\d)" + value + "(?!\\d)" : Pattern.quote(value);
     }
@@ -85,7 +85,7 @@ final class JavaLiterals {
         return parts.size() == 1 ? parts.get(0) : "(" + String.join(" + ", parts) + ")";
     }
 
-    /** Splitting a text block would change its indentation and the numbers of the following lines. */
+    /** Uses {@code formatted}, because splitting a text block would change its indentation and the numbers of the following lines. */
     private String formatted(String block) {
         List<String> arguments = new ArrayList<>();
         String format = value.matcher(block.replace("%", "%%")).replaceAll(found -> {

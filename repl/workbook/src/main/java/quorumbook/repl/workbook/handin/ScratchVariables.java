@@ -38,7 +38,7 @@ final class ScratchVariables {
             String expression = value.source().replaceFirst(";$", "");
             int start = java.indexOf(expression, from);
             if (start >= 0) {
-                // An assignment to such a variable is shown under its name too.
+                // JShell also shows an assignment to a scratch variable under that name, which needs no declaration.
                 boolean isNeeded = used.contains(value.name()) && !new JavaWords(expression).contain(value.name());
                 String declaration = isNeeded ? "var " + value.name() + " = " : "";
                 java.insert(start, declaration);
@@ -48,7 +48,7 @@ final class ScratchVariables {
         return java.toString();
     }
 
-    /** The value is from another cluster or from none, so it is written as JShell shows it, if that is a literal. */
+    /** Declares a variable whose value does not come from this attempt. It is initialised with the shown value if that is a literal. */
     private static String declaration(Variable variable) {
         boolean isLiteral =
                 List.of("String", "int", "long", "double", "boolean").contains(variable.type());

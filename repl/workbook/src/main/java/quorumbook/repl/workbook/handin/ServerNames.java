@@ -16,11 +16,11 @@ import quorumbook.repl.input.Language;
 import quorumbook.repl.input.RequiredConstants;
 
 /**
- * Writes the addresses and the session id of one cluster in a form that means the same on any other. A tool gets an address such as
- * {@code zk2:2181}, which {@code LabAddresses} turns back, and Java gets a part of {@code connectString()}.
+ * Replaces the addresses and the session id of one cluster by forms that work on any cluster. A tool's line gets an address such as
+ * {@code zk2:2181}, which {@code LabAddresses} resolves again, and Java gets a part of {@code connectString()}.
  */
 record ServerNames(Map<NodeId, Endpoint> addresses) {
-    // Anywhere else in a tool's line, an address is data.
+    // Only these arguments are rewritten. Anywhere else in a tool's line, an address is data.
     private static final Pattern ZK_ADDRESSES = Pattern.compile("^zk\\s+(?:connect|-server)\\s+\\S+");
     private static final Pattern FOUR_LETTER_WORD = Pattern.compile("^zk\\s+[a-z]{4}\\s+[^/-].*");
     private static final Pattern KAFKA_ADDRESSES =

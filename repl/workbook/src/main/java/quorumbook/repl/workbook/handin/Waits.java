@@ -9,8 +9,8 @@ import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.input.Language;
 
 /**
- * At the prompt, a learner sees what becomes of servers and znodes before they go on. A submission runs without pauses, so it has to
- * say what it waits for.
+ * Inserts {@code /await} commands into an attempt's lines. At the prompt, a learner waits for servers to settle and for znodes to expire
+ * before they continue. A submission runs without pauses, so it must wait explicitly.
  */
 final class Waits {
     private static final String WAIT = "/" + Command.AWAIT.word();
@@ -19,7 +19,7 @@ final class Waits {
 
     private Waits() {}
 
-    /** What a line means for the servers. */
+    /** The effect of a line on the servers. */
     private enum Kind {
         ACTS,
         WAITS,
@@ -41,7 +41,9 @@ final class Waits {
                 : Kind.ONLY_SAYS;
     }
 
-    /** The lines with all that the learner has waited for, and with what a check has done to the servers. */
+    /**
+     * The lines, with a wait for everything that the learner has waited for, and with commands for the servers that a check has restored.
+     */
     static List<Typed> between(List<Typed> typed) {
         List<Typed> lines = new ArrayList<>();
         for (Typed line : typed) {
@@ -58,7 +60,7 @@ final class Waits {
         return untilSettled(lines);
     }
 
-    /** A restored attempt has its waits already. */
+    /** Avoids a duplicate, because a restored attempt already has its waits. */
     private static boolean endsWith(List<Typed> lines, String wait) {
         return !lines.isEmpty() && lines.get(lines.size() - 1).text().equals(wait);
     }
@@ -72,7 +74,7 @@ final class Waits {
         return new Typed("/" + command.word() + " " + repair.server());
     }
 
-    /** With a wait wherever the learner went on after the servers had settled, and at the end. */
+    /** Adds a wait wherever the learner continued after the servers had settled, and at the end. */
     private static List<Typed> untilSettled(List<Typed> typed) {
         if (typed.stream().noneMatch(each -> kind(each) == Kind.ACTS)) {
             return typed;
