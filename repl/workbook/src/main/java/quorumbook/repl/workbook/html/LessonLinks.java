@@ -5,7 +5,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.i18n.Translator;
 
-/** How one page links to the lessons of a course. */
+/** Creates the links from one page to the lessons of a course. */
 public record LessonLinks(Book book, Function<LessonId, String> address) {
     boolean has(LessonId id) {
         return book.syllabus().lessons().contains(id);

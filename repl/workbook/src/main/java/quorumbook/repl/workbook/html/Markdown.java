@@ -41,7 +41,7 @@ public final class Markdown {
     private static final Parser PARSER = Parser.builder().extensions(TABLES).build();
     private static final Pattern LESSON = Pattern.compile("(?:\\./|\\.\\./([a-z0-9-]+)/)?([a-z0-9-]+)\\.md(?:#.*)?");
 
-    /** A path, a name or an option that fits into a narrow column. A browser would break it at a hyphen. */
+    /** Matches a hyphenated word that fits into a narrow column, such as an option. It is kept on one line, or a browser would break it. */
     private static final Pattern UNBROKEN = Pattern.compile("(?=.*-)\\S{1,34}");
 
     private final LessonLinks links;
@@ -49,7 +49,7 @@ public final class Markdown {
     private final boolean hasPrompt;
     private int sections;
 
-    /** The number of the next block of the lines to try; 0 in other text. */
+    /** The number of the next code block in the section "Try your program"; 0 in other text. */
     private int nextStepToTry;
 
     private final HtmlRenderer renderer = HtmlRenderer.builder()
@@ -67,7 +67,7 @@ public final class Markdown {
             })
             .build();
 
-    /** @param track that of the lesson, to which its links are relative */
+    /** @param track the lesson's track, to which its links are relative */
     public Markdown(LessonLinks links, String track) {
         this(links, track, false);
     }
@@ -134,7 +134,7 @@ public final class Markdown {
         return Optional.of(destination).filter(address -> address.matches("(https?://|mailto:).+"));
     }
 
-    /** Escaped and coloured as at the prompt. */
+    /** The source as HTML, highlighted as at the prompt. */
     public static String code(String language, String source) {
         if (!Set.of("java", "zk", "kafka", "command", "sh").contains(language)) {
             return Markup.escaped(source);
@@ -148,7 +148,7 @@ public final class Markdown {
                         .collect(Collectors.joining());
     }
 
-    /** The same with a block for each line, so that a line that is wrapped keeps its indentation. */
+    /** Like {@link #code}, with an element for each line, so that a wrapped line keeps its indentation. */
     public static String codeLines(String language, String source) {
         return code(language, source)
                 .lines()
@@ -157,12 +157,15 @@ public final class Markdown {
                 .collect(Collectors.joining());
     }
 
-    /** The class that {@code book.css} has for that colour. */
+    /** The CSS class in {@code book.css} for that kind of token. */
     public static String style(Ink ink) {
         return "ink-" + ink.name().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether it is one line for the prompt, other than Java. A path such as {@code /app} is no abbreviated command here. */
+    /**
+     * Whether the text is a single command line for the prompt. Abbreviated commands do not count, because they look like paths such as
+     * {@code /app}.
+     */
     public static boolean isCommand(String text) {
         boolean isKnown = switch (Language.of(text)) {
             case COMMAND ->
@@ -209,7 +212,7 @@ public final class Markdown {
         }
 
         private void renderBlock(FencedCodeBlock block) {
-            // A keyboard can scroll only what it can focus.
+            // The tabindex makes the block focusable, so that it can be scrolled with the keyboard.
             writer.raw("<pre tabindex=\"0\"><code>%s</code></pre>\n"
                     .formatted(code(block.getInfo().strip(), block.getLiteral().stripTrailing())));
             String language = block.getInfo().strip();
