@@ -30,7 +30,7 @@ import quorumbook.repl.classroom.protocol.SafeText;
 import quorumbook.repl.classroom.protocol.Welcome;
 import quorumbook.repl.file.Sha256;
 
-/** The learners of a class. When a method returns, its change is on the disk. Safe for concurrent use. */
+/** The learners of a class. When a method returns, its change is on the disk. Thread-safe. */
 public final class Room {
     private final ClassFolder folder;
     private final Curriculum curriculum;
@@ -53,7 +53,7 @@ public final class Room {
     /** A learner, and when their workbook last sent a request. */
     public record Presence(Learner learner, Instant lastHeard) {}
 
-    /** @param warnings gets a sentence for each learner's file that cannot be read; the class opens without that learner */
+    /** Loads the class. {@code warnings} gets a sentence for each unreadable learner's file; the class opens without that learner. */
     public static Room open(
             ClassFolder folder,
             Curriculum curriculum,
@@ -85,7 +85,7 @@ public final class Room {
         return curriculum;
     }
 
-    /** One for each row that is not removed. */
+    /** Returns the current state of each learner whose row is not removed. */
     public List<Presence> snapshot() {
         return rows().stream()
                 .filter(row -> !row.removed())
@@ -122,7 +122,7 @@ public final class Room {
         return register.joiningClosed();
     }
 
-    /** Workbooks that have joined can always return. */
+    /** While joining is closed, workbooks that have joined before can still reconnect. */
     public synchronized void setJoiningClosed(boolean closed) throws IOException {
         store(register.draft(closed));
     }
@@ -147,7 +147,7 @@ public final class Room {
         }
     }
 
-    /** Only the token decides who somebody is. A known one returns to its place, and a name that is taken gets a number. */
+    /** Only the token identifies a learner. A known token gets its existing member back, and a name that is taken gets a number. */
     public synchronized Member join(JoinRequest request) throws IOException {
         if (!request.token().matches("[A-Za-z0-9_-]{22,64}")) {
             throw new RefusedException(RefusedException.INVALID, "The token of this request is not valid.");
@@ -188,7 +188,7 @@ public final class Room {
     }
 
     private Learner.Identity newIdentity(String name, String tokenHash) throws IOException {
-        // Folders on the disk count too: their learner's file may be unreadable.
+        // Folders on the disk count as taken too, because their learner's file may have been unreadable.
         Set<String> taken = new HashSet<>();
         ClassFolder.names(folder.submissions()).forEach(each -> taken.add(FolderNames.folded(each)));
         byTokenHash
@@ -206,7 +206,7 @@ public final class Room {
         return new Learner.Identity(lastId + 1, name + " (" + number + ")", base + "-" + number, tokenHash);
     }
 
-    /** The learner with that token, who counts as connected from now. */
+    /** Returns the learner with that token, who counts as connected from now on. */
     public Member authenticate(String token) {
         Member member = byTokenHash.get(Sha256.of(token));
         if (member == null) {
@@ -242,7 +242,7 @@ public final class Room {
         try {
             return feedback.of(rowOf(member));
         } catch (IOException e) {
-            // A temporary refusal would be repeated, and hold up the workbook's hand-ins.
+            // Refuse permanently: the workbook would retry after a temporary refusal, which would delay its hand-ins.
             throw new RefusedException(
                     RefusedException.INVALID,
                     "The class cannot read its feedback. Ask your teacher to release it again.");
@@ -266,7 +266,7 @@ public final class Room {
                         .or(() -> Optional.of(new Learner.Hand(now, request)))));
     }
 
-    /** @param version if present, any other hand of that row stays raised; see {@link Learner.Hand#version} */
+    /** Lowers the row's hands. If a version is given, only the hand with that {@link Learner.Hand#version} is lowered. */
     public void lowerHand(int rowId, Optional<String> version) throws IOException {
         Predicate<Learner.Hand> isUnread =
                 hand -> version.isPresent() && !version.get().equals(hand.version());
@@ -283,7 +283,7 @@ public final class Room {
         }
     }
 
-    /** Refuses it if the class has other work. The same work with other notes keeps its stored version, which may be the punctual one. */
+    /** Refuses the hand-in if different work is stored. If only the notes differ, the stored version stays: it may be the punctual one. */
     public void handInIfNew(Member member, String exerciseId, byte[] submission) throws IOException {
         synchronized (member) {
             Optional<String> stored = new SubmissionStore(folder).digest(member.identity(), exercise(exerciseId));

@@ -17,18 +17,18 @@ import quorumbook.repl.classroom.protocol.Welcome;
 import quorumbook.repl.file.PrivateFiles;
 import quorumbook.repl.file.StoredFile;
 
-/** Writes submissions. The caller must not write two of the same learner at once. */
+/** Stores submissions in the class's folder. The caller must not store two submissions of the same learner concurrently. */
 record SubmissionStore(ClassFolder folder) {
     /** A small file takes a whole block, so the quota also bounds the number of files. */
     private static final int BLOCK_BYTES = 4096;
 
-    /** Copies the version before to {@code earlier/} first, so that a crash at any point leaves every acknowledged version. */
+    /** Copies the previous version to {@code earlier/} first, so that a crash at any point loses no acknowledged version. */
     void store(Learner.Identity learner, Curriculum.Exercise exercise, byte[] submission, Instant now)
             throws IOException {
         Path own = PrivateFiles.folder(folder.submissions()).resolve(learner.folder());
         Path earlier = PrivateFiles.folder(folder.earlier()).resolve(learner.folder());
         Path file = own.resolve(exercise.id() + ".jsh");
-        // The time is stored before the file, so that no file lacks it. An unchanged file keeps the time that it has.
+        // The time is stored before the file, so that no file lacks one. An unchanged file keeps its earlier time.
         Path log = ClassFolder.arrivals(folder.root(), learner);
         if (Files.exists(file)) {
             byte[] before = StoredFile.bytes(file);
@@ -41,11 +41,11 @@ record SubmissionStore(ClassFolder folder) {
         } else {
             Json.writeFile(log, ArrivalLog.read(log).with(exercise.id(), submission, now));
         }
-        // Also if it is unchanged: the process that wrote it may have been killed before its last fsync.
+        // Write it even if it is unchanged: the process that wrote it may have been killed before its last fsync.
         PrivateFiles.write(file, submission);
     }
 
-    /** The {@link Welcome#digest} of the latest version. A file that cannot be read matches no text, and must not keep its learner out. */
+    /** The {@link Welcome#digest} of the latest version. An unreadable file matches no text, but must not stop the learner from joining. */
     Optional<String> digest(Learner.Identity learner, Curriculum.Exercise exercise) {
         Path file = folder.submissions().resolve(learner.folder()).resolve(exercise.id() + ".jsh");
         try {

@@ -21,7 +21,10 @@ import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.term.Deadlines;
 import quorumbook.repl.grading.term.Term;
 
-/** The roster and the assignments of a running class. A file is read again when it has changed; while it has a mistake, its last good content holds. */
+/**
+ * The roster and the assignments of a running class. A file is read again when it has changed. While it has a mistake, its last valid
+ * content is used.
+ */
 public final class TermFiles {
     private final Optional<Watched<Roster>> roster;
     private final Optional<Watched<Term>> term;
@@ -30,7 +33,7 @@ public final class TermFiles {
     private List<?> appliedTo = List.of();
     private @Nullable Applied applied;
 
-    /** @param problems mistakes in the files and remarks on them, for the teacher */
+    /** The files as applied to the class. {@code problems} has their mistakes, and remarks on them, for the teacher. */
     public record Applied(People people, Deadlines deadlines, Optional<Rubric> rubric, List<String> problems) {}
 
     /** @throws IllegalArgumentException for a mistake in either file, or in the term's rubric */
@@ -58,7 +61,7 @@ public final class TermFiles {
         return Texts.of("Your last change is not applied. {0}", mistake.getMessage());
     }
 
-    /** The page asks several times a second, so names are matched again only when they or the files have changed. */
+    /** The page calls this several times a second, so names are matched again only when they or the files have changed. */
     public synchronized Applied applyTo(List<ClassRow> rows) {
         List<String> problems = new ArrayList<>();
         Optional<Roster> students = roster.map(file -> file.content(problems::add));
@@ -123,7 +126,8 @@ public final class TermFiles {
         }
 
         T content(Consumer<String> problems) {
-            // The repair may be outside this file, such as creating the rubric that it names.
+            // After a mistake, reread even an unchanged file: the repair may be elsewhere, such as creating the rubric
+            // that it names.
             if (!stamp(file).equals(stamp) || problem.isPresent()) {
                 stamp = stamp(file);
                 try {
