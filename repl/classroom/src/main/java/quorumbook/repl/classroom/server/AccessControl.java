@@ -26,7 +26,7 @@ final class AccessControl {
         this.clock = clock;
     }
 
-    /** Only wrong codes count, because a whole class may join from one address behind a NAT. */
+    /** Only wrong codes count against the rate limit, because a whole class may join from one address behind a NAT. */
     synchronized void checkJoin(String address, String code) {
         wrongJoinsByAddress.values().removeIf(TokenBucket::isFull);
         TokenBucket attempts = wrongJoinsByAddress.computeIfAbsent(

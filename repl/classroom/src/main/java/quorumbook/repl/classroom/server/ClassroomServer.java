@@ -27,7 +27,7 @@ import quorumbook.repl.net.http.PageUpdates;
 import quorumbook.repl.net.http.WebServer;
 import quorumbook.repl.net.tls.ServerIdentity;
 
-/** A running class. The page has a server of its own, so nothing on the learners' port can lead to it. */
+/** A running classroom. The teacher's page has a separate server, so no request to the learners' port can reach it. */
 public final class ClassroomServer implements Closeable {
     /** Bounds how often a large grid is rendered, and how often the browser has to lay it out. */
     private static final Duration BETWEEN_UPDATES = Duration.ofMillis(200);
@@ -40,8 +40,8 @@ public final class ClassroomServer implements Closeable {
     /**
      * Opens the class in {@code root}, or creates it there.
      *
-     * @param warnings gets sentences for the teacher, also later and from other threads
-     * @param news gets a sentence for each question and hand-in, on the thread of its request
+     * @param warnings receives sentences for the teacher, also after the constructor has returned and from other threads
+     * @param news receives a sentence for each question and hand-in, on the thread of its request
      * @throws IOException with a message that can follow "The class cannot start:"
      */
     public ClassroomServer(
@@ -131,7 +131,7 @@ public final class ClassroomServer implements Closeable {
                 previous);
     }
 
-    /** At most once a minute, since every workbook repeats its request. */
+    /** Warns at most once a minute, since every workbook retries its failed request. */
     private static Consumer<Exception> storageWarning(Path root, InstantSource clock, Consumer<String> warnings) {
         TokenBucket limit = new TokenBucket(1, Duration.ofMinutes(1), clock);
         return failure -> {

@@ -20,7 +20,7 @@ import quorumbook.repl.classroom.protocol.Limits;
 
 /** Jetty connectors on sockets that are bound beforehand, so that a port in use is an error with a plain message. */
 final class Connectors {
-    /** A workbook has two connections, and may leave two more behind when its network changes. */
+    /** A workbook has two connections, and may leave two stale ones open when its network changes. */
     private static final int MAX_CONNECTIONS = 4 * Limits.LEARNERS;
 
     private static final Duration IDLE_TIMEOUT = Limits.LONG_POLL.multipliedBy(2);

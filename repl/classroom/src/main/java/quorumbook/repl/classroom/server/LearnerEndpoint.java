@@ -29,10 +29,10 @@ import quorumbook.repl.classroom.room.Room;
 import quorumbook.repl.classroom.room.TermFiles;
 
 /**
- * The routes that workbooks call. None of them returns anything of another learner.
+ * The routes that workbooks call. None of them returns another learner's data.
  *
- * @param storageFailures is told when a change could not be written
- * @param news gets a sentence for each question and hand-in, once it is stored
+ * @param storageFailures receives the exception when a change could not be written
+ * @param news receives a sentence for each question and hand-in, once it is stored
  */
 record LearnerEndpoint(
         Room room,
@@ -67,7 +67,7 @@ record LearnerEndpoint(
         config.routes.exception(InvalidPathException.class, this::notStored);
     }
 
-    /** The question stays on the teacher's page, because the terminal with the invitation may be on a projector. */
+    /** The question is shown only on the teacher's page, because the terminal with the invitation may be on a projector. */
     private void raiseHand(Context request) throws IOException {
         Member member = sender(request);
         room.raiseHand(member, read(request, HelpRequest.class, Limits.HELP_REQUEST_BYTES));
@@ -133,7 +133,8 @@ record LearnerEndpoint(
         try {
             body = request.bodyInputStream().readNBytes(limit + 1);
         } catch (IOException e) {
-            // Not a failure of the disk, which is what an IOException from a route means.
+            // Do not let the IOException escape: the handler treats an IOException from a route as a failure of the
+            // disk.
             throw new RefusedException(RefusedException.UNAVAILABLE, "The request did not arrive completely.");
         }
         if (body.length > limit) {
@@ -152,8 +153,8 @@ record LearnerEndpoint(
 
     private static void refuse(Context request, RefusedException refusal) {
         discardBody(request);
-        // Jetty closes a connection whose request was not read to its end, but does not announce that once a response
-        // of known length is written. The client would send its next request there.
+        // Jetty closes a connection whose request was not read to its end, but sends no "Connection: close" once a
+        // response of known length is written. The client would then send its next request on the closed connection.
         request.status(refusal.status()).header("Connection", "close");
         if (Refusal.MEDIA_TYPE.equals(request.header("Accept"))) {
             respond(request, Refusal.MEDIA_TYPE, Json.encode(new Refusal(refusal.reason())));
@@ -162,7 +163,7 @@ record LearnerEndpoint(
         }
     }
 
-    /** Closing a connection with unread bytes resets it, and a workbook that is still sending never sees the refusal. */
+    /** Reads the rest of the body. Closing with unread bytes resets the connection, and a sending workbook would miss the refusal. */
     private static void discardBody(Context request) {
         EndPoint connection = ServletContextRequest.getServletContextRequest(request.req())
                 .getConnectionMetaData()
@@ -175,10 +176,10 @@ record LearnerEndpoint(
             InputStream body = request.bodyInputStream();
             byte[] buffer = new byte[Limits.REQUEST_BYTES];
             while (System.nanoTime() - deadline < 0 && body.read(buffer) >= 0) {
-                // Only the end matters.
+                // The bytes are discarded.
             }
         } catch (IOException e) {
-            // The sender has stalled or gone. The refusal is sent all the same.
+            // The sender has stalled or disconnected. The refusal is sent anyway.
         } finally {
             connection.setIdleTimeout(idleTimeout);
         }
@@ -188,7 +189,7 @@ record LearnerEndpoint(
         respond(request, "application/json", Json.encode(message));
     }
 
-    /** A workbook ignores a body of unknown length. */
+    /** Sets Content-Length, because a workbook ignores a body of unknown length. */
     private static void respond(Context request, String type, byte[] body) {
         request.res().setContentLength(body.length);
         request.contentType(type).result(body);

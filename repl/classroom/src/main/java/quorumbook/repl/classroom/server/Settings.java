@@ -10,7 +10,7 @@ import quorumbook.repl.net.http.Secrets;
 /**
  * The secrets and addresses of a class, which stay the same after a restart.
  *
- * @param invitation the one that was last printed; empty before the first start is complete
+ * @param invitation the invitation that was last printed; empty before the first start is complete
  * @param pagePort 0 before the first start is complete
  */
 record Settings(String joinCode, String pageToken, String keyStorePassword, String invitation, int pagePort) {
