@@ -11,7 +11,7 @@ import quorumbook.repl.classroom.room.Learner;
 
 /** The learners whom the teacher may want to visit. In projector mode the entries have no names and no typed text. */
 public record Attention(List<Hand> hands, List<Hand> olderHands, List<Stuck> stuck, List<NotStarted> notStarted) {
-    /** @param learner the learner's id; 0 in projector mode */
+    /** A raised hand. {@code learner} is the learner's id, or 0 in projector mode. */
     public record Hand(
             int learner,
             String version,
@@ -24,7 +24,7 @@ public record Attention(List<Hand> hands, List<Hand> olderHands, List<Stuck> stu
 
     public record Stuck(int learner, String name, String lesson, String time, String detail) {}
 
-    /** @param where the lesson that they are in, or that they are away */
+    /** A learner who has not started the exercise in focus. {@code where} names their open lesson, or says that they are away. */
     public record NotStarted(String name, String where) {}
 
     static Attention of(List<LearnerStatus> learners, Optional<Curriculum.Exercise> focus, boolean projector) {

@@ -13,19 +13,19 @@ import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.grading.report.KnownMistakes;
 
 /**
- * A check that fails for some learners who have not passed its exercise, and the known mistakes behind it.
+ * A check that fails for some learners who have not passed its exercise, and the known mistakes that cause it.
  *
- * @param link to the recorded case of the wrong answer that this check catches and that is most like theirs
+ * @param link the URL of the recorded wrong answer that this check catches and that is most like these learners' work
  */
 public record CommonFailure(
         String exercise, String check, String claim, int learners, List<Mistake> mistakes, Optional<String> link) {
     /**
      * @param why the author's explanation; empty if several wrong answers are named
-     * @param link to its recorded case
+     * @param link the URL of the mistake's recorded case
      */
     public record Mistake(String name, String why, int learners, String link) {}
 
-    /** The most frequent first. */
+    /** Returns the failures of the exercise, the most frequent first. */
     static List<CommonFailure> in(Curriculum.Exercise exercise, List<LearnerStatus> learners) {
         List<ExerciseProgress> checked = learners.stream()
                 .flatMap(each -> each.learner().progress(exercise.id()).stream())
@@ -57,7 +57,7 @@ public record CommonFailure(
         return progress.lastCheck().orElseThrow();
     }
 
-    /** The first of those that share the most wrong predictions with these learners. */
+    /** Returns the candidate that shares the most wrong predictions with these learners. On a tie, the first one wins. */
     private static Optional<KnownMistakes.Mistake> closest(
             List<KnownMistakes.Mistake> candidates, List<ExerciseProgress> learners) {
         return candidates.stream()

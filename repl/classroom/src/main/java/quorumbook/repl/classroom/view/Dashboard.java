@@ -23,7 +23,7 @@ import quorumbook.repl.grading.term.Term;
  *
  * @param learners how many have joined and not left
  * @param focus the short name of the exercise that {@code shares}, the predictions, the quiz and "not started" refer to
- * @param recordedCases the link to those of the exercise in focus
+ * @param recordedCases the link to the recorded wrong answers of the exercise in focus
  * @param lastMessage the teacher's latest message with its age, or empty
  */
 public record Dashboard(
@@ -93,7 +93,7 @@ public record Dashboard(
                 options.projector() ? enrolment.withoutNames() : enrolment);
     }
 
-    /** Learners who are away decide only if nobody is connected. Of equals, the first in the syllabus wins. */
+    /** The exercise that most learners have open. Those who are away count only if none is connected. Syllabus order breaks ties. */
     private static Optional<Curriculum.Exercise> mostOpen(Curriculum curriculum, List<LearnerStatus> members) {
         List<LearnerStatus> connected = where(members, LearnerStatus::isConnected);
         List<LearnerStatus> counted = connected.isEmpty() ? members : connected;
@@ -122,7 +122,7 @@ public record Dashboard(
         return shares;
     }
 
-    /** Of the exercise in focus for everybody, as the summary counts them. Of the others, for those who are working on them now. */
+    /** For the exercise in focus all learners count, as in the summary. For other exercises, only those who have it open now. */
     private static List<CommonFailure> currentFailures(
             Curriculum curriculum, List<LearnerStatus> members, Optional<Curriculum.Exercise> focus) {
         return curriculum.exercises().stream()

@@ -29,7 +29,7 @@ public record Enrolment(
         return new Enrolment(matching.map(Enrolment::notJoined), doubts, files.problems(), joiningClosed);
     }
 
-    /** A student whom two rows claim has joined. */
+    /** Returns the students who have not joined. A student whom two rows claim to be counts as joined. */
     private static List<String> notJoined(Matching matching) {
         return matching.absent().stream()
                 .filter(student -> !matching.unmatched().containsValue(List.of(student)))

@@ -9,7 +9,7 @@ import quorumbook.repl.classroom.protocol.ExerciseProgress;
 import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.grading.term.Assignment;
 
-/** A row for each learner. The columns are the assignment of the exercise in focus, or else its chapter. */
+/** The table of learners and exercises. Its columns are the exercises of the assignment in focus, or else of the chapter in focus. */
 public record Grid(Optional<Assignment> assignment, String chapter, List<Column> columns, List<Row> rows) {
     public record Column(String exercise, String name, boolean inFocus) {}
 
@@ -18,11 +18,11 @@ public record Grid(Optional<Assignment> assignment, String chapter, List<Column>
      *
      * @param key identifies the row between updates
      * @param flag "hand", "stuck", "away", "left" or empty
-     * @param passed how many exercises of the whole course
+     * @param passed how many exercises of the whole course the learner has passed
      */
     public record Row(int key, String name, String flag, String flagText, long passed, List<GridCells.Cell> cells) {}
 
-    /** @param learners sorted by name */
+    /** The learners must be sorted by name. */
     static Grid of(
             Curriculum curriculum,
             List<LearnerStatus> learners,
@@ -64,7 +64,7 @@ public record Grid(Optional<Assignment> assignment, String chapter, List<Column>
                 .toList();
     }
 
-    /** Sorted by progress and without flags: the alphabet, or a hand that the room can see, would tell whose row it is. */
+    /** Sorted by progress and without flags, because alphabetical order or a raised hand would reveal whose row it is. */
     private static List<Row> anonymousRows(List<LearnerStatus> learners, GridCells cells) {
         List<Row> rows = new ArrayList<>();
         learners.stream()

@@ -20,7 +20,7 @@ public final class GridCells {
     private final List<Curriculum.Exercise> columns;
     private final Map<Facts, Cell> cache = new HashMap<>();
 
-    /** @param description empty for an exercise that was never opened, which keeps a large grid small */
+    /** One cell. Its description is empty for an exercise that was never opened, which keeps the HTML of a large grid small. */
     public record Cell(String symbol, String cssClass, String description) {}
 
     /** Everything that a cell shows. */

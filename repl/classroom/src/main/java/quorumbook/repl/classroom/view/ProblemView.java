@@ -10,9 +10,9 @@ import quorumbook.repl.page.failure.FailurePage;
 import quorumbook.repl.page.failure.SourceFile;
 
 /**
- * A program and what is wrong with it. With {@code steps}, it is the view that the learner has of a failing case.
+ * A program and what is wrong with it. If {@code steps} is present, this is the same view of a failing case that the learner has.
  *
- * @param code empty if none is shown
+ * @param code the program's text; empty if none is shown
  */
 public record ProblemView(
         String code,
@@ -41,7 +41,7 @@ public record ProblemView(
                             failure.check(),
                             List.of(new SourceFile("", program.text())));
         } catch (IOException | RuntimeException e) {
-            // It may come from a later release. The program and the verdict are shown without it.
+            // The case may come from a later release. The program and the verdict are shown without it.
             Unexpected.log("A shared failing case could not be read.", e);
             return Optional.empty();
         }

@@ -12,7 +12,7 @@ import quorumbook.repl.i18n.Translator;
 /**
  * The learners' first answers to one question of {@code /quiz}.
  *
- * @param wrong the wrong options that somebody chose, the most frequent first
+ * @param wrong the wrong options that at least one learner chose, the most frequent first
  */
 public record QuizTally(String id, String question, int answered, List<WrongOption> wrong) {
     public record WrongOption(String text, String explanation, int learners) {}
@@ -21,7 +21,7 @@ public record QuizTally(String id, String question, int answered, List<WrongOpti
         return answered - wrong.stream().mapToInt(WrongOption::learners).sum();
     }
 
-    /** Of the questions that somebody has answered. */
+    /** Returns a tally for each question that at least one learner has answered. */
     static List<QuizTally> of(Curriculum.Exercise exercise, List<LearnerStatus> learners) {
         return exercise.quiz().stream()
                 .map(question -> of(exercise.id(), question, learners))
@@ -48,7 +48,7 @@ public record QuizTally(String id, String question, int answered, List<WrongOpti
         return new QuizTally(question.id(), plain(question.text()), choices.size(), wrong);
     }
 
-    /** The panel is too narrow for blocks of code. */
+    /** Translates the text and removes its code blocks, for which the panel is too narrow. */
     private static String plain(String markdown) {
         return Translator.current()
                 .markdown(markdown)

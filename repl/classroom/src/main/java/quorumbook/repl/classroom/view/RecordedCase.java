@@ -20,10 +20,10 @@ import quorumbook.repl.proof.AnswerFolder;
 import quorumbook.repl.proof.ProofException;
 import quorumbook.repl.proof.Recordings;
 
-/** The page of one of the course's wrong answers, for the projector. It is made from the course alone, so it has nothing of a learner. */
+/** The page of one of the course's wrong answers, for the projector. It is built from the course alone, so it has no learner's data. */
 public record RecordedCase(Curriculum.Exercise exercise, Mistake mistake, boolean showsCode, ProblemView problem) {
     /**
-     * @param showsCode most of a wrong answer is right, so its code may give the solution away
+     * @param showsCode whether to show the code, which may reveal the solution because most of a wrong answer is right
      * @throws IllegalArgumentException with a message for the teacher
      */
     public static RecordedCase of(Curriculum curriculum, String exerciseId, String name, boolean showsCode) {
@@ -70,7 +70,7 @@ public record RecordedCase(Curriculum.Exercise exercise, Mistake mistake, boolea
                 FailurePage.of(report, List.of(new SourceFile("", code))));
     }
 
-    /** All of that exercise, with those that a learner might make first. */
+    /** Returns all known mistakes of the exercise. The realistic ones, which a learner might make, come first. */
     public static List<Mistake> mistakes(Curriculum.Exercise exercise) {
         return exercise.mistakes().values().stream()
                 .flatMap(List::stream)

@@ -11,7 +11,7 @@ import quorumbook.repl.classroom.room.Room;
 /** The dialog in which the teacher edits one learner's row. */
 public record RowForm(List<ClassRow> rows, Optional<ClassRow> chosen, boolean joiningClosed) {
 
-    /** @param id of the row to show; any other text means the first */
+    /** Shows the row with that id, or the first row if there is no such row. */
     public static RowForm of(Room room, String id) {
         List<ClassRow> rows = room.rows().stream()
                 .sorted(Comparator.comparing(ClassRow::removed)

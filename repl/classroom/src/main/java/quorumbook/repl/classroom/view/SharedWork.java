@@ -7,9 +7,9 @@ import quorumbook.repl.classroom.protocol.SharedProgram;
 import quorumbook.repl.classroom.room.ClassRow;
 
 /**
- * The page on which the teacher reads what came with a raised hand, and answers.
+ * The page on which the teacher reads and answers a learner's request for help.
  *
- * @param lines typed lines that are shown besides a program
+ * @param lines typed lines that are shown in addition to a program
  */
 public record SharedWork(
         int learner, String name, String exercise, String question, ProblemView problem, List<String> lines) {

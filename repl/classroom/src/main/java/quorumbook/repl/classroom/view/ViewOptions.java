@@ -1,9 +1,9 @@
 package quorumbook.repl.classroom.view;
 
 /**
- * What one browser has asked for.
+ * The view of the teacher's page that one browser has requested.
  *
  * @param projector whether to leave out names, and all text that people wrote and that may contain one
- * @param exercise the id of the exercise to look at; any other text means the one that most learners have open
+ * @param exercise the id of the exercise in focus; any other text means the one that most learners have open
  */
 public record ViewOptions(boolean projector, String exercise) {}

@@ -4,7 +4,7 @@ import java.time.Duration;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.CheckSummary;
 
-/** Durations and counts as the page shows them. */
+/** Formats durations and counts for the teacher's page. */
 public final class Wording {
     private Wording() {}
 
