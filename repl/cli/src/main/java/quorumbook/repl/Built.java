@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Whether the workbook is as its sources are now: what {@code quorumbook.cmd} asks, as cmd cannot compare times. */
+/** Checks whether the last build is newer than all sources. {@code quorumbook.cmd} calls it, because cmd cannot compare file times. */
 final class Built {
-    /** What the launcher calls it. */
+    /** The hidden command with which the launcher runs this check. */
     static final String COMMAND = "__built";
 
     private static final int CURRENT = 0;
@@ -25,7 +25,7 @@ final class Built {
 
     private Built() {}
 
-    /** The exit code: 0 if nothing that a build reads is newer than the last one in that clone. */
+    /** Returns the exit code: 0 if no input of the build in that clone is newer than its last build, and otherwise 1. */
     static int run(Path home) throws IOException {
         FileTime built = Files.getLastModifiedTime(home.resolve("repl/target/app/built"));
         List<Path> modules = new ArrayList<>(List.of(home, home.resolve("lessons")));
@@ -42,7 +42,7 @@ final class Built {
         return CURRENT;
     }
 
-    /** Folders count too, because a file may have been deleted. */
+    /** The times of folders count too, because deleting a file changes only the time of its folder. */
     private static boolean hasNewer(Path part, FileTime built) throws IOException {
         if (!Files.exists(part)) {
             return false;

@@ -19,7 +19,7 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 
-/** Where the program begins: the prompt at once if nothing else is asked for, else the command line. */
+/** The entry point. Without arguments it opens the prompt directly, and otherwise it passes them to the command line parser. */
 public final class Main {
     static final int TROUBLE = 4;
     private static final int USAGE = 3;
@@ -70,7 +70,8 @@ public final class Main {
                     message -> PlainScreen.ofStandardStreams().stream(Screen.Stream.ERR, message + "\n"));
             Optional<RuntimeChoice> choice =
                     RuntimeChoice.named(System.getenv().getOrDefault("QUORUMBOOK_RUNTIME", "auto"));
-            // The command line would slow the first prompt; it also knows what to say of a word that is no runtime.
+            // Skip the parser if possible, because loading it delays the first prompt. An invalid runtime goes to the
+            // parser, which reports it.
             return arguments.length == 0 && choice.isPresent()
                     ? PromptLauncher.open(
                             choice.get(),
