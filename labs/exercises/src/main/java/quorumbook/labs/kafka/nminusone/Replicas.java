@@ -17,14 +17,14 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.probe.ReplicaProbe;
 import quorumbook.labs.probe.TopicProbe;
 
-/** Reads the state of the exercise's two topics. The broker that the lab asks may learn of a change later than the learner's. */
+/** Reads the state of the exercise's two topics. It retries, because the queried broker may learn of the learner's change late. */
 record Replicas(Bench bench) {
     static final Note<List<String>> DOWN = Note.words("brokers-down", ", ");
 
-    /** The subject is the topic's name. */
+    /** A topic's min.insync.replicas. The note's subject is the topic's name. */
     static final Note<String> MINIMUM = Note.text("minimum-of-");
 
-    /** In a prediction's situation; the subject is the topic's key. */
+    /** A topic's ISR at the time of a prediction. The note's subject is the topic's key. */
     static final Note<List<String>> IN_SYNC = Note.words("in-sync-", " ");
 
     private static final Duration PROPAGATION = Duration.ofSeconds(2);

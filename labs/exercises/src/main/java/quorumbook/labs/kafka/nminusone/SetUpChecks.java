@@ -22,7 +22,7 @@ import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Prediction;
 import quorumbook.labs.probe.ReplicaProbe;
 
-/** What must hold before the trial kills brokers. */
+/** The checks that must pass before the trial kills brokers. */
 final class SetUpChecks {
     private SetUpChecks() {}
 
@@ -111,7 +111,7 @@ final class SetUpChecks {
         return pass("you killed two, the second when the first had left the ISR");
     }
 
-    /** Whether the answer after so many failures lists the brokers that still ran. */
+    /** Whether the answer that was given after {@code dead} kills lists the brokers that were still running. */
     static boolean namedTheSurvivors(Evidence evidence, int dead) {
         Prediction<List<String>> answer =
                 NMinusOne.IN_SYNC.get(dead - 1).readAtStep(evidence, each -> followsKill(evidence, each, dead));

@@ -63,7 +63,7 @@ record TableChecks(Evidence run) {
         return pass("all four rows are as you predicted");
     }
 
-    /** The table that the experiment has filled in; no lines if it has not run. */
+    /** The lines of the table with the experiment's results; empty if the experiment has not run. */
     static List<String> measured(Evidence evidence) {
         TableChecks checks = new TableChecks(evidence.since(Replicas.DOWN));
         if (!checks.run.has(KillScript.DEAD)) {
@@ -80,7 +80,7 @@ record TableChecks(Evidence run) {
                 .toList();
     }
 
-    /** The label stays a text of its own, so that it can be translated and padded again. */
+    /** The label remains a separate text, so that it can be translated and then padded again. */
     private static String line(String label, IntFunction<String> cell) {
         String cells = IntStream.rangeClosed(0, NMinusOne.BROKERS)
                 .mapToObj(dead -> "%5s".formatted(cell.apply(dead)))
@@ -127,7 +127,7 @@ record TableChecks(Evidence run) {
         return refused || (dead == NMinusOne.BROKERS && !tries.isEmpty()) ? Optional.of(false) : Optional.empty();
     }
 
-    /** Whether that many brokers had been killed and had left the topic's ISR. */
+    /** Whether exactly {@code dead} brokers had been killed and had left the topic's ISR. */
     private static boolean isProved(Evidence before, String topic, int dead) {
         return before.all(Event.Inflicted.class).size() == dead
                 && (dead == NMinusOne.BROKERS
