@@ -28,7 +28,7 @@ final class CommitScenarios {
     /** Longer than the default of auto.commit.interval.ms. */
     private static final Duration SLOW_RECORD = Duration.ofSeconds(6);
 
-    /** A commit that the program does not wait for is overtaken in this time. */
+    /** The delay of a commit. A program that does not wait for the commit continues processing during this time. */
     private static final Duration SLOW_COMMIT = Duration.ofMillis(1200);
 
     private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(12);
@@ -81,13 +81,14 @@ final class CommitScenarios {
                                 "the next commit is slow, and consumer 1 is killed before it arrives",
                                 () -> crashAfter(SLOW_COMMIT))
                         .beforeRequest()
-                        // Whether an empty poll comes before the first record depends on the machine.
+                        // Skip commits of offset 0, because it depends on the machine whether an empty poll comes
+                        // before the first record.
                         .where(request -> request.is(RequestKind.OFFSET_COMMIT)
                                 && !request.details().endsWith("=0")));
         return process().startSuccessor();
     }
 
-    /** A timer, or another thread that polls on, gets the time to commit too much. */
+    /** The slow record gives a timer, or another thread that keeps polling, the time to commit unfinished records. */
     CommitScenarios crashAfterASlowRecord() throws Exception {
         Predicate<Report> isRecord = report -> report.what().equals(PROCESSED);
         start();
@@ -124,7 +125,7 @@ final class CommitScenarios {
         crashed = true;
     }
 
-    /** The new record shows when the successor has passed all that it is going to repeat. */
+    /** When the new record is processed, the successor has already repeated every record that it is going to repeat. */
     private CommitScenarios startSuccessor() throws Exception {
         if (crashed) {
             append(RECORDS, RECORDS + 1);
