@@ -28,9 +28,9 @@ import quorumbook.labs.kit.Verdicts;
 import quorumbook.labs.observe.MetadataLog;
 import quorumbook.labs.probe.ReplicaProbe;
 
-/** The learner spreads replicas over racks, raises a replication factor and retires a broker. Then the lab kills a rack. */
+/** The learner spreads replicas over racks, raises a replication factor and retires a broker. Then the trial kills a rack. */
 public final class Racks extends Exercise {
-    /** Three brokers let a rack hold a whole partition, and a minimum ISR of 2 needs two more racks. */
+    /** With three brokers, rack a can hold all replicas of a partition. To survive its failure, a minimum ISR of 2 needs two more racks. */
     private static final ServerSettings SETTINGS = Replication.SETTINGS
             .with("broker.rack", "a")
             .with(NodeId.kafka(4), "broker.rack", "b")

@@ -22,14 +22,14 @@ import quorumbook.labs.observe.MetadataLog;
 import quorumbook.labs.probe.ReplicaProbe;
 import quorumbook.labs.probe.TopicProbe;
 
-/** Creates the badly placed topics and their load, and reads what the learner has made of them. */
+/** Creates the badly placed topics and a producer that writes to them, and reads their state after the learner's changes. */
 final class Shop {
     static final List<String> WRITTEN = List.of("orders", "payments");
     static final List<String> TOPICS = List.of("orders", "payments", "__consumer_offsets");
     static final NodeId RETIRED = NodeId.kafka(3);
     static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /** Without the retired broker, if that is stopped. */
+    /** The nodes that are not running, except the retired broker if it is stopped. */
     static final Note<List<String>> DOWN = Note.words("not running", " ");
 
     static final Note<Boolean> IS_STOPPED = Note.flag("kafka3 is stopped");
@@ -63,7 +63,7 @@ final class Shop {
         }
     }
 
-    /** The four partitions take turns. */
+    /** The records are written to the four partitions in turn. */
     private static ProducerRecord<String, String> order(long number) {
         int turn = (int) (number % 4);
         return new ProducerRecord<>(WRITTEN.get(turn / 2), turn % 2, "key-" + number, "order-" + number);
@@ -118,7 +118,7 @@ final class Shop {
         trial.note(LOST, deleted);
     }
 
-    /** Counts instead of reading, since the load may have run for hours. Below its minimum ISR, a new leader may tell no end offset. */
+    /** Uses end offsets, since the load may have written for hours. Below its minimum ISR, a new leader may not report an end offset. */
     static long missingRecords(Bench bench) throws ExecutionException, InterruptedException {
         long missing = Load.of(bench).acknowledged();
         for (String topic : WRITTEN) {
