@@ -69,7 +69,7 @@ final class ConsumeScenarios {
         run.expect(memberIds().equals(before), "the member stays in its group", "it has left, and joined again");
     }
 
-    /** The consumer protocol has no JoinGroup request: its members never wait for each other. */
+    /** Only the classic protocol can be held. The consumer protocol has no JoinGroup request, and its members never wait for each other. */
     private Worker startSecondAndHoldTheRebalance() throws Exception {
         run.closeAtEnd(joinReply::goOn);
         first.link(NodeId.kafka(1)).meanwhile(RequestKind.JOIN_GROUP, "", () -> {
@@ -86,7 +86,7 @@ final class ConsumeScenarios {
         if (isRebalanceHeld.get()) {
             run.step("the rebalance takes long, and records arrive in each partition", this::expectFirstGoesOn);
         }
-        // A program may stop only after the commit of those records has failed.
+        // Check again, because a program may stop reading only after the commit of those records has failed.
         expectFirstGoesOn();
         joinReply.goOn();
         awaitTwoOwners(() -> false);
@@ -129,7 +129,7 @@ final class ConsumeScenarios {
         expectNoneRepeatedAfter(earlier);
     }
 
-    /** Undisturbed, the instance is asked to stop while it waits in {@code poll}. */
+    /** In the undisturbed case, the instance is asked to stop while it waits in {@code poll}. */
     void stopAnywhere() throws Exception {
         Trial.Action stop = () -> service.askToStop(first);
         disturbABacklog(
@@ -152,8 +152,8 @@ final class ConsumeScenarios {
     }
 
     /**
-     * Only a rebalance of the classic protocol refuses the commits of partitions that stay. Member 2 is killed before it gets a
-     * partition, so no record may be repeated.
+     * Applies only to the classic protocol, in which a rebalance also refuses commits for partitions that do not move. Member 2 is killed
+     * before it gets a partition, so no record may be repeated.
      */
     void stopDuringARebalance() throws Exception {
         if (!service.group.state().protocol().equalsIgnoreCase("classic")) {
@@ -219,7 +219,7 @@ final class ConsumeScenarios {
         disturbABacklog(
                 delay("this record takes {0} ms", slowRecordDuration(first)),
                 delay("the next commit takes {0} ms to reach the broker", Service.SHORT_DELAY));
-        // The last commit comes after the last record.
+        // Wait briefly for the disturbance, because the last commit comes after the last record.
         if (run.bench().patience().holds(Service.SHORT_DELAY, run::wasDisturbed)) {
             service.start("member 2", "b");
             awaitTwoOwners(() -> false);
@@ -249,7 +249,7 @@ final class ConsumeScenarios {
                 .orElse(SlowRecord.LONGEST);
     }
 
-    /** Makes the next records slow, and returns how many of them take that long in all. */
+    /** Makes the next records slow, and returns how many of them are needed to fill the total time. */
     private int slowDownFor(Duration total) throws InterruptedException {
         Duration each = slowRecordDuration(first);
         int records = (int) total.dividedBy(each);
@@ -263,7 +263,7 @@ final class ConsumeScenarios {
         return records;
     }
 
-    /** Holds it in its first record that is not slow. */
+    /** Writes a backlog, and holds member 1 in the report of its first record that is not slow. */
     private void holdFirstInABacklog(int records, int partitions) throws Exception {
         first.holdAt(report -> report.what().equals(PROCESSED) && slowRecords.get() <= 0);
         service.append(records, partitions);

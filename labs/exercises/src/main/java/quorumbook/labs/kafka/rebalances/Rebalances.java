@@ -74,7 +74,7 @@ public final class Rebalances extends Exercise {
                 .extended(KafkaFaults.searches(ConsumeScenarios::neverStopped)));
     }
 
-    /** The starter loses no record, so that alone earns nothing. */
+    /** The starter code already loses no record, so that claim alone earns no points. */
     @Override
     protected Optional<PartialCredit> partialCredit() {
         return Optional.of(new PartialCredit().shares(3, SLOW, JOIN, RESTART).onlyWith(NONE_LOST, SLOW, JOIN, RESTART));

@@ -63,7 +63,7 @@ final class Service {
         Eventually.pause(SHORT_DELAY, "another thread of the program notices the stop");
     }
 
-    /** Lets {@code running} be true once more, so that the program begins another poll. */
+    /** Lets {@code running} return true once more, so that the program begins another poll. */
     void askToStopAfterItsNextTest(Worker worker) throws Exception {
         running.remove(worker);
         jvm.evaluate(Call.of("System.setProperty", topic + worker.name(), "soon"));
@@ -80,7 +80,7 @@ final class Service {
         group.crash(worker, isOfThatWorker);
     }
 
-    /** Writes so many records to the first partitions in turn, and returns their values. */
+    /** Writes {@code count} records to the first partitions in turn, and returns their values. */
     List<String> append(int count, int partitions) throws Exception {
         List<String> batch = IntStream.range(0, count)
                 .mapToObj(each -> "video" + (values.size() + each) + "-p" + each % partitions)
@@ -90,7 +90,7 @@ final class Service {
         return batch;
     }
 
-    /** The new records show when each partition's owner has passed all that it is going to repeat. */
+    /** Writes new records first. When they are processed, each partition's owner has repeated every record that it is going to repeat. */
     void awaitAllProcessed() throws Exception {
         awaitProcessed(append(PARTITIONS, PARTITIONS), Worker.CALL_TIMEOUT, () -> false);
         awaitProcessed(values, Worker.REACTION_TIMEOUT, () -> false);
@@ -120,7 +120,7 @@ final class Service {
                 .toList();
     }
 
-    /** Like {@link Case#await}, and the case fails as soon as an instance ends unasked. */
+    /** Like {@link Case#await}, but the case also fails as soon as an instance ends without being asked to stop. */
     <T> T await(Duration timeout, Callable<T> value, Predicate<T> condition, String expected, String actual)
             throws Exception {
         T last = run.await(

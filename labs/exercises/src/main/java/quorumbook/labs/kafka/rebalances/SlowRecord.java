@@ -5,18 +5,18 @@ import java.util.Optional;
 import quorumbook.labs.output.ClientSettings;
 
 /**
- * How long a slow record takes. Settings that are right for the longest records, but only just, get records of half that time.
- * Otherwise a busy machine would decide their verdict.
+ * Chooses how long a slow record takes. If a consumer's settings allow the longest records by only a small margin, the records take half
+ * that time. Otherwise the load on the machine would decide the verdict.
  */
 final class SlowRecord {
-    /** What the lesson promises. */
+    /** The longest processing time that the lesson announces. */
     static final Duration LONGEST = Duration.ofSeconds(2);
 
     private static final long SAFE_MARGIN_MILLIS = 3_000;
 
     private SlowRecord() {}
 
-    /** Empty for a client that is no consumer. */
+    /** Empty for a client that is not a consumer. */
     static Optional<Duration> durationFor(ClientSettings client) {
         return client.number("max.poll.records")
                 .flatMap(records -> client.number("max.poll.interval.ms").map(limit -> durationFor(records, limit)));
