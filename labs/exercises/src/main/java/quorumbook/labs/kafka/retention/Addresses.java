@@ -16,9 +16,9 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.probe.TopicProbe;
 import quorumbook.labs.probe.TopicRecord;
 
-/** The topic with several values for each key. */
+/** Creates and inspects the topic of customer addresses, which has several values for each key. */
 final class Addresses {
-    /** Other values are noted in quotes. */
+    /** Marks a tombstone in a note. It cannot be confused with a value, because values are recorded in quotes. */
     static final String TOMBSTONE = "null";
 
     static final Note<Long> RETENTION = Note.number("retention of the addresses in ms");
@@ -63,7 +63,7 @@ final class Addresses {
         Bench bench = trial.bench();
         String topic = trial.given("addresses");
         if (TopicProbe.current(bench, topic).partitions().isEmpty()) {
-            // As the application's next record would.
+            // Create the deleted topic again, as the application's next record would.
             Topics.create(bench, topic, 1);
         }
         long retention = Retention.retentionMillis(bench.admin(), topic);
@@ -107,7 +107,7 @@ final class Addresses {
         return settings;
     }
 
-    /** Read from the settings. An experiment cannot show it, because this topic is so small that any new records are half of it. */
+    /** Derived from the settings. An experiment cannot measure it, because the topic is so small that any new records are half of it. */
     private static long dirtyPercent(Bench bench, String topic) throws Exception {
         long lag = Long.parseLong(TopicProbe.setting(bench.admin(), topic, "max.compaction.lag.ms"));
         double ratio = Double.parseDouble(TopicProbe.setting(bench.admin(), topic, "min.cleanable.dirty.ratio"));
@@ -129,7 +129,7 @@ final class Addresses {
                 .map(TopicRecord::value);
     }
 
-    /** The lab's records roll the segment, so the result does not depend on the pauses between the learner's commands. */
+    /** The trial's own records roll the segment, so the result does not depend on the pauses between the learner's commands. */
     private static void writeUntilCleaned(Trial trial, String topic, Duration timeout) throws Exception {
         trial.phase("records keep arriving");
         try (var producer = Topics.producer(trial.bench(), Map.of())) {

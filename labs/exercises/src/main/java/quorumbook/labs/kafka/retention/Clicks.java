@@ -15,12 +15,14 @@ import quorumbook.labs.kit.Worker;
 import quorumbook.labs.probe.TopicProbe;
 import quorumbook.labs.probe.TopicRecord;
 
-/** The topic whose records are up to ten days old. */
+/** Creates and inspects the topic of clicks, whose records are up to ten days old. */
 final class Clicks {
     static final long THREE_DAYS = Duration.ofDays(3).toMillis();
     static final long FIRST_KEPT = 5;
 
-    /** The segment of that offset expires 27 hours after the set-up. The difference allows for a broker's clock that is ahead. */
+    /**
+     * The segment of {@link #FIRST_KEPT} expires 27 hours after the setup. The three spare hours allow for a broker clock that is ahead.
+     */
     static final Duration KEPT_FOR = Duration.ofDays(1);
 
     static final Note<Long> RETENTION = Note.number("retention of the clicks in ms");

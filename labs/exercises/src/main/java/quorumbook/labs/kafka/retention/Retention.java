@@ -77,7 +77,7 @@ public final class Retention extends Exercise {
                 .part("customer-is-deleted", e -> e.get(Addresses.OF_CUSTOMER).contains(Addresses.TOMBSTONE)));
     }
 
-    /** A negative {@code retention.ms} means for ever, as a policy without {@code delete} does. */
+    /** The topic's retention in ms. It is negative if records are kept forever, which includes a policy without {@code delete}. */
     static long retentionMillis(Admin admin, String topic) throws Exception {
         return TopicProbe.setting(admin, topic, "cleanup.policy").contains("delete")
                 ? Long.parseLong(TopicProbe.setting(admin, topic, "retention.ms"))
@@ -144,7 +144,7 @@ public final class Retention extends Exercise {
                 .actual("some of them were deleted in another way");
     }
 
-    /** A record that may have expired by itself is not charged. Earlier releases did not record the age. */
+    /** A record that may have expired on its own does not count against the learner. Histories of earlier releases lack the age. */
     private static void requireYoungerThan(Duration lifetime, Evidence evidence) {
         if (evidence.find(AGE).orElse(0L) >= lifetime.toMillis()) {
             throw stopWith(unknownThen(
@@ -187,7 +187,7 @@ public final class Retention extends Exercise {
                             "{0}",
                             withSettings(evidence, Message.of("the cleaner waits until {0}% of it is new", dirty)));
         }
-        // Earlier releases did not record it.
+        // Histories of earlier releases lack this note.
         long delay = evidence.find(Addresses.DELAY).orElse(0L);
         return delay <= MAX_DELAY.toMillis()
                 ? pass("the cleaner has removed the outdated values")
@@ -198,7 +198,7 @@ public final class Retention extends Exercise {
                                 withSettings(evidence, Message.of("its settings let the cleaner wait {0} ms", delay)));
     }
 
-    /** Earlier releases did not record the settings. */
+    /** Appends the cleaner's settings to the finding. Histories of earlier releases lack them. */
     private static String withSettings(Evidence evidence, String finding) {
         return evidence.find(Addresses.CLEANER)
                 .map(settings -> Message.of("{0}; the topic has {1}", finding, settings))
