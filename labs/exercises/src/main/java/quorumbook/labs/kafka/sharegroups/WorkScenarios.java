@@ -39,7 +39,8 @@ final class WorkScenarios implements KafkaFaults.Service {
         this.run = run;
         this.workers = new WorkerGroup(run, run.unique(run.given("topic")));
         this.group = ShareGroup.create(run, workers.id());
-        // After the group: a broker that serves the topic has applied the group's settings too.
+        // Create the topic after the group, so that a broker that serves the topic has also applied the group's
+        // settings.
         this.topic = Topics.fresh(run, "case", 1);
         this.first = workers.member("worker 1");
     }
@@ -50,7 +51,7 @@ final class WorkScenarios implements KafkaFaults.Service {
         expectDoneExcept();
     }
 
-    /** The other worker gets a task that is older than those that it has done. */
+    /** After the kill, the other worker must accept a task that is older than the tasks that it has completed. */
     void killBusyWorker() throws Exception {
         overtakeFirstWorker();
         workers.forget(tasks.get(0));
@@ -65,7 +66,7 @@ final class WorkScenarios implements KafkaFaults.Service {
         Worker second = workers.member("worker 2");
         run.step("worker 1 stays inside the handler; worker 2 starts, and tasks arrive", () -> start(second, WORKING));
         workers.await("worker 2", "doing tasks", Worker.CALL_TIMEOUT, () -> {
-            // More than once, since a fetch of worker 1 may still be waiting at the broker.
+            // Append a task in each attempt, since a fetch of worker 1 may still be waiting at the broker and take one.
             append(1);
             return Eventually.holds(
                             Duration.ofSeconds(1),
@@ -77,7 +78,7 @@ final class WorkScenarios implements KafkaFaults.Service {
 
     void failSome() throws Exception {
         append(BATCH);
-        // The second proves invalid only in a retry.
+        // The second invalid task fails with a transient error first, so its permanent error occurs only in a retry.
         List<String> invalid = List.of(tasks.get(1), tasks.get(2));
         start(first, RecordHandler.failing(invalid, Map.of(tasks.get(2), 1, tasks.get(3), ATTEMPTS - 1)));
         expectDoneExcept(invalid.toArray(String[]::new));
@@ -132,7 +133,8 @@ final class WorkScenarios implements KafkaFaults.Service {
                 run.hasFailed(ShareGroups.RETRIED)
                         ? WORKING
                         : RecordHandler.failing(List.of(), Map.of(tasks.get(2), 2)));
-        // Not the lag alone: a program that acknowledges too early has none while it still works.
+        // Waiting for zero lag is not enough: a program that acknowledges too early has no lag while it is still
+        // working.
         workers.awaitProcessed(tasks, () -> crashed);
         awaitNoLag(() -> crashed);
         run.stopDisturbing();
