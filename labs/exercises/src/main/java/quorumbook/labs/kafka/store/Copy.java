@@ -10,9 +10,9 @@ import quorumbook.labs.kit.Idle;
 import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
 
-/** One copy in a random walk, or the one that has replaced it: its current call, and what delays it. */
+/** One instance of the store in a random walk, with its current call and its delay. Its worker changes when it is replaced. */
 final class Copy {
-    /** The lessons announce a few seconds, and a right program may have timeouts. */
+    /** Limits a delay, because the lessons announce only a few seconds, and a correct program may have timeouts. */
     private static final Duration MAX_DELAY = Duration.ofSeconds(6);
 
     private static final Duration MAX_DELAY_OF_A_CALL = Duration.ofSeconds(3);
@@ -31,7 +31,7 @@ final class Copy {
     private long calledAt;
     private long logEndBeforePut;
     private State state = State.IDLE;
-    /** Empty for the call of start. */
+    /** Empty while the current call is the learner's {@code start} method. */
     private Optional<ConcurrentCalls<StoreCall>.Started> call = Optional.empty();
 
     private List<String> writtenKeys = List.of();
@@ -54,7 +54,7 @@ final class Copy {
         return worker;
     }
 
-    /** It stays busy until {@link #finishCall}, so that the walk's choices do not depend on the speed of a call. */
+    /** An instance stays busy until {@link #finishCall}, so that the walk's choices do not depend on the speed of a call. */
     boolean isBusy() {
         return state != State.IDLE;
     }
@@ -98,7 +98,7 @@ final class Copy {
         calledAt = System.nanoTime();
     }
 
-    /** The current call must return, unless this copy is delayed. */
+    /** Waits for the current call, which must return unless this instance is delayed. */
     void finishCall() throws Exception {
         if (state == State.CALLED && isDelayed()) {
             awaitQuickReturn();
@@ -170,7 +170,7 @@ final class Copy {
         }
     }
 
-    /** If this copy lags, the new one lags from its start. */
+    /** Kills the worker and starts a new one. If the old worker lagged, the new one lags from its start. */
     void replace() throws Exception {
         call.ifPresent(started -> started.abandon());
         worker.kill();
@@ -183,7 +183,7 @@ final class Copy {
         called(Optional.empty());
     }
 
-    /** Learners never see this text. It seeds the choices of the walks, so another text would give other walks. */
+    /** Learners never see this text. It seeds the random choices of the walks, so changing it would change the walks. */
     @Override
     public String toString() {
         return "copy " + number;

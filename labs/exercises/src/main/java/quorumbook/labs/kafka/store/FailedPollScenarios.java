@@ -9,8 +9,8 @@ import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Worker;
 
 /**
- * The extended check of all stages. The lab cannot make the learner's own code for a command throw, but every design calls {@code poll}.
- * After that has thrown, each call on the instance must be right or throw.
+ * The extended check of all stages. The trial cannot inject an exception into the code that applies a command, but every design calls
+ * {@code poll}. After {@code poll} has thrown, each call on the instance must return a correct result or throw.
  */
 final class FailedPollScenarios {
     private final Case run;
@@ -34,7 +34,7 @@ final class FailedPollScenarios {
                 .independent();
     }
 
-    /** Twice, because an instance may recover only once. */
+    /** Injects the failure twice, because a wrong program may be able to recover only once. */
     private void whileIdle() throws Exception {
         for (String value : List.of("1", "2")) {
             Lag.refuseNextFetch(run, store.copy(2));

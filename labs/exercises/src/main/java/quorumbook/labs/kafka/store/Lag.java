@@ -8,9 +8,9 @@ import quorumbook.labs.kit.ConcurrentCalls;
 import quorumbook.labs.kit.Idle;
 import quorumbook.labs.kit.Worker;
 
-/** One copy gets no records from any broker, while its writes still arrive. */
+/** A fault in which one instance receives no records from any broker, while its writes still reach the brokers. */
 final class Lag {
-    /** With the wait in {@link #finish}, this makes the three seconds of the lessons. */
+    /** Together with the wait in {@link #finish}, this adds up to the three seconds that the lessons announce. */
     static final Duration LONG = Duration.ofMillis(2500);
 
     private final Case run;
@@ -40,9 +40,9 @@ final class Lag {
                 () -> lag.links.forEach(ConsumerLag::refuseNext), copy.name());
     }
 
-    /** Afterwards, new records need another fetch. A program that polls only during a call may not be fetching at all. */
+    /** Waits until a fetch reply is held, so that later records need another fetch. A program that polls only in a call may not fetch. */
     void awaitFetch() throws InterruptedException {
-        // A copy that is starting has to create its clients first.
+        // An instance that is starting has to create its clients first.
         run.bench()
                 .patience()
                 .holds(Worker.REACTION_TIMEOUT, () -> hasFetched() || copy.end().isPresent());
@@ -53,19 +53,21 @@ final class Lag {
         return links.stream().anyMatch(link -> link.heldReplies() > 0);
     }
 
-    /** Whether the copy's current call ends in that time. Only a moment of it grows on a busy machine, since calls may have timeouts. */
+    /**
+     * Whether the current call ends within this time. Only the last moment is extended on a busy machine, since calls may have timeouts.
+     */
     boolean callEndsWithin(Duration time) throws InterruptedException {
         copy.awaitEnd(run.bench().patience(), time.minus(Idle.MOMENT));
         run.bench().patience().quiet(Idle.MOMENT, () -> copy.end().isPresent());
         return copy.end().isPresent();
     }
 
-    /** Returns the result of a call on the copy. If the call waits for records, the lag ends. */
+    /** Returns the result of a call on the lagging instance. If the call waits for records, the lag ends. */
     String finish(ConcurrentCalls<StoreCall>.Started call) throws Exception {
         return finishAfter(Store.HOLD, call);
     }
 
-    /** The same, but the lag continues for so long. */
+    /** Like {@link #finish}, but the lag continues for the given time. */
     String finishAfter(Duration time, ConcurrentCalls<StoreCall>.Started call) throws Exception {
         if (!callEndsWithin(time)) {
             end();
@@ -73,7 +75,7 @@ final class Lag {
         return call.awaitReturn();
     }
 
-    /** The same, but the lag lasts as long as the task allows, so that a call that gives up earlier is found. */
+    /** Like {@link #finish}, but the lag lasts as long as the task allows, to detect a call that gives up earlier. */
     String finishLate(ConcurrentCalls<StoreCall>.Started call) throws Exception {
         return callEndsWithin(LONG) ? call.awaitReturn() : finish(call);
     }

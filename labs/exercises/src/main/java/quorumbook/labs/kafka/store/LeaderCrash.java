@@ -45,7 +45,8 @@ final class LeaderCrash {
                                 () -> Replication.inflict(run.bench(), crash), leader);
                     }));
         } finally {
-            // The controller lets it in only when its old registration has expired, so it cannot stay the leader.
+            // Restart the broker at once. The controller accepts it only after its old registration has expired, so it
+            // cannot stay the leader.
             List<Proof> started = crash.heal(run.cluster());
             if (!started.isEmpty()) {
                 run.record(at -> new Event.Healed(at, crash.words(), started));

@@ -54,7 +54,7 @@ final class OrderScenarios {
         expectFinalValue(store, 2, "2");
     }
 
-    /** The lagging copy still has 0, and the log has 1. */
+    /** The lagging instance still has x = 0, while the log has x = 1. */
     static Search.Scenario laggingCompare(String expected) {
         return run -> {
             Store store = Store.of(run, 2);
@@ -82,7 +82,7 @@ final class OrderScenarios {
         writeDuringLag(run, store, store.compareAndSet("x", "1", "2"), store.put("x", "1"));
     }
 
-    /** If the lagging copy sends its command again, and that record is applied too, it undoes the other copy's write. */
+    /** If the lagging instance sends its command again, and that record is applied too, it undoes the other instance's write. */
     private static void writeDuringLag(Case run, Store store, StoreCall lagging, StoreCall other) throws Exception {
         Lag lag = Lag.begin(run, store.copy(2));
         var first = store.start(store.copy(2), lagging);
@@ -107,7 +107,7 @@ final class OrderScenarios {
         expectFinalValue(store, 2, results.get(0).equals("true") ? "1" : "2");
     }
 
-    /** A copy that shows one more write has applied all earlier ones, so its x is final. */
+    /** Writes a marker and waits for it. An instance that shows the marker has applied all earlier writes, so its x is final. */
     private static void awaitAllWrites(Store store, int copies) throws Exception {
         store.call(store.copy(copies), store.put("last", "1"));
         store.awaitEverywhere("last", "1");

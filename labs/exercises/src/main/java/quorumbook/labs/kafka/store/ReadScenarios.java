@@ -18,7 +18,7 @@ final class ReadScenarios {
     static void laggingGet(Case run) throws Exception {
         Store store = Store.of(run, 2);
         Lag lag = Lag.begin(run, store.copy(2));
-        // If reads go through the log, the lagging copy must not take this one for its own.
+        // If reads go through the log, the lagging instance must not mistake this read for its own.
         store.call(store.copy(1), get("x"));
         store.call(store.copy(1), store.put("x", "1"));
         lag.awaitFetch();
@@ -31,7 +31,7 @@ final class ReadScenarios {
         store.expectLinearizable(store.copy(2));
     }
 
-    /** The write to x is not the last one, so a get that stops a record short still sees it. */
+    /** The write to x is not the last one, so a get that stops one record too early still sees it. */
     static void getFarBehind(Case run) throws Exception {
         Store store = Store.of(run, 2);
         Lag lag = Lag.begin(run, store.copy(2));
@@ -64,7 +64,7 @@ final class ReadScenarios {
         store.expectLinearizable(store.copy(1), "x");
     }
 
-    /** In each round, the three methods run at once on different copies. */
+    /** In each round, the three methods run at once on different instances. */
     static void threeClients(Case run) throws Exception {
         Store store = Store.of(run, StoreProject.COPIES);
         for (int round = 0; round < ROUNDS; round++) {

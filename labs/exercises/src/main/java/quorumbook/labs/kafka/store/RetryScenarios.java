@@ -13,7 +13,7 @@ import quorumbook.labs.kit.Worker;
 final class RetryScenarios {
     private RetryScenarios() {}
 
-    /** Before each repeat, x gets a value with which a second execution shows. */
+    /** Before each repetition, x is set to a value that a second execution of the call would visibly change. */
     static void lostAnswers(Case run) throws Exception {
         Store store = Store.of(run, 2);
         Worker first = store.copy(1);
@@ -44,7 +44,7 @@ final class RetryScenarios {
         return put;
     }
 
-    /** Repeats a call that has returned, while x has that value. */
+    /** Repeats a call that has returned, and expects that x keeps the given value. */
     static void expectRepeat(Case run, Store store, ConcurrentCalls<StoreCall>.Started call, Worker copy, String value)
             throws Exception {
         store.expectFirstResult(call.alsoOn(copy));
@@ -81,7 +81,7 @@ final class RetryScenarios {
     static void leaderDies(Case run) throws Exception {
         Store store = Store.of(run, StoreProject.COPIES);
         Worker spare = store.copy(3);
-        // A producer's first write may ask any broker, also a paused one.
+        // Write once before the pause, because a producer's first write may contact any broker, even a paused one.
         store.call(store.copy(2), store.put("y", "0"));
         List<ConcurrentCalls<StoreCall>.Started> writes = new ArrayList<>();
         LeaderCrash.after(run, store.log(), () -> {
@@ -90,7 +90,7 @@ final class RetryScenarios {
             writes.get(0).awaitEnd(Store.HOLD);
             run.pauseForProgram(Idle.MOMENT, "the writes reach the leader");
         });
-        // These take the offsets of lost records, for which a copy may be waiting.
+        // These writes reuse the offsets of the lost records, for which an instance may be waiting.
         store.call(spare, store.put("z", "1"));
         store.call(spare, store.put("z", "2"));
         for (var write : writes) {

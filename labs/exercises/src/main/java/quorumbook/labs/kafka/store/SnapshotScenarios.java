@@ -6,7 +6,7 @@ import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.ConcurrentCalls;
 import quorumbook.labs.kit.Worker;
 
-/** The scenarios of the last stage, in which copies delete the start of the log. */
+/** The scenarios of the last stage, in which instances delete the start of the log. */
 final class SnapshotScenarios {
     private SnapshotScenarios() {}
 
@@ -76,7 +76,7 @@ final class SnapshotScenarios {
         store.expectLinearizable(store.copy(2), "x", "y");
     }
 
-    /** The snapshot that the new copy is reading is out of date when it arrives. */
+    /** The snapshot that the new instance is reading is outdated by the time it arrives. */
     static void deletedDuringAStart(Case run) throws Exception {
         Store store = Store.of(run, 1);
         writeAndSnapshot(store, store.copy(1), "1");
@@ -115,7 +115,7 @@ final class SnapshotScenarios {
         return lag;
     }
 
-    /** With one more record, a copy that skips the deleted ones gives a wrong result, which explains more than a timeout. */
+    /** Writes one more record, so that an instance that skips the deleted records gives a wrong result, which is clearer than a timeout. */
     private static void deleteAndEndLag(Store store, Lag lag) throws Exception {
         writeAndSnapshot(store, store.copy(1), "2");
         store.call(store.copy(1), store.put("z", "1"));

@@ -19,7 +19,7 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.probe.TopicProbe;
 
-/** The store of one case: its topics, the copies of the learner's program, and the calls that clients make on them. */
+/** The store of one case: its topics, the instances of the learner's program, and the calls that clients make on them. */
 final class Store {
     /** Time for a program that does not wait for a held request to take its next steps. */
     static final Duration HOLD = Duration.ofMillis(700);
@@ -38,7 +38,7 @@ final class Store {
         this.calls = new ConcurrentCalls<>(run, StoreCall.MODEL, StoreCall::toCall);
     }
 
-    /** Starts so many copies, and returns when x is 0 in all of them. */
+    /** Starts {@code count} instances, and returns when x is 0 in all of them. */
     static Store of(Case run, int count) throws Exception {
         Replication.requireAllRunning(run.bench());
         Store store = new Store(run);
@@ -88,7 +88,7 @@ final class Store {
         return copies.get(number - 1);
     }
 
-    /** One that is not {@link #launch launched} yet. */
+    /** Creates an instance that is not {@link #launch launched} yet. */
     Worker newCopy() {
         copies.add(run.worker("instance " + (copies.size() + 1)));
         return copy(copies.size());
@@ -164,7 +164,7 @@ final class Store {
         calls.expectLinearizable();
     }
 
-    /** Reads these keys on the copy, and then checks all calls so far. */
+    /** Reads these keys on the instance, and then checks all calls so far. */
     void expectLinearizable(Worker copy, String... keys) throws Exception {
         for (String key : keys) {
             call(copy, StoreCall.get(key));
@@ -186,7 +186,7 @@ final class Store {
                 () -> copy.awaitResult(get.toCall(), value), get, copy.name(), value);
     }
 
-    /** Makes the call, and kills the copy at a request that the search chooses, or else after the call. */
+    /** Makes the call, and kills the instance at a request that the search chooses, or else after the call. */
     ConcurrentCalls<StoreCall>.Started killDuring(Worker copy, StoreCall call) throws Exception {
         Trial.Action delayAndKill = () -> {
             run.bench().patience().quiet(HOLD, () -> copy.end().isPresent());
@@ -215,8 +215,8 @@ final class Store {
     }
 
     /**
-     * Makes the call on copy 1, and the others on copy 2: at a request of the call that the search chooses, or else after it. Returns
-     * the results in the order of the arguments.
+     * Makes the call on instance 1. The other calls run on instance 2, either at a request of the first call that the search chooses, or
+     * else after that call. Returns the results in the order of the arguments.
      */
     List<String> overlap(StoreCall call, StoreCall... others) throws Exception {
         List<ConcurrentCalls<StoreCall>.Started> begun = new CopyOnWriteArrayList<>();
@@ -224,7 +224,7 @@ final class Store {
             for (StoreCall other : others) {
                 var started = start(copy(2), other);
                 begun.add(started);
-                // A right program may wait for the held call, for example for the end of its transaction.
+                // A correct program may wait for the held call, for example for the end of its transaction.
                 run.bench()
                         .patience()
                         .quiet(HOLD.multipliedBy(3), () -> copy(2).end().isPresent());

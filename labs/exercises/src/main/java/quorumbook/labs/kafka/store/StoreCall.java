@@ -5,13 +5,13 @@ import java.util.stream.Stream;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.linearizability.SequentialModel;
 
-/** A call of the learner's store. The parts that its method does not take are empty. */
+/** A call of the learner's store. The arguments that its method does not take are empty strings. */
 record StoreCall(Method method, String id, String key, String expected, String value) {
     static final String ABSENT = "null";
 
     static final StoreCall SNAPSHOT = new StoreCall(Method.SNAPSHOT, "", "", "", "");
 
-    /** Each key is a register of its own. */
+    /** The sequential specification of the store, in which each key is an independent register. */
     static final SequentialModel<String, StoreCall, String> MODEL = new SequentialModel<>() {
         @Override
         public String initial() {
@@ -62,7 +62,7 @@ record StoreCall(Method method, String id, String key, String expected, String v
 
     Call toCall() {
         Call call = Call.of(method.java, arguments().toArray());
-        // A worker shows null as no text at all.
+        // A worker returns null as an empty text, so convert the result to "null" first.
         return method == Method.GET ? call.as("String.valueOf({0})") : call;
     }
 

@@ -9,7 +9,7 @@ import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Topics;
 
-/** The second stage of the store: calls on different copies are linearizable, also on a copy that lags. */
+/** The second stage of the store: calls on different instances are linearizable, even on an instance that lags. */
 public final class StoreLinearizable extends Exercise {
     private static final Claim CURRENT = Claim.of(
                     "reads-are-current", "get sees every write that has returned, even on an instance that lags")

@@ -16,11 +16,11 @@ import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.WorkerGroup;
 import quorumbook.labs.probe.PartitionProbe;
 
-/** What the four stages share: their topics, their methods and the actions of {@code /system}. */
+/** The parts that the four stages share: their topics, their methods and the actions of {@code /system}. */
 final class StoreProject {
     static final int COPIES = 3;
 
-    /** Each copy has several clients, and the sandbox limits connections. */
+    /** Each instance has several clients, and the sandbox limits connections. */
     static final int PARALLELISM = 4;
 
     static final String METHODS =
@@ -117,7 +117,7 @@ final class StoreProject {
                 .toList();
     }
 
-    /** Each has one partition with a replica on every broker, and a write needs a majority of them. */
+    /** Each topic has one partition with a replica on every broker, and a write needs a majority of the replicas. */
     static void createTopics(Bench bench, String... topics) throws Exception {
         List<Integer> replicas = brokers(bench).stream().map(NodeSpec::serverId).toList();
         Map<String, String> settings = Map.of(
@@ -142,7 +142,7 @@ final class StoreProject {
         return "r" + UUID.randomUUID().toString().substring(0, 8);
     }
 
-    /** The lessons promise this, and a record that the program cannot parse would stay in its log. */
+    /** Allows only letters and digits, as the lessons promise. A record that the program cannot parse would stay in its log. */
     private static String word(List<String> words, int index) {
         RunningSystem.require(
                 words.get(index).matches("[A-Za-z0-9]+"),

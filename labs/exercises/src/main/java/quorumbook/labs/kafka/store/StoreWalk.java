@@ -18,7 +18,7 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.WalkAction;
 
-/** What may happen to the store in a random walk, and what must hold. Each stage allows more than the one before it. */
+/** The actions and the invariants of a random walk on the store. Each stage allows more actions than the previous one. */
 final class StoreWalk {
     enum Stage {
         REPLICATE,
@@ -29,7 +29,7 @@ final class StoreWalk {
 
     private static final int STEPS = 60;
 
-    /** A right program may need a second for each call. Its walks end early, so that its check does not take minutes. */
+    /** A correct program may need a second for each call. Its walks end after this time, so that its check does not take minutes. */
     private static final Duration TIME_LIMIT = Duration.ofSeconds(40);
 
     private final Case run;
@@ -70,7 +70,7 @@ final class StoreWalk {
         }
         action("switch-key", 2, writes::switchKey);
         action("replace", 1, this::replaceOldest).when(() -> replaced < COPIES - 1);
-        // Without this, each step at which all copies are busy would be a fault.
+        // Without this action, each step at which all instances are busy would choose a fault.
         action("wait", 500, () -> {})
                 .when(() -> copies.stream().noneMatch(Copy::isReady))
                 .whenIdle();
@@ -117,7 +117,7 @@ final class StoreWalk {
                 .whenIdle();
     }
 
-    /** Most mistakes show on a copy that has an old value. A walk has few such calls, so it prefers those that it has not tried. */
+    /** Most mistakes show on an instance with a stale value. A walk makes few calls in that state, so it prefers untried kinds of call. */
     private void call(String kind, int weight, Copy copy, Trial.Action start, Object... details) {
         String name = kind + List.of(details);
         Trial.Action startAndCheck = () -> {
@@ -149,7 +149,7 @@ final class StoreWalk {
         return !copy.isDelayed() && copies.stream().filter(Copy::isDelayed).count() < COPIES - 1;
     }
 
-    /** The first write that a lagging copy misses is already in the reply that is held. */
+    /** The first write that a lagging instance misses does not count as unread, because it is already in the held reply. */
     private boolean wouldLoseUnreadRecords(Copy copy) {
         int unread = firstMissedWrite.getOrDefault(copy, 0) + 1;
         return copy.lags() && writesBeforeSnapshot <= unread && unread < writes.count();
@@ -165,7 +165,7 @@ final class StoreWalk {
         copy.lag(writes.values());
     }
 
-    /** Workers get the JVMs in turn. So no JVM has two copies of one case, which could exceed the sandbox's limit of threads. */
+    /** Workers get the JVMs in turn. So no JVM has two instances of one case, which could exceed the sandbox's thread limit. */
     private void replaceOldest() throws Exception {
         copies.get(replaced++ % COPIES).replace();
     }
@@ -184,7 +184,7 @@ final class StoreWalk {
         expectOneOrder();
     }
 
-    /** A right program may wait for a delayed copy, for example for the end of its transaction. */
+    /** A correct program may wait for a delayed instance, for example for the end of its transaction. */
     private void finishCall(Copy copy) throws Exception {
         do {
             for (Copy each : copies) {
@@ -200,7 +200,7 @@ final class StoreWalk {
             if (copies.stream().anyMatch(Copy::isBusy)) {
                 return;
             }
-            // This stage allows stale reads. But a copy that shows the last write must show all earlier ones.
+            // This stage allows stale reads. But an instance that shows the last write must show all earlier ones.
             String marker = Integer.toString(++markers);
             copy.start(store.put("last", marker));
             finishCall(copy);
@@ -213,7 +213,7 @@ final class StoreWalk {
         expectOneOrder();
     }
 
-    /** The first stage allows stale reads, so its failures must not speak of linearizability. */
+    /** The first stage allows stale reads, so its failure messages must not mention linearizability. */
     private void expectOneOrder() {
         if (stage == Stage.REPLICATE) {
             store.expectOneOrder();
@@ -237,7 +237,7 @@ final class StoreWalk {
         expectState(copies, 0);
     }
 
-    /** These copies must have all values, and remember the ids from that write on. */
+    /** The checked instances must have all values, and must remember the ids of all writes from {@code firstWrite} on. */
     private void expectState(List<Copy> checked, int firstWrite) throws Exception {
         readAllKeys(checked);
         if (hasRepeats()) {

@@ -13,7 +13,7 @@ final class Writes {
     enum Value {
         NEW,
         CURRENT,
-        /** The value before the copy began to lag, or else before the key's last write. */
+        /** The value before the instance began to lag, or else before the key's last write. */
         OLD
     }
 
@@ -36,7 +36,7 @@ final class Writes {
         return Map.copyOf(current);
     }
 
-    /** All clients use one key for a while. */
+    /** The key that all clients use until {@link #switchKey} is called. */
     String key() {
         return KEYS.get(switches % KEYS.size());
     }
