@@ -123,7 +123,7 @@ final class Benchmark implements AutoCloseable {
         }
     }
 
-    /** Sends one record at a time. The producers take turns, so that a disturbance hits all alike. */
+    /** Sends one record at a time. The producers take turns, so that noise on the machine affects all of them equally. */
     List<Measurement> trickle(List<Tuning> tunings) throws ExecutionException, InterruptedException {
         Map<KafkaProducer<byte[], byte[]>, List<Long>> latencies = new LinkedHashMap<>();
         try {

@@ -28,8 +28,8 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 
 /**
- * The learner tunes a producer for throughput, and another for latency. Each is compared with the defaults and with a tuned producer
- * of ours in the same trial, so the verdict does not depend on the speed of the machine.
+ * The learner tunes one producer for throughput, and another for latency. Each is compared with the defaults and with a tuned reference
+ * producer in the same trial, so the verdict does not depend on the speed of the machine.
  */
 public final class Throughput extends Exercise {
     private static final String SETTINGS = "the settings are read";
@@ -73,7 +73,7 @@ public final class Throughput extends Exercise {
                 .script(trial -> measure(trial, METHODS)));
     }
 
-    /** The starter's empty settings are allowed, so that alone earns nothing. */
+    /** The starter code's empty settings are allowed, so that claim alone earns no points. */
     @Override
     protected Optional<PartialCredit> partialCredit() {
         return Optional.of(new PartialCredit()
@@ -111,7 +111,7 @@ public final class Throughput extends Exercise {
     private static void flood(Trial trial, Benchmark benchmark, Tuning chosen) throws Exception {
         boolean isFirst = !Evidence.of(trial.bench().history()).has(RUN.of(Producer.DEFAULTS));
         trial.phase(FLOOD);
-        // Not recorded: the JIT compilers need this time, most of all on new brokers.
+        // These warm-up runs are not recorded. The JIT compilers need them, above all on new brokers.
         for (int round = 0; round < (isFirst ? 4 : 1); round++) {
             benchmark.flood(Tuning.DEFAULTS);
             benchmark.flood(round % 3 == 0 ? Tuning.BATCHING : Tuning.DEFAULTS);
@@ -170,7 +170,7 @@ public final class Throughput extends Exercise {
         return rows;
     }
 
-    /** From slow to fast. */
+    /** The producer's runs, sorted from slow to fast. */
     private static List<Measurement> runs(Evidence phase, Producer producer) {
         Note<Measurement> note = RUN.of(producer);
         return phase.events(note).stream()
@@ -212,8 +212,8 @@ public final class Throughput extends Exercise {
         long fast = median(phase, Producer.REFERENCE).perSecond();
         long goal = Math.round(Math.sqrt((double) slow * fast));
         long yours = median(phase, Producer.LEARNERS).perSecond();
-        // On a fast machine the sending thread is the limit for all three, and only the size of the requests tells them
-        // apart.
+        // On a fast machine the sending thread limits all three producers, and only the size of their requests
+        // distinguishes them.
         if (fast < 2 * slow
                 && 4 * yours >= 3 * fast
                 && phase.get(PER_REQUEST.of(Producer.LEARNERS)) >= 4 * phase.get(PER_REQUEST.of(Producer.DEFAULTS))) {
@@ -260,7 +260,7 @@ public final class Throughput extends Exercise {
                 "the machine is too noisy: the defaults and the lab's tuned producer are not clearly apart");
         long goal = (slow + fast) / 2;
         long yours = median(phase, Producer.LEARNERS).p50Micros();
-        // On a busy machine, two producers with equal settings differ by a share of their latency.
+        // On a busy machine, two producers with equal settings differ by a fraction of their latency.
         require(
                 yours <= goal || yours > goal + fast / 3,
                 "the machine is too noisy: your latency is too close to the goal of {0} ms",
