@@ -25,8 +25,8 @@ import quorumbook.lessons.Nearest;
 import quorumbook.repl.engine.Output;
 
 /**
- * ZooKeeper's shell at the prompt: zkCli's own commands with their own output, run in this JVM on a session that is opened
- * by the first of them. One command at a time; looking ({@link #session}, {@link #children}) from any thread.
+ * ZooKeeper's shell at the prompt. It runs zkCli's own commands in this JVM, in a session that the first command opens. One command runs at
+ * a time, and any thread may call {@link #session()} and {@link #children}.
  */
 public final class ZkTool implements AutoCloseable {
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
@@ -34,7 +34,7 @@ public final class ZkTool implements AutoCloseable {
     private static final int SHOWN_HISTORY = 10;
     private static final int FAILED = 1;
     private static final String NO_ZOOKEEPER = "This cluster has no ZooKeeper.";
-    /** What a command comes to if no server of the lab's answered it. */
+    /** The exit status of a command that none of the exercise's servers answered. */
     public static final int UNANSWERED = 2;
 
     private final Output output;
@@ -46,7 +46,7 @@ public final class ZkTool implements AutoCloseable {
     private volatile boolean confined;
     private volatile Optional<ZkReconfig> reconfig = Optional.empty();
 
-    /** Loads a hundred classes, which the way to the first prompt does without. */
+    /** A lazy holder, because creating the commands loads a hundred classes, which would delay the first prompt. */
     private static final class Known {
         static final ZkCommands COMMANDS = new ZkCommands();
     }
@@ -55,18 +55,18 @@ public final class ZkTool implements AutoCloseable {
         this.output = output;
     }
 
-    /** Not connected to anything yet. */
+    /** Creates the tool without connecting it. */
     public static ZkTool open(Output output) {
         return new ZkTool(output);
     }
 
-    /** From now on nothing but the lab's own servers is spoken to, and no file of this machine is read. */
+    /** Restricts the tool for untrusted input: it then connects only to the exercise's servers, and reads no local file. */
     public ZkTool confined() {
         confined = true;
         return this;
     }
 
-    /** From now on commands go to this ensemble; a session with another ends. Does not wait for a server. */
+    /** Sends later commands to this ensemble, and closes a session with any other. Does not wait for a connection. */
     public void connect(String connectString) {
         if (!connectString.equals(addresses)) {
             disconnect();
@@ -75,7 +75,7 @@ public final class ZkTool implements AutoCloseable {
         sessionAddresses = connectString;
     }
 
-    /** The same for the ensemble of an attempt, which {@code reconfig} may change if the exercise allows it. */
+    /** Sends later commands to the ensemble of an attempt, which {@code reconfig} may change if the exercise allows it. */
     public void connect(Bench bench) {
         connect(bench.cluster().connectString());
         reconfig = bench.cluster().spec().isReconfigurable() ? Optional.of(new ZkReconfig(bench)) : Optional.empty();
@@ -98,7 +98,7 @@ public final class ZkTool implements AutoCloseable {
         return left;
     }
 
-    /** The session of the {@code zk} command, if one is open. */
+    /** The session id of the {@code zk} command, if a session is open. */
     public OptionalLong session() {
         return session.map(ZkSession::id).orElse(OptionalLong.empty());
     }
@@ -111,7 +111,7 @@ public final class ZkTool implements AutoCloseable {
         return names;
     }
 
-    /** Whether a submission must not run this line, which is given as to {@link #run}. */
+    /** Whether a submission must not run this line. The line has no leading {@code zk}, as for {@link #run}. */
     public static boolean isPromptOnly(String line) {
         return Words.ofZk(line).stream().limit(1).anyMatch(FourLetterCommand.PROMPT_ONLY::contains);
     }
@@ -121,7 +121,7 @@ public final class ZkTool implements AutoCloseable {
         return Known.COMMANDS.flags(command);
     }
 
-    /** The children of a znode, or none if the ensemble does not say within 0.4 s. */
+    /** The children of a znode, or an empty list if the ensemble does not answer within 0.4 s. */
     public List<String> children(String path) {
         if (addresses.isEmpty()) {
             return List.of();
@@ -143,8 +143,8 @@ public final class ZkTool implements AutoCloseable {
     }
 
     /**
-     * Runs one line as zkCli would, without the word {@code zk}, and returns 0 if it succeeded. zkCli itself returns 0 for
-     * many failures; here a complaint on standard error counts as one, and {@link #UNANSWERED} is another.
+     * Runs one line, given without the word {@code zk}, as zkCli would. Returns 0 on success, {@link #UNANSWERED} if no server answered,
+     * and otherwise 1. An error on standard error counts as a failure, although zkCli itself returns 0 for many of those.
      *
      * @throws InterruptedException if the thread is interrupted, which is how a command is stopped
      */
@@ -282,7 +282,7 @@ public final class ZkTool implements AutoCloseable {
         }
     }
 
-    /** As {@code zkCli.sh -server host:port command} does: a session for this one command. */
+    /** Runs one command in its own session, as {@code zkCli.sh -server host:port command} does. */
     private int runElsewhere(String server, List<String> words) throws InterruptedException {
         Optional<CliCommand> command = Known.COMMANDS.ofServers(words.get(0));
         if (command.isEmpty()) {
@@ -312,7 +312,8 @@ public final class ZkTool implements AutoCloseable {
             command.setZk(open.client());
             CliCommand parsed = command.parse(words.toArray(String[]::new));
             if (words.get(0).equals("close")) {
-                // Its own exec does not say whether a server has heard of it, and waits for a tenth of a second longer.
+                // zkCli's close command does not report whether a server confirmed the close, and takes a tenth of a
+                // second longer.
                 return end();
             }
             if (ZkDialect.takesValueForAcl(words)) {
@@ -331,7 +332,8 @@ public final class ZkTool implements AutoCloseable {
             }
             return failed(Optional.ofNullable(e.getMessage()).orElseGet(e::toString));
         } catch (IllegalArgumentException e) {
-            // Numbers and the like that a command took as they came; zkCli itself ends on them.
+            // A command failed on an argument that it does not validate, such as a number. zkCli itself would exit
+            // here.
             return failed(e.getMessage() + "\n" + command.getUsageStr().strip());
         } finally {
             ZkDialect.surplusWords(words).ifPresent(sentence -> output.err(Texts.of("{0}\n", sentence)));
@@ -339,7 +341,10 @@ public final class ZkTool implements AutoCloseable {
         return complaints.anyMade() ? FAILED : 0;
     }
 
-    /** Unlike {@link #disconnect}, waits until a server has said so: the next line counts on its znodes being gone. */
+    /**
+     * Closes the session. Unlike {@link #disconnect}, it waits for confirmation, as the next line may expect the ephemeral znodes to be
+     * gone.
+     */
     private int end() throws InterruptedException {
         Optional<ZkSession> ending = leave();
         if (ending.isEmpty() || ending.get().end(LONGEST_WAIT)) {
@@ -363,7 +368,7 @@ public final class ZkTool implements AutoCloseable {
         return unansweredBy(tried);
     }
 
-    /** Which servers to ask instead of the lab's, the learner has chosen. */
+    /** No answer is an ordinary failure if the learner chose other servers than the exercise's. */
     private int unansweredBy(ZkSession tried) {
         return List.of(addresses, sessionAddresses).contains(tried.addresses()) ? UNANSWERED : FAILED;
     }
