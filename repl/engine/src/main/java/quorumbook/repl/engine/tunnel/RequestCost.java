@@ -3,13 +3,13 @@ package quorumbook.repl.engine.tunnel;
 import quorumbook.labs.io.FrameScanner;
 
 /**
- * Weighs the requests of one connection to ZooKeeper. The server keeps the last 500 in memory whatever their size, and
- * has no setting for that. A few dozen large ones fill the small heap of our servers.
+ * Computes what the requests of one ZooKeeper connection cost against the traffic limit. Large requests cost more, because the server keeps
+ * the last 500 in memory whatever their size, and has no setting for that. A few dozen large ones fill our servers' small heap.
  */
 final class RequestCost {
-    /** In bytes. The heap has room for 500 of this size. */
+    /** The largest request, in bytes, that costs only its size. The server's heap has room for 500 of these. */
     private static final int SMALL = 32 * 1024;
-    /** The usual {@code jute.maxbuffer}: what is longer is refused before it is read. */
+    /** The default {@code jute.maxbuffer}. The server refuses a longer request without reading it. */
     private static final int MAX_BUFFER = 0xfffff;
     /** The cost of each byte of a large request. */
     private static final int LARGE_WEIGHT = 16;

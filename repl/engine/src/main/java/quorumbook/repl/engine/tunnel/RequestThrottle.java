@@ -13,10 +13,10 @@ import quorumbook.labs.io.FrameScanner;
  * keeps all unread responses in its small heap.
  */
 final class RequestThrottle extends FilterOutputStream {
-    /** Enough to keep a server busy, and few enough if each response has a megabyte. */
+    /** Enough to keep a server busy, and few enough for its heap even if each response has a megabyte. */
     static final int MAX_IN_FLIGHT = 32;
 
-    /** The request is then sent anyway, so that a paused server does not silence its clients. */
+    /** After this delay the request is sent anyway, so that a paused server does not block all requests of its clients. */
     private static final long MAX_DELAY_MILLIS = 1_000;
 
     private final FrameScanner requests = new FrameScanner();

@@ -17,7 +17,7 @@ final class ResponseMeter extends FilterInputStream {
 
     /**
      * @param onResponse is run after each response
-     * @param largeBytes is told the bytes of large responses as they arrive
+     * @param largeBytes receives the byte counts of large responses as they arrive
      */
     ResponseMeter(InputStream server, Runnable onResponse, IntConsumer largeBytes) {
         super(server);

@@ -18,9 +18,9 @@ import quorumbook.labs.io.DaemonThreads;
 /** Opens the connections of a JVM that has no network, to the allowed addresses only. */
 public final class TunnelGateway {
     private static final int CONNECT_MILLIS = 5_000;
-    /** In bytes. Every packet costs work, however short it is. */
+    /** The bytes that are added to each packet's size, because handling even a short packet takes work. */
     private static final int PACKET_COST = 16;
-    /** In bytes. The traffic limit still allows thousands of connections. */
+    /** The bytes that are charged for each new connection. The traffic limit still allows thousands of connections. */
     private static final int CONNECTION_COST = 8 * 1024;
 
     private final FrameOutput frames;
@@ -32,14 +32,14 @@ public final class TunnelGateway {
     private volatile Set<String> ensemble = Set.of();
     private volatile boolean closed;
 
-    /** @param largeResponses is told the bytes of the servers' large responses */
+    /** @param largeResponses receives the byte counts of the servers' large responses */
     public TunnelGateway(FrameOutput frames, int maxTunnels, IntConsumer largeResponses) {
         this.frames = frames;
         this.maxTunnels = maxTunnels;
         this.largeResponses = largeResponses;
     }
 
-    /** Replaces the allowed addresses, {@code host:port} each, of which some are ZooKeeper's. */
+    /** Replaces the allowed addresses, each given as {@code host:port}. {@code zooKeepers} are those that belong to ZooKeeper servers. */
     public void open(Set<String> addresses, Set<String> zooKeepers) throws IOException {
         ensemble = Set.copyOf(zooKeepers);
         if (!addresses.equals(allowed)) {
@@ -109,7 +109,7 @@ public final class TunnelGateway {
             ResponseMeter meter = new ResponseMeter(socket.getInputStream(), throttle::onResponse, largeResponses);
             tunnel.begin(socket, meter, throttle);
         } else {
-            // A broker takes one request at a time.
+            // A broker handles one request at a time, so it needs no throttle.
             tunnel.begin(
                     socket,
                     new ResponseMeter(socket.getInputStream(), () -> {}, largeResponses),
@@ -117,7 +117,7 @@ public final class TunnelGateway {
         }
     }
 
-    /** Ends every connection, as a kernel does for a process that is gone. */
+    /** Closes every connection, as the kernel does when a process exits. */
     public void close() {
         closed = true;
         tunnels.values().forEach(TunnelStream::drop);

@@ -1,9 +1,9 @@
 /**
- * Connects a sandboxed JVM to the servers that it was given, and to nothing else, and measures its traffic. The entry
- * is {@link quorumbook.repl.engine.tunnel.TunnelGateway}, and the other end is {@code agent.tunnel}.
+ * Connects a sandboxed JVM to the servers that it was given, and to nothing else, and measures its traffic. The entry point is
+ * {@link quorumbook.repl.engine.tunnel.TunnelGateway}, and the code in the agent JVM is in {@code agent.tunnel}.
  *
- * <p>Runs in the workbook. {@code child-jvm-frames} delivers packets, and each connection has one thread that connects
- * and two that copy. {@code ChildJvm} closes the gateway, and so all sockets, when its JVM ends.
+ * <p>Runs in the workbook. The thread {@code child-jvm-frames} delivers packets, and each connection has one thread that connects and two
+ * that copy. {@code ChildJvm} closes the gateway, and with it all sockets, when its JVM exits.
  */
 @NullMarked
 package quorumbook.repl.engine.tunnel;
