@@ -183,7 +183,7 @@ final class DedicatedWorker extends Worker {
         }
     }
 
-    /** Ends its sessions now, and not after the session timeout. A server that does not answer is not waited for. */
+    /** Closes the worker's sessions, so that they need not time out. It waits only briefly, in case a server does not answer. */
     private void closeClients() throws InterruptedException {
         Thread closing = DaemonThreads.start("quorumbook-program-closing " + client(), () -> {
             try {

@@ -26,7 +26,7 @@ import quorumbook.repl.engine.launch.KillReason;
 
 /** A JVM that several workers share. It starts and stops them, and routes their reports and results. */
 final class HostJvm {
-    /** Idle threads of stopped instances stay, such as an executor's, and the sandbox allows 200. */
+    /** Stopped instances may leave idle threads, such as an executor's, and the sandbox allows 200 threads. */
     private static final int MAX_THREADS = 110;
 
     /** The sandbox's output limit is for a whole JVM, and allows about 8,000 messages. */
@@ -115,7 +115,7 @@ final class HostJvm {
         }
     }
 
-    /** The JVM ends with its last instance. */
+    /** Marks the JVM to be killed as soon as its last instance has stopped. */
     synchronized void retire() {
         retired = true;
         killIfUnused();

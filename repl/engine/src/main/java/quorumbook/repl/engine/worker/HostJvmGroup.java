@@ -50,7 +50,7 @@ final class HostJvmGroup implements SharedJvm {
         return new Pinned();
     }
 
-    /** Chooses the JVM once. */
+    /** Starts all of its workers in the same JVM, which it chooses for the first one. */
     final class Pinned implements Programs {
         // Guarded by HostJvmGroup.this.
         private @Nullable HostJvm host;

@@ -71,7 +71,7 @@ final class HostedWorker extends Worker {
         kill();
     }
 
-    /** Also after the call has returned, since its watchers may go on. */
+    /** Fails the call even if it has already returned, since the program's watchers may still be running. */
     private void fail(String message, Exception cause) {
         currentCall().obtrudeException(new ClusterException(message, cause));
     }

@@ -23,7 +23,7 @@ import quorumbook.repl.engine.snippet.CompiledCall;
 import quorumbook.repl.engine.snippet.LearnerJava;
 import quorumbook.repl.engine.snippet.OpenedFiles;
 
-/** Starts the workers of trials, in JVMs from the pool. Closing it ends all that still run. */
+/** Starts the workers of trials, in JVMs from the pool. Closing it kills the workers that still run. */
 public final class LearnerPrograms implements AutoCloseable {
     private final WorkerJvmPool pool;
     private final Supplier<LearnerJava> java;
@@ -34,7 +34,7 @@ public final class LearnerPrograms implements AutoCloseable {
     private final List<DedicatedWorker> running = new ArrayList<>();
     private boolean closed;
 
-    /** @param java is asked when a program is started */
+    /** @param java supplies the learner's compiled code; it is called each time that a program starts */
     public LearnerPrograms(WorkerJvmPool pool, Supplier<LearnerJava> java) {
         this.pool = pool;
         this.java = java;
@@ -45,15 +45,15 @@ public final class LearnerPrograms implements AutoCloseable {
         return files;
     }
 
-    /** The workers of one attempt, which get its values. Its clock stamps their reports. */
+    /** Returns the factory for the workers of one attempt. They get its given values, and the clock timestamps their reports. */
     public Programs of(Map<String, String> given, Clock clock) {
         return of(given, Set.of(), clock);
     }
 
     /**
-     * As above. A sandboxed worker reaches only the servers that it is given.
+     * Returns the factory for the workers of one attempt. A sandboxed worker can reach only the servers that it is given.
      *
-     * @param others further addresses that the servers advertise, {@code host:port} each
+     * @param others further addresses that the servers advertise, each as {@code host:port}
      */
     public Programs of(Map<String, String> given, Set<String> others, Clock clock) {
         Function<Reach, Connections> connections =
@@ -115,7 +115,7 @@ public final class LearnerPrograms implements AutoCloseable {
         }
     }
 
-    /** The processor time that the running workers have used, as far as this machine can tell. */
+    /** The CPU time that the running workers have used, as far as it can be read on this machine. */
     public Duration cpuOfCopies() {
         return Stream.concat(
                         workers().stream().map(DedicatedWorker::cpu),
@@ -140,7 +140,7 @@ public final class LearnerPrograms implements AutoCloseable {
         return List.copyOf(running);
     }
 
-    /** Ends the workers, and leaves the pool open. */
+    /** Kills the workers, but leaves the pool open. */
     @Override
     public void close() {
         synchronized (this) {

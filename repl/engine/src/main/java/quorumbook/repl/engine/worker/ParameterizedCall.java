@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.repl.engine.snippet.CompiledCall;
 
-/** A call whose string literals are passed at run time. The cases of a search differ only in those, so it is compiled once. */
+/** A call whose string literals are passed at run time. The cases of a search differ only in these literals, so it is compiled once. */
 record ParameterizedCall(CompiledCall compiled, List<String> arguments) {
     private static final Pattern LITERAL = Pattern.compile("'(?:[^'\\\\]|\\\\.)'|\"((?:[^\"\\\\]++|\\\\.)*+)\"");
 

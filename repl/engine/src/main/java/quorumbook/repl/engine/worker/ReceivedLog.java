@@ -23,10 +23,10 @@ import quorumbook.repl.engine.jvm.ChildJvm;
 final class ReceivedLog {
     private static final Duration FETCH_TIMEOUT = Duration.ofSeconds(2);
 
-    /** A verdict depends on these, so they are worth a longer wait. */
+    /** A verdict depends on the clients' settings, so they are worth a longer wait. */
     private static final Duration SETTINGS_TIMEOUT = Duration.ofSeconds(20);
 
-    /** If batches seem to take longer, their JVM has another clock: that of Docker's virtual machine. */
+    /** If batches seem to take longer than this to arrive, their JVM uses another clock, that of Docker's virtual machine. */
     private static final Duration MAX_LATENCY = Duration.ofSeconds(2);
 
     private final ChildJvm jvm;
@@ -74,7 +74,7 @@ final class ReceivedLog {
         return located(context.newSourceMap());
     }
 
-    /** Without source lines, which the compiler would have to look up for every case of a search. */
+    /** The settings of the worker's Kafka clients. They have no source lines, which the compiler would have to look up for every case. */
     List<ClientSettings> kafkaClients() throws InterruptedException {
         if (!update(SETTINGS_TIMEOUT)) {
             throw new ClusterException("The lab could not read the settings of your clients. Is the machine busy?");
@@ -84,7 +84,7 @@ final class ReceivedLog {
         }
     }
 
-    /** Returns false if a JVM that runs has not answered in time. */
+    /** Fetches the latest log. Returns false if the JVM is running but has not answered in time. */
     private boolean update(Duration timeout) throws InterruptedException {
         synchronized (this) {
             activity.forgetThreads();
@@ -129,7 +129,9 @@ final class ReceivedLog {
                 activity.located(origin, map));
     }
 
-    /** The moment at which our {@code nanoTime} was 0. The best of some readings, since the thread may be suspended in one. */
+    /**
+     * The instant at which this JVM's {@code nanoTime} was 0. It takes the best of three readings, as a thread may be suspended during one.
+     */
     private Instant originOfNanoTime() {
         Instant latest = Instant.MIN;
         for (int reading = 0; reading < 3; reading++) {

@@ -51,7 +51,7 @@ final class SourceMap {
         return traces;
     }
 
-    /** Empty for the snippets that Quorumbook has added, such as the lab's call. */
+    /** Empty for a frame in a snippet that Quorumbook has added, such as the trial's call. */
     Optional<SourceLine> locate(StackTraceElement frame) {
         return known.size() < MAX_FRAMES
                 ? known.computeIfAbsent(frame, this::lookUp)

@@ -37,8 +37,8 @@ import quorumbook.repl.engine.jvm.JvmExit;
 import quorumbook.repl.engine.snippet.CompiledCall;
 
 /**
- * One running copy of the learner's program: its current call, its reports and its log. A failure of ours ends the call with a
- * {@link ClusterException}, which makes the verdict unknown.
+ * One running instance of the learner's program, with its current call, its reports and its log. An infrastructure failure ends the call
+ * with a {@link ClusterException}, which makes the verdict unknown.
  */
 abstract sealed class Worker implements Program permits DedicatedWorker, HostedWorker {
     static final End KILLED = new End.JvmGone("was killed (SIGKILL)");
@@ -99,7 +99,8 @@ abstract sealed class Worker implements Program permits DedicatedWorker, HostedW
         }
         if (!initialized) {
             initialized = true;
-            // An initializer that throws leaves its variable empty, as at the prompt. It may be from another lesson.
+            // An initializer may be from another lesson, so it is allowed to throw. Its variable then stays unset, as
+            // at the prompt.
             call.initializers().forEach(command -> steps.add(new InstanceCall.Step(command, false)));
         }
         call.invocations().forEach(command -> steps.add(new InstanceCall.Step(command, true)));

@@ -8,9 +8,9 @@ import quorumbook.repl.engine.snippet.LearnerJava;
 import quorumbook.repl.engine.snippet.OpenedFiles;
 
 /**
- * What the workers of one attempt share.
+ * The objects that the workers of one attempt share.
  *
- * @param clock stamps their reports and logs
+ * @param clock timestamps their reports and logs
  */
 record WorkerContext(Supplier<LearnerJava> java, OpenedFiles files, Clock clock) {
     /** Compiles a call against the learner's current definitions. */

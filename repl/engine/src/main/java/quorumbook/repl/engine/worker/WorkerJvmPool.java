@@ -29,7 +29,7 @@ public final class WorkerJvmPool implements AutoCloseable {
         this.spec = spec;
     }
 
-    /** Starts nothing yet. */
+    /** Creates an empty pool. JVMs are started by {@link #expect}, or on demand. */
     public static WorkerJvmPool of(LearnerSettings settings) {
         return new WorkerJvmPool(settings.withHeap(HEAP_MEGABYTES).spec());
     }
@@ -43,7 +43,7 @@ public final class WorkerJvmPool implements AutoCloseable {
         refill();
     }
 
-    /** Whether at least that many have started. */
+    /** Whether at least that many JVMs of the pool have finished starting. */
     public synchronized boolean has(int count) {
         return warm.stream().filter(each -> each.jvm().isUp()).count() >= count;
     }
@@ -54,7 +54,7 @@ public final class WorkerJvmPool implements AutoCloseable {
         }
     }
 
-    /** Call it when no worker runs, because starting JVMs would take the processor from workers. */
+    /** Refills the pool after a delay. Call it only when no worker runs, because starting JVMs takes CPU time from the workers. */
     void refillSoon() {
         REFILL_DELAY.execute(this::refill);
     }
