@@ -1,10 +1,10 @@
 package quorumbook.repl.file;
 
-/** The comment at the top of a wrong answer. */
+/** Reads the comment at the top of a wrong answer, which is a solution with a deliberate mistake. */
 public final class AnswerComment {
     private AnswerComment() {}
 
-    /** Its first sentence, which describes the mistake; empty if it has none. */
+    /** The comment's first sentence, which describes the mistake. Empty if the answer has no comment. */
     public static String description(String answer) {
         StringBuilder why = new StringBuilder();
         for (String line :

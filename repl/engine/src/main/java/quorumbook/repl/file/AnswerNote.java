@@ -1,8 +1,8 @@
 package quorumbook.repl.file;
 
 /**
- * What a saved submission says about {@code /answer}. It is a comment below the header, so every release reads the file as before. A
- * learner can edit it: it is shown to the teacher, and never affects a verdict.
+ * Records in a saved submission whether the learner opened {@code /answer}. It is a comment below the header, so older releases can still
+ * read the file. A learner can edit it, so it is only shown to the teacher, and never affects a verdict.
  */
 public enum AnswerNote {
     OPENED("// /answer opened: yes\n"),
@@ -17,7 +17,7 @@ public enum AnswerNote {
         this.line = line;
     }
 
-    /** With its line break. */
+    /** The comment line, with its line break. */
     public String line() {
         return line;
     }

@@ -1,8 +1,8 @@
 package quorumbook.repl.file;
 
 /**
- * Any text as the name of one file or folder: ASCII, since a JVM in a container without a locale can name no others; never
- * hidden, never a path; two texts never get the same name.
+ * Converts any text to a safe name for one file or folder. The name is ASCII, since a JVM in a container without a locale supports no other
+ * file names. It is never hidden and never a path, and two different texts never get the same name.
  */
 public final class FileName {
     private static final int LONGEST = 80;
@@ -10,11 +10,12 @@ public final class FileName {
 
     private FileName() {}
 
-    /** The text itself where it will do, else what of it will do, and a few digits of its checksum. */
+    /** Returns the text itself if it is a safe name. Otherwise returns a sanitized version, followed by a few digits of the text's hash. */
     public static String of(String text) {
         String plain = text.replaceAll("[^A-Za-z0-9._@+-]", "_").replaceAll("^[.-]|\\.$", "_");
         String name = plain.isEmpty() ? "_" : plain.substring(0, Math.min(LONGEST, plain.length()));
-        // A name that looks as if it had a checksum could be somebody's who means to be taken for another.
+        // A text that already ends like a hash gets a hash too. Otherwise a learner could choose it to get another
+        // learner's file name.
         boolean itself = name.equals(text) && !name.matches(".*-[0-9a-f]{10}");
         return itself ? name : name + "-" + Sha256.of(text).substring(0, DIGITS);
     }

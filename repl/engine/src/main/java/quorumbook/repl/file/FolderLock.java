@@ -16,7 +16,9 @@ public final class FolderLock {
         void run() throws IOException;
     }
 
-    /** Synchronized, because a second file lock in one JVM throws. The action must not take the same lock again. */
+    /**
+     * Runs the action under the folder's lock, which it must not take again. Synchronized, because a second file lock in one JVM throws.
+     */
     public static synchronized void holding(Path folder, Action action) throws IOException {
         if (!Files.isDirectory(folder)) {
             Files.createDirectories(folder);

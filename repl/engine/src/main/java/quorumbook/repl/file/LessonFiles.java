@@ -27,7 +27,7 @@ import quorumbook.lessons.LessonId;
 public final class LessonFiles {
     private final Path folder;
 
-    /** What this workbook has put into each file, or has adopted. */
+    /** The text that this workbook last wrote to each file, or found there in {@link #adopt}. */
     private final Map<Path, String> own = new HashMap<>();
 
     public LessonFiles(Path folder) {
@@ -58,7 +58,7 @@ public final class LessonFiles {
         return track(lesson).resolve(lesson.name() + ".jsh");
     }
 
-    /** Another workbook may rename the file at any moment. */
+    /** Empty if the file does not exist, even if another workbook has renamed it only a moment ago. */
     public Optional<String> read(LessonId lesson) throws IOException {
         try {
             return Files.exists(file(lesson)) ? Optional.of(StoredFile.text(file(lesson))) : Optional.empty();
@@ -74,7 +74,7 @@ public final class LessonFiles {
         return copy.get(0);
     }
 
-    /** The methods below must be called with this lock. */
+    /** Runs the action under the folder's lock. The methods below must be called from such an action. */
     public void locked(FolderLock.Action action) throws IOException {
         FolderLock.holding(folder, action);
     }
@@ -84,7 +84,8 @@ public final class LessonFiles {
         Path file = file(lesson);
         boolean wasOwn = keepUnlessOwn(lesson, file, text);
         AtomicFiles.writeDurably(file, text);
-        // Otherwise two workbooks that take turns would leave a copy for each input.
+        // Delete the copy of this workbook's earlier text. Otherwise two workbooks that take turns would leave a copy
+        // for each input.
         String earlier = own.put(file, text);
         if (!wasOwn && earlier != null && text.startsWith(earlier)) {
             for (Path copy : copiesOf(lesson, earlier)) {
@@ -104,7 +105,7 @@ public final class LessonFiles {
         }
     }
 
-    /** Returns the numbered file that has this text. */
+    /** Saves the text in a numbered file, unless one already has this text. Returns that file. */
     public Path keepCopy(LessonId lesson, String text) throws IOException {
         List<Path> same = copiesOf(lesson, text);
         if (!same.isEmpty()) {
@@ -115,7 +116,10 @@ public final class LessonFiles {
         return AtomicFiles.writeDurably(free, text);
     }
 
-    /** Returns whether the file has this workbook's text. */
+    /**
+     * Saves a copy of the file, unless this workbook wrote its text or the replacement starts with it. Returns whether this workbook wrote
+     * it.
+     */
     private boolean keepUnlessOwn(LessonId lesson, Path file, String replacement) throws IOException {
         if (!Files.isRegularFile(file)) {
             return false;
@@ -145,7 +149,7 @@ public final class LessonFiles {
         return same;
     }
 
-    /** A damaged file must not prevent saving. */
+    /** Decodes leniently, because a damaged file must not prevent saving. */
     private static String content(Path file) throws IOException {
         return new String(StoredFile.bytes(file), StandardCharsets.UTF_8);
     }

@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A kind of comment line with which a submission describes itself. An editor may have changed its spaces, its case or the width of
- * its punctuation, so none of these matter.
+ * Matches one kind of comment line that holds a submission's metadata. An editor may have changed the line's spaces, its case or the width
+ * of its punctuation, so matching ignores these.
  */
 public final class MarkerLine {
     private final Pattern words;

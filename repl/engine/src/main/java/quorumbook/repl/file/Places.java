@@ -6,17 +6,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Where this user's things live: {@code data} is worth keeping (progress, history, saved submissions), {@code state} is
- * not (running clusters, class-data archives).
+ * The folders that Quorumbook uses for the current user.
  *
- * @param home the project: its lessons and its server jars
+ * @param home the installation, with its lessons and server jars
+ * @param data for files that are worth keeping: progress, history and saved submissions
+ * @param state for disposable files: running clusters and CDS archives
  */
 public record Places(Path home, Path data, Path state) {
     private static final String NAME = "quorumbook";
 
     /**
-     * The platform's custom: the XDG folders on Linux, Library on macOS, AppData on Windows; {@code QUORUMBOOK_DATA} and
-     * {@code QUORUMBOOK_STATE} override.
+     * Follows the platform's convention: the XDG folders on Linux, Library on macOS and AppData on Windows. The variables
+     * {@code QUORUMBOOK_DATA} and {@code QUORUMBOOK_STATE} override it.
      */
     public static Places of(Map<String, String> environment, Path userHome, String system, Path home) {
         Path data = named(environment, "QUORUMBOOK_DATA").orElseGet(() -> data(environment, userHome, system));
@@ -29,7 +30,7 @@ public record Places(Path home, Path data, Path state) {
         Path userHome = Path.of(System.getProperty("user.home"));
         return of(
                 System.getenv(),
-                // Java 17 says "?" for a user id without an account, as in many containers.
+                // Java 17 sets user.home to "?" for a user id without an account, as in many containers.
                 userHome.isAbsolute()
                         ? userHome
                         : named(System.getenv(), "HOME").orElse(userHome),
@@ -84,7 +85,7 @@ public record Places(Path home, Path data, Path state) {
         return system.toLowerCase(Locale.ROOT).startsWith("mac");
     }
 
-    /** XDG: a path that is not absolute is as good as none. */
+    /** Ignores a relative path, as the XDG specification requires. */
     private static Optional<Path> named(Map<String, String> environment, String name) {
         return Optional.ofNullable(environment.get(name))
                 .filter(value -> !value.isBlank())

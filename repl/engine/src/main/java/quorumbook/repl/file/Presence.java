@@ -12,13 +12,15 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells whether another process uses a folder. Each user locks a random byte of the empty file {@code .open} there. The operating
+ * Detects whether another process uses a folder. Each process locks a random byte of the empty file {@code .open} in it. The operating
  * system releases the lock of a process that is killed.
  */
 public final class Presence implements AutoCloseable {
     private Optional<FileChannel> channel = Optional.empty();
 
-    /** Uses the folder until {@link #close}. Returns true if nobody else uses it, and false also if that cannot be found out. */
+    /**
+     * Marks the folder as in use until {@link #close}. Returns true if no other process uses it, and false if one does or that is unknown.
+     */
     public boolean enter(Path folder) {
         try {
             if (!Files.isDirectory(folder)) {

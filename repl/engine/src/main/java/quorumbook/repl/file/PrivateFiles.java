@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.Objects;
 import quorumbook.labs.io.AtomicFiles;
 
-/** Files that only their owner can read, and that are on the disk when a method returns. */
+/** Writes files that only their owner can read. Each method syncs its changes to the disk before it returns. */
 public final class PrivateFiles {
     private PrivateFiles() {}
 
-    /** Creates the folder if necessary, and closes it to other users. */
+    /** Creates the folder if necessary, and denies other users access to it. */
     public static Path folder(Path folder) throws IOException {
         createDirectories(folder.toAbsolutePath());
         AclFileAttributeView acl = Files.getFileAttributeView(folder, AclFileAttributeView.class);

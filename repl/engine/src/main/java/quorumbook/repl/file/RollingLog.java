@@ -57,7 +57,8 @@ public final class RollingLog extends OutputStream {
         try {
             rollIfFull(bytes.length);
         } finally {
-            // It is opened each time, because another process may have renamed it. An interrupt would close a channel.
+            // Open the file each time, because another process may have renamed it. Use a stream, because an interrupt
+            // would close a channel.
             try (OutputStream out = new FileOutputStream(file().toFile(), true)) {
                 out.write(bytes);
             }

@@ -11,16 +11,16 @@ import quorumbook.lessons.text.DecodedText;
 import quorumbook.lessons.text.LimitedInput;
 import quorumbook.lessons.text.NotTextException;
 
-/** Reads the files that people name, in any encoding that {@link DecodedText} supports and without a byte order mark. */
+/** Reads the text files that users supply, in any encoding that {@link DecodedText} supports, and removes a byte order mark. */
 public final class SavedText {
-    /** The size limit of a submission, in bytes. A long answer has 10 KiB. */
+    /** The size limit of a submission, in bytes. For comparison, a long answer has 10 KiB. */
     public static final int LARGEST_SUBMISSION = 256 * 1024;
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     private SavedText() {}
 
-    /** The sentence for a file that {@link #read} has refused. */
+    /** The error message for a file that {@link #read} could not read. */
     public static String unreadable(Path file, IOException cause) {
         String reason = cause instanceof NotTextException notText
                 ? notText.problem(Texts.of("it"), Texts::of)
@@ -38,17 +38,19 @@ public final class SavedText {
         return DecodedText.read(file).text();
     }
 
-    /** @throws IOException also if the file is larger than that, or never ends */
+    /** @throws IOException if the file cannot be read, is larger than {@code maxBytes}, or is an endless stream */
     public static String read(Path file, int maxBytes) throws IOException {
         return of(LimitedInput.read(file, maxBytes));
     }
 
-    /** The file that a person means by that name, which may begin with {@code ~} or {@code file://}. */
+    /** Converts a file name that a user has typed, which may begin with {@code ~} or {@code file://}, to a path. */
     public static Path path(String name) {
         return Path.of(FileNames.expand(name));
     }
 
-    /** The text in the encoding and with the line ends of a file's earlier content. Empty if those bytes would be read as another text. */
+    /**
+     * Encodes the text with the encoding and line ends of a file's earlier content. Empty if the result would not decode to the same text.
+     */
     public static Optional<byte[]> encodeLike(byte[] earlier, String text) {
         try {
             DecodedText decoded = DecodedText.of(earlier);
@@ -65,7 +67,7 @@ public final class SavedText {
         }
     }
 
-    /** Where the built-in editor keeps the text that has not been saved to that file. */
+    /** The file in which the built-in editor stores the changes that have not been saved to {@code file}. */
     public static Path recoveryFile(Path file) {
         return file.resolveSibling(file.getFileName() + ".unsaved");
     }

@@ -10,21 +10,21 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** The checksum by which two texts are the same: SHA-256, of a text in UTF-8. */
+/** Computes SHA-256 hashes, which identify texts and files. A text is hashed in UTF-8. */
 public final class Sha256 {
     private Sha256() {}
 
-    /** In 64 hexadecimal digits, lower case. */
+    /** The hash as 64 lower-case hexadecimal digits. */
     public static String of(byte[] bytes) {
         return HexFormat.of().formatHex(newDigest().digest(bytes));
     }
 
-    /** In 64 hexadecimal digits, lower case. */
+    /** The hash as 64 lower-case hexadecimal digits. */
     public static String of(String text) {
         return of(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The same for a file of any size. */
+    /** The hash of a file of any size, as 64 lower-case hexadecimal digits. */
     public static String ofFile(Path file) throws IOException {
         MessageDigest digest = newDigest();
         try (OutputStream out = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {
@@ -33,7 +33,7 @@ public final class Sha256 {
         return HexFormat.of().formatHex(digest.digest());
     }
 
-    /** Its 32 bytes. */
+    /** The hash as 32 bytes. */
     public static byte[] digest(String text) {
         return newDigest().digest(text.getBytes(StandardCharsets.UTF_8));
     }

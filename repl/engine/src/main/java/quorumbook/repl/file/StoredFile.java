@@ -14,7 +14,7 @@ public final class StoredFile {
 
     private StoredFile() {}
 
-    /** @throws IOException also if the file is too large; the message then names the file and the limit */
+    /** @throws IOException if the file cannot be read or is too large; in the second case the message names the file and the limit */
     public static byte[] bytes(Path file) throws IOException {
         try {
             return LimitedInput.read(file, MAX_BYTES);

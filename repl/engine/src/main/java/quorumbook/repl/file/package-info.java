@@ -1,4 +1,6 @@
-/** Files as others rely on them: written whole, known by their checksums. Knows nothing of what is in them. */
+/**
+ * Helpers for files: the user's folders, locks, safe names, hashes, and safe reading and writing. They do not run or judge the contents.
+ */
 @NullMarked
 package quorumbook.repl.file;
 
