@@ -34,7 +34,7 @@ public final class AnswerWords {
                 .orElse(answer);
     }
 
-    /** One word may stand for several English ones, such as "no" and "none", so the question chooses among the readings. */
+    /** A word may have several English meanings, such as "no" and "none", so this picks the first combination that the question accepts. */
     static String inEnglish(Translator translator, String answer, Predicate<String> isReadable) {
         if (isReadable.test(answer)) {
             return answer;

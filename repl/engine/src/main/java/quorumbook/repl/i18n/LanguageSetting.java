@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import quorumbook.labs.io.AtomicFiles;
 
-/** The language that an interactive prompt remembers, in the user's data folder. */
+/** Stores the language of the interactive prompt in the user's data folder. */
 public record LanguageSetting(Path data) {
     /** The language that the command line or the environment asks for. A script uses no other. */
     public static Optional<String> requested(Optional<String> option, Map<String, String> environment) {

@@ -29,7 +29,7 @@ public final class Paragraphs {
 
     private Paragraphs() {}
 
-    /** Runnable blocks stay as they are. */
+    /** Replaces the units of a lesson. Runnable blocks are not changed. */
     public static Lesson ofLesson(Lesson lesson, UnaryOperator<String> replace) {
         return new Lesson(
                 lesson.id(),

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import quorumbook.labs.text.Texts;
 import quorumbook.lessons.Lesson;
 
-/** One language. Only code that shows text uses it, so no verdict and no stored text depends on the language. */
+/** Translates texts into one language. Only code that shows text uses it, so no verdict and no stored text depends on the language. */
 public final class Translator {
     public static final Translator ENGLISH = new Translator("en", Map.of(), Map.of());
 
@@ -112,7 +112,7 @@ public final class Translator {
         });
     }
 
-    /** The second of two translated parts of a line, without a space that the first one's last mark includes. */
+    /** Returns the second of two translated parts of a line, without its leading space if the first ends in full-width punctuation. */
     public String after(String first, String second) {
         boolean isRedundant =
                 !isEnglish() && isMark(first, first.length() - 1) && second.startsWith(" ") && !second.startsWith("  ");
@@ -133,7 +133,7 @@ public final class Translator {
         return index >= 0 && index < text.length() && Character.isIdeographic(text.charAt(index));
     }
 
-    /** Translates a text that is known to be ours, and keeps the white space around it, except one space after a full-width mark. */
+    /** Translates one of Quorumbook's own texts. The whitespace around it is kept, except for one space after full-width punctuation. */
     public String lookUp(String english) {
         String key = english.strip();
         String translated = texts.get(key);
