@@ -10,7 +10,7 @@ import com.sun.source.tree.StatementTree;
 import com.sun.source.tree.VariableTree;
 import java.util.Optional;
 
-/** Java with {@code &} at its end, where that is meant as in a shell, and not as an operator. */
+/** Recognizes Java that ends in an {@code &} which means "run in the background", as in a shell, and is not the operator. */
 public final class BackgroundCall {
     private BackgroundCall() {}
 
@@ -55,7 +55,7 @@ public final class BackgroundCall {
                 : !(statement instanceof VariableTree || statement instanceof ClassTree);
     }
 
-    /** The operator gives a primitive value, so {@code String id = register() &} does not continue below. */
+    /** The operator {@code &} yields a primitive, so in {@code String id = register() &} it cannot be an operator that continues below. */
     private static boolean declaresObject(StatementTree statement) {
         return statement instanceof VariableTree variable
                 && !(variable.getType() instanceof PrimitiveTypeTree)

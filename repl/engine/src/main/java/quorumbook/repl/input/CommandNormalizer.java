@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
 import quorumbook.repl.input.CommandWords.Quoting;
 import quorumbook.repl.input.CommandWords.Word;
 
-/** Gives a command plain punctuation, and removes a comment and a semicolon from the end of a tool's command. */
+/** Replaces typographic punctuation in a command with ASCII, and removes a trailing comment and semicolon from a tool's command. */
 final class CommandNormalizer {
-    /** Nobody types a longer command, and the search for closing quotes is quadratic. */
+    /** Longer commands are left unchanged. They are never typed by hand, and the search for closing quotes takes quadratic time. */
     private static final int LONGEST = 16 << 10;
 
     private static final int NONE = -1;
@@ -69,7 +69,7 @@ final class CommandNormalizer {
         return index >= 0 && index < words.size() ? words.get(index).text() : "";
     }
 
-    /** What {@code echo} prints before the tool is data. */
+    /** The index of the Kafka tool's name, or 0. The words before it, such as the arguments of {@code echo}, are data. */
     private int tool() {
         for (int index = 0; index < words.size(); index++) {
             if (word(index).length() <= ShellLines.LONGEST
@@ -80,7 +80,7 @@ final class CommandNormalizer {
         return 0;
     }
 
-    /** Word processors turn both {@code -} and {@code --} into a long dash, so the tool decides which one it was. */
+    /** Word processors turn both {@code -} and {@code --} into a long dash, so the tool's option syntax determines which one to restore. */
     private void correctDashes(Language language) {
         int tool = language == Language.ZK ? 0 : tool();
         boolean isZk = language == Language.ZK || (language == Language.SHELL && tool == 0);
@@ -194,7 +194,7 @@ final class CommandNormalizer {
     private boolean isComment(int index) {
         String next = word(index + 1);
         if (index == value) {
-            // As a value, it would make the next word an invalid ACL.
+            // If this word were the value, the next word would be an invalid ACL, so it starts a comment.
             return isValueOptional && !mayFollowValue(next);
         }
         if (word(index).startsWith("#")) {
@@ -208,7 +208,9 @@ final class CommandNormalizer {
                         && !OPTION_OR_OPERATOR.matcher(next).matches());
     }
 
-    /** It stays if it is the whole value, one of several as in {@code a=1;b=2;}, or the punctuation of a Chinese value. */
+    /**
+     * Removes a final semicolon, unless it is the whole value, one of several as in {@code a=1;b=2;}, or punctuation in a Chinese value.
+     */
     private void removeSemicolon() {
         int last = words.size() - (word(words.size() - 1).isEmpty() ? 2 : 1);
         String text = word(last);

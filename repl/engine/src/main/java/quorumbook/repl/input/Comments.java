@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 public final class Comments {
     private Comments() {}
 
-    /** @param isKept is asked about each line of each Java comment */
+    /** @param isKept tests each line of each Java comment, and returns true to keep it */
     public static String removeFrom(String text, Predicate<String> isKept) {
         List<String> lines = NormalizedText.of(text).text().lines().toList();
         JavaScanner scanner = new JavaScanner();
@@ -22,7 +22,7 @@ public final class Comments {
             code.append(index < commandEnd ? line : removeFromJava(line, scanner, isKept));
             code.append('\n');
         }
-        // A comment that is never closed is an error.
+        // A comment that is never closed is a syntax error, so the text is returned unchanged.
         return scanner.isOpen() ? text : code.toString().stripTrailing();
     }
 

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
 
 /**
- * A compact source file of Java 25: {@code main} and other members without a class. For a check that calls its methods it is a
- * script. Everywhere else it gets its class, and runs. Neither needs JDK 25.
+ * Handles a compact source file of Java 25, which has {@code main} and other members without a class. A check that calls its methods treats
+ * it as a script. Everywhere else it is wrapped in a class and run. Neither needs JDK 25.
  */
 public final class CompactSource {
     /** Follows the file's text in a submission, before the files of the classes that it uses. */
@@ -29,7 +29,7 @@ public final class CompactSource {
                         .anyMatch(each -> each instanceof MethodTree method && MainMethod.isMain(method));
     }
 
-    /** The file with a class around its members. Line numbers stay. */
+    /** The file with a class around its members. Line numbers do not change. */
     static JavaFile withClass(String name, String text) {
         String stem = name.replaceFirst("\\.[^.]*$", "");
         // Its name must not hide a class that the code uses.
@@ -65,7 +65,7 @@ public final class CompactSource {
         return file.imports().stream().mapToInt(file::end).reduce(0, Math::max);
     }
 
-    /** Such a file imports all of {@code java.base}, which Java 17 can say only class by class. */
+    /** A compact file implicitly imports all of {@code java.base}. Java 17 has no module imports, so each used class is imported. */
     private static String implicitImports(List<JavaFile> files) {
         FileStructure file = files.get(0).structure();
         List<String> imported = Stream.concat(

@@ -29,7 +29,7 @@ final class Continuation {
     static boolean continues(String java, String line) {
         String next = JavaOutline.of(line).code().strip();
         String code = JavaOutline.of(java).code();
-        // "/ 2" would be a workbook command by itself.
+        // The continuation "/ 2" looks like a workbook command, but is Java.
         if (Language.of(line) != Language.JAVA && !next.matches("/[\\s=].*")) {
             return false;
         }
@@ -49,7 +49,7 @@ final class Continuation {
                         && beginsValidJava(java + "\n" + line));
     }
 
-    /** A bare {@code -x} after {@code int x = 1} is an input of its own, as it was when it was typed. */
+    /** Requires indentation or a similar sign. A bare {@code -x} after {@code int x = 1} is a separate input, as it was at the prompt. */
     private static boolean looksLikeAContinuation(String java, String line, String next) {
         return indentation(line) > indentation(java) || next.matches("[-+<]\\s.*|.*[;{]");
     }
@@ -67,7 +67,7 @@ final class Continuation {
     private static boolean hasNoErrorBeforeItsEnd(String source) {
         DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
         JavaParsing.parse(JavaParsing.task(source, diagnostics));
-        // The prompt takes a bare expression, which javac calls "not a statement".
+        // The prompt accepts a bare expression, which javac reports as "not a statement".
         return diagnostics.getDiagnostics().stream()
                 .filter(diagnostic -> diagnostic.getKind() == Diagnostic.Kind.ERROR)
                 .allMatch(error -> List.of("compiler.err.premature.eof", "compiler.err.not.stmt")

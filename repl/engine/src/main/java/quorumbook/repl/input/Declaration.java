@@ -60,7 +60,7 @@ public record Declaration(Kind kind, String name, List<String> parameters, int s
                 .toList();
     }
 
-    /** A syntax error in a body, or among a method's parameters, does not hide what is being declared. */
+    /** Finds a declaration from its header alone, so that a syntax error in the body or the parameters does not hide it. */
     private static List<Declaration> byHeading(String code) {
         int start = code.length() - code.stripLeading().length();
         ParsedMembers heading = ParsedMembers.ofSnippets(code.substring(0, code.indexOf('{')) + "{}");
@@ -125,7 +125,7 @@ public record Declaration(Kind kind, String name, List<String> parameters, int s
         return simpler.equals(types) ? types : erased(simpler);
     }
 
-    /** Whether only one of the two can hold. */
+    /** Whether the two declare the same thing, so that the later one replaces the earlier. */
     public boolean replaces(Declaration other) {
         return kind == other.kind
                 && name.equals(other.name)

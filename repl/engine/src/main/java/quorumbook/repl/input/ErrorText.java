@@ -2,7 +2,7 @@ package quorumbook.repl.input;
 
 import java.util.regex.Pattern;
 
-/** Tells a pasted error message, log line or stack trace from words that someone has typed. */
+/** Distinguishes a pasted error message, log line or stack trace from text that the user has typed. */
 public final class ErrorText {
     private static final String EXCEPTION =
             "(?:Exception|[Ee]rror|错误):|[.$][A-Z]\\w*(?:Exception|Error)\\b|KeeperErrorCode";
@@ -15,7 +15,7 @@ public final class ErrorText {
             + "|is required|not (?:found|exist|available|set|valid|allowed|supported|permitted)";
     private static final String FAILURE_SENTENCE = "^" + NO_QUESTION + FOUR_WORDS + ".*\\b(?:" + FAILURE + ")\\b";
 
-    /** The site's search runs it too, so it must mean the same in JavaScript. */
+    /** The site's search uses this pattern too, so it must mean the same in JavaScript. */
     public static final Pattern PATTERN =
             Pattern.compile(String.join("|", EXCEPTION, STACK_FRAME, LOG_LINE, FAILURE_SENTENCE));
 

@@ -23,7 +23,7 @@ import javax.tools.DiagnosticCollector;
 import javax.tools.JavaFileObject;
 import org.jspecify.annotations.Nullable;
 
-/** What javac's parser finds in the text of a source file. After a syntax error, it has what the parser could recover. */
+/** The structure that javac's parser finds in a source file. After a syntax error, it has what the parser could recover. */
 final class FileStructure {
     /** The parser looks ahead from each {@code <}, which takes quadratic time. No source file has that many. */
     private static final int MAX_ANGLE_BRACKETS = 5000;
@@ -46,7 +46,9 @@ final class FileStructure {
         new NameScanner().scan(unit, null);
     }
 
-    /** Text that is too much for the parser declares nothing here. The compiler, which has limits, reports it. */
+    /**
+     * Text that is too complex for the parser gives an empty structure. The compiler, which runs under limits, reports the problem later.
+     */
     static FileStructure parse(String text) {
         try {
             long angleBrackets = JavaOutline.of(text)
@@ -71,7 +73,7 @@ final class FileStructure {
         return packageDeclaration().map(this::end).orElse(0);
     }
 
-    /** One that has an error or lacks its semicolon does not count. */
+    /** A package declaration that has an error or lacks its semicolon is ignored. */
     private Optional<PackageTree> packageDeclaration() {
         return Optional.ofNullable(unit.getPackage())
                 .filter(each -> end(each) > end(each.getPackageName()))

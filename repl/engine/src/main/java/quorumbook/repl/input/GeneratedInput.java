@@ -5,7 +5,7 @@ import java.util.stream.LongStream;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.text.Texts;
 
-/** The lines that {@code echo}, {@code printf} or {@code seq} write into a pipe. */
+/** Generates the lines that {@code echo}, {@code printf} or {@code seq} would write into a pipe. */
 final class GeneratedInput {
     private static final int MOST_NUMBERS = 100_000;
 

@@ -14,11 +14,11 @@ import java.util.stream.Collectors;
  * @param needsMoreJava whether javac's parser, as JShell uses it, expects more after a piece of Java
  */
 public record InputReader(Predicate<String> needsMoreJava) {
-    /** For starters and examples, whose semicolons and braces tell where an input ends. It needs no JShell. */
+    /** For starter code and examples, where semicolons and braces mark the end of each input. It needs no JShell. */
     public static final InputReader FOR_VALID_JAVA =
             new InputReader(java -> !JavaOutline.of(java).endsDeclaration());
 
-    /** For any text, where there is no JShell. It takes a bare expression such as {@code 1 + 1} for unfinished. */
+    /** For any text when no JShell is available. It treats a bare expression such as {@code 1 + 1} as unfinished. */
     public static final InputReader WITHOUT_JSHELL =
             new InputReader(java -> !JavaOutline.of(java).endsDeclaration()
                     && !java.startsWith("import ")
@@ -28,7 +28,7 @@ public record InputReader(Predicate<String> needsMoreJava) {
     /** @param line the index of its first line in the text */
     public record Input(String text, int line) {}
 
-    /** The inputs in the order in which they run, without a call of {@code main}. */
+    /** The inputs with their line numbers, in the order in which they run. No call of {@code main} is added. */
     public List<Input> numbered(String text) {
         List<Input> rest = new ArrayList<>(splitNormalized(normalized(text)));
         List<Input> ordered = new ArrayList<>();
@@ -77,7 +77,8 @@ public record InputReader(Predicate<String> needsMoreJava) {
             return JavaOutline.of(last).isOpen();
         }
         if (Language.of(last) == Language.JAVA) {
-            // With an earlier brace still open, an error has cut the text into several inputs.
+            // If an earlier brace is still open, a syntax error has split the Java into several inputs, so test the
+            // whole text.
             return JavaOutline.of(inputs.stream().allMatch(InputReader::isJava) ? normalized : last)
                             .isOpen()
                     || needsMore(last);
@@ -85,7 +86,9 @@ public record InputReader(Predicate<String> needsMoreJava) {
         return continuesBelow(last);
     }
 
-    /** The text that {@link #inputs} reads as these inputs. One that the next would continue gets its semicolon. */
+    /**
+     * Joins inputs into a text that {@link #inputs} splits again. It adds a semicolon where the next input would read as a continuation.
+     */
     public static String write(List<String> inputs) {
         StringBuilder text = new StringBuilder();
         for (int index = 0; index < inputs.size(); index++) {
@@ -140,7 +143,7 @@ public record InputReader(Predicate<String> needsMoreJava) {
             int sourcesEnd =
                     isMarked ? JavaSources.end(lines, start) : header.isPresent() ? endOfTypes(lines, start) : start;
             if (sourcesEnd > start) {
-                // With the comments at the top, line numbers are those of the file.
+                // Include the comments at the top, so that line numbers match those of the file.
                 int first = inputs.isEmpty() && !isMarked ? 0 : start;
                 inputs.add(new Input(join(lines, first, sourcesEnd), first));
                 start = sourcesEnd;
@@ -155,7 +158,8 @@ public record InputReader(Predicate<String> needsMoreJava) {
                     ? Math.max(memberEnd, endOfBraces(lines, start, memberEnd))
                     : isJava ? endOfJava(lines, start) : endOfCommand(lines, start);
             if (isSourceFile && !isOnlyComments(join(lines, start, end))) {
-                // A line break may follow any word, also one that JShell takes for complete.
+                // In a source file a line may break after any word, even where JShell would consider the input
+                // complete.
                 end = endOfDeclaration(lines, start);
             }
             String input = join(lines, start, end);
@@ -170,7 +174,7 @@ public record InputReader(Predicate<String> needsMoreJava) {
         return inputs;
     }
 
-    /** For a package declaration that no type follows. Returns the line in which it ended. */
+    /** Removes a package declaration that no type follows. Returns the index of the line in which it ended. */
     private static int skipPackage(List<String> lines, int start, JavaFile header) {
         int last = start
                 + (int) header.text().substring(0, header.packageEnd()).lines().count()
@@ -197,8 +201,8 @@ public record InputReader(Predicate<String> needsMoreJava) {
     }
 
     /**
-     * The end of the package declaration, imports and types that begin at {@code start}; {@code start} if there is no type. Each is
-     * parsed by itself, because javac's parser cannot find the end of a class that has an error or that a script follows.
+     * The index of the line after the package declaration, imports and types that begin at {@code start}, or {@code start} if there is no
+     * type. Each is parsed alone, because javac's parser cannot find the end of a class that has an error or is followed by a script.
      */
     static int endOfTypes(List<String> lines, int start) {
         int end = start;
@@ -252,10 +256,9 @@ public record InputReader(Predicate<String> needsMoreJava) {
         int end = start + 1;
         boolean bracesClose = true;
         while (end < lines.size()) {
-            // Inside braces the parser is not asked: after an error it would cut a method apart, and the rest of its
-            // body
-            // would run as statements. If the braces never close, it has to be asked, or one typo would hide the whole
-            // rest.
+            // Skip to the closing brace without the parser. After an error the parser would split a method, and the
+            // rest of its body would run as statements. If the braces never close, use the parser, or one typo would
+            // hide all of the remaining text.
             int closed = bracesClose ? endOfBraces(lines, start, end) : -1;
             bracesClose = closed >= 0;
             end = Math.max(end, closed);
@@ -275,7 +278,7 @@ public record InputReader(Predicate<String> needsMoreJava) {
         return end;
     }
 
-    /** Where a syntax error has cut a body short, its indentation tells where it ends. The rest must not run as statements. */
+    /** Finds the end of a body with a syntax error by its indentation, so that the rest of the body does not run as statements. */
     private static int endOfIndented(List<String> lines, int start, int least) {
         String margin = lines.get(start).replaceFirst("\\S.*", "");
         int end = least;
@@ -285,7 +288,7 @@ public record InputReader(Predicate<String> needsMoreJava) {
         return end < lines.size() && lines.get(end).startsWith(margin + "}") ? end + 1 : least;
     }
 
-    /** The first end from {@code least} on at which nothing is open; -1 if there is none. */
+    /** The first end index, at least {@code least}, at which no brace, comment or text block is open; -1 if there is none. */
     private static int endOfBraces(List<String> lines, int start, int least) {
         JavaOutline outline = new JavaOutline();
         for (int end = start + 1; end <= lines.size(); end++) {
@@ -314,7 +317,7 @@ public record InputReader(Predicate<String> needsMoreJava) {
         return !isForShell && (awaitsDeclaration(java) || needsMoreJava.test(JavaOutline.unescaped(java)));
     }
 
-    /** JShell takes annotations and modifiers for an error until their declaration has begun. */
+    /** Whether annotations or modifiers still await their declaration. JShell reports them as an error until it has begun. */
     private static boolean awaitsDeclaration(String java) {
         JavaOutline outline = JavaOutline.of(java);
         if (outline.endsDeclaration() || !outline.code().contains("@")) {

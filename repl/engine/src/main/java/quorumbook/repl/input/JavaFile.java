@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import javax.lang.model.element.Modifier;
 import org.jspecify.annotations.Nullable;
 
-/** A Java source file. javac's parser reads its structure, when that is first needed. For one thread at a time. */
+/** A Java source file. Its structure is parsed with javac when it is first needed. Not thread-safe. */
 public final class JavaFile {
     /** The class that has {@code zk}, {@code report} and the other predefined names. */
     public static final String WORKBOOK = "quorumbook.Workbook";
