@@ -9,20 +9,20 @@ import quorumbook.repl.grading.roster.MoodleRow;
 import quorumbook.repl.grading.roster.Roster;
 
 /**
- * What Moodle has said about one of its assignments.
+ * One Moodle assignment, as its worksheets and downloads describe it.
  *
  * @param exercises empty if none was named
- * @param worksheet the newest one, if any was given
+ * @param worksheet the newest one, if any was imported
  * @param rows by participant, each from the newest worksheet that has it
- * @param recipients by the number in the name of each upload, the keys of those whom Moodle gives a feedback file with that number. It is
- *     a participant's number or a group's id, and empty for the default group.
+ * @param recipients maps the number in each upload's name to the keys of the learners who receive a feedback file with that number. It is a
+ *     participant's number or a group's id, and empty for the default group.
  */
 public record MoodleWeek(
         List<String> exercises,
         Optional<Roster> worksheet,
         Map<String, MoodleRow> rows,
         Map<String, Set<String>> recipients) {
-    /** The time of its newest worksheet's file. */
+    /** The modification time of the newest worksheet's file. */
     public Instant saved() {
         return rows.values().stream().map(MoodleRow::saved).findFirst().orElse(Instant.MIN);
     }

@@ -6,9 +6,9 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
 
 /**
- * Why an exercise has no text to judge. Only missing work is charged. What cannot be read may be a right answer, so its points stay open.
+ * Why an exercise has no text to judge. Only missing work scores 0. An unreadable file may be right, so its points stay undecided.
  *
- * @param replacesEarlierWork false if nobody knows that it was meant as an answer to this exercise
+ * @param replacesEarlierWork false if it is not certain that the file was meant as an answer to this exercise
  */
 public record Problem(String reason, Blame blame, boolean replacesEarlierWork) {
     static final Problem MISSING = new Problem(AttemptResult.NOTHING_HANDED_IN, Blame.LEARNER, false);

@@ -6,9 +6,9 @@ import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Term;
 
 /**
- * What the teacher has said that an import counts for.
+ * The exercises that the teacher has named for an import.
  *
- * @param assignments their names, if the exercises were whole assignments. The import then follows changes of the term.
+ * @param assignments their names, if the exercises were whole assignments. The import then follows changes of the term's file.
  * @param exercises empty if none was named
  * @param earlier without a term, the exercises that only earlier commands have named for the same download
  */
@@ -22,7 +22,7 @@ public record Scope(List<String> assignments, List<String> exercises, List<Strin
                 List.of());
     }
 
-    /** The named exercises, sorted. An assignment that was renamed keeps those that it had. */
+    /** The named exercises, sorted. If an assignment was renamed, these are the exercises that it had at the time of the import. */
     public List<String> in(Term term) {
         List<Assignment> named = term.assignments().stream()
                 .filter(each -> assignments.contains(each.name()))
@@ -38,9 +38,9 @@ public record Scope(List<String> assignments, List<String> exercises, List<Strin
     }
 
     /**
-     * This scope of a download that had another one. A new assignment replaces the old, but exercises can be graded one at a time.
+     * Merges this scope with the download's previous one. A new assignment replaces the old, but single exercises accumulate.
      *
-     * @param before the exercises that it counted for
+     * @param before the exercises that the download counted for
      */
     Scope after(List<String> before, Term term) {
         List<String> others =

@@ -17,7 +17,7 @@ import quorumbook.repl.grading.term.Term;
  * @param course the ids of all exercises
  */
 public record Scopes(Imports imports, Term term, List<String> course) {
-    /** Those that the teacher has named for it. A worksheet alone belongs to the download that has its participants. */
+    /** The exercises named for the import. A worksheet without a download gets those of the download that has its participants. */
     public List<String> named(Import source) {
         Import owner = source.kind() == Kind.WORKSHEET
                 ? downloadOf(imports.participants(source)).orElse(source)
@@ -28,7 +28,8 @@ public record Scopes(Imports imports, Term term, List<String> course) {
     public Optional<Import> downloadOf(Set<String> participants) {
         return imports.counting().stream()
                 .filter(each -> each.kind() == Kind.DOWNLOAD)
-                // The numbers in a download may be ids of groups.
+                // Prefer downloads that have a worksheet, because the numbers in a download itself may be ids of
+                // groups.
                 .sorted(Comparator.comparing(each -> each.worksheets().isEmpty()))
                 .filter(each -> each.worksheets().isEmpty()
                         ? imports.uploads(each).stream()
@@ -61,7 +62,7 @@ public record Scopes(Imports imports, Term term, List<String> course) {
         };
     }
 
-    /** Whether another download was named for that exercise, and is of the same learners and not of another section. */
+    /** Whether another download of mostly the same learners, and not of another section, was imported for that exercise. */
     private boolean hasOwnDownload(String exercise, Import source) {
         Set<String> keys = imports.uploads(source).stream().map(Submitted::key).collect(Collectors.toSet());
         long shared = imports.counting().stream()
@@ -74,7 +75,7 @@ public record Scopes(Imports imports, Term term, List<String> course) {
         return 2 * shared >= keys.size();
     }
 
-    /** All that any import was named for. They stay on the pages even if nobody has handed them in. */
+    /** All exercises that were named for any import. They stay on the pages even if no learner has handed them in. */
     public List<String> everNamed() {
         return imports.counting().stream()
                 .filter(each -> !each.scope().exercises().isEmpty())

@@ -33,9 +33,9 @@ public record Submitted(
     public record Version(String exercise, String sha256, Arrival arrival) {}
 
     /**
-     * @param named as it was read for the exercises that the command has named, which decides about unclear files
-     * @param whole as it was read for all exercises
-     * @param texts gets each text by its SHA-256
+     * @param named the submission as read for the exercises that the command has named; this reading decides about ambiguous files
+     * @param whole the submission as read for all exercises
+     * @param texts receives each text under its SHA-256
      */
     static Submitted of(Intake named, Optional<Intake> whole, Map<String, String> texts) {
         Map<String, Handed> handed = new TreeMap<>();
@@ -61,7 +61,7 @@ public record Submitted(
                 named.learner(), "", named.identity(), named.upload(), latest, problems, versions, named.remarks());
     }
 
-    /** Its history, with the latest text at the end unless the history has it. */
+    /** The exercise's versions, with the latest text appended unless it is among them. */
     List<Version> versionsOf(String exercise) {
         List<Version> own = new ArrayList<>(versions);
         own.removeIf(each -> !each.exercise().equals(exercise));
@@ -72,7 +72,7 @@ public record Submitted(
         return own;
     }
 
-    /** The same in each download that has this upload, whatever the site calls its author. */
+    /** Identifies this upload across downloads, even if the site changes the name of its author. */
     String fingerprint() {
         return (upload.id().isEmpty() ? key : upload.id()) + new TreeSet<>(texts.values());
     }

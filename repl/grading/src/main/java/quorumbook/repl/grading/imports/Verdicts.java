@@ -14,17 +14,17 @@ import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.store.Store;
 
-/** Gives each hand-in its result: the stored verdict on its text, or one that says why there is none. */
+/** Finds each hand-in's result: the stored verdict on its text, or a result that says why there is no verdict. */
 public final class Verdicts {
     private final Store store;
     private final Results results;
     private final long seed;
-    /** Earlier releases have stored these. They keep their ids and times. */
+    /** The results without a text that earlier releases have stored. They are reused, so that they keep their ids and times. */
     private final Map<List<String>, AttemptResult> unjudged = new HashMap<>();
 
     private final Map<String, AttemptResult> latestOfExercise = new HashMap<>();
 
-    /** @param seed of the whole run */
+    /** @param seed the seed of the whole grading run */
     public Verdicts(Store store, Results results, long seed) {
         this.store = store;
         this.results = results;
@@ -43,7 +43,7 @@ public final class Verdicts {
         return store.judged(text.receiptKey(), text.exercise(), text.submitted());
     }
 
-    /** Under the learner's key. Empty for an exercise that has no result and is not in this course. */
+    /** The hand-in's result, under the learner's key. Empty for an exercise that has no result and is not in this course. */
     public Optional<AttemptResult> of(HandIn handIn) {
         Problem problem = handIn.problem().orElse(Problem.NOT_GRADED);
         return stored(handIn, store)

@@ -1,4 +1,7 @@
-/** What a grades folder was given, and which version of whose work counts. The module's README has the model. Knows nothing of marks or pages. */
+/**
+ * The submissions that were imported into a grades folder, and which version of each learner's work counts. The module's README describes
+ * the model. This package does not depend on marks or pages.
+ */
 @NullMarked
 package quorumbook.repl.grading.imports;
 
