@@ -8,15 +8,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What a file's name says: which exercise it answers, and in what form. */
+/** The exercise that a file answers and the file's form, as derived from its name. */
 record AnswerName(Form form, Optional<String> exercise, boolean isExact) {
     private static final Pattern NAME =
             Pattern.compile("(?is)(.*?)(\\.jsh|\\.java)?\\.(jsh|java|txt|rtf|docx?|odt|pages|pdf|html?)");
 
-    /** Ends the name of each class that {@code quorumbook ide} writes. */
+    /** The suffix of each class that {@code quorumbook ide} writes. */
     static final String SOLUTION = "Solution";
 
-    /** Follows the id of a project, which then stands for each of its stages. */
+    /** Appended to a project's id, to make a name that matches each of its stages. */
     static final String ALL_STAGES = "-*";
 
     enum Form {
@@ -47,7 +47,7 @@ record AnswerName(Form form, Optional<String> exercise, boolean isExact) {
                 .isPresent();
         String ending = name.group(3).toLowerCase(Locale.ROOT);
         if (ending.equals("txt")) {
-            // "notes on sessions.txt" is no answer, and must not replace the one that was graded last week.
+            // "notes on sessions.txt" is not an answer, and must not replace the answer that was graded last week.
             return whole || name.group(2) != null
                     ? new AnswerName(Form.CODE, exercise, false)
                     : new AnswerName(Form.OTHER, Optional.empty(), false);
@@ -65,7 +65,7 @@ record AnswerName(Form form, Optional<String> exercise, boolean isExact) {
                 .isPresent();
     }
 
-    /** For a file that is all a learner has handed in: {@code ana} for {@code ana_tree.jsh}. */
+    /** The learner's name in the name of a single-file submission: {@code ana} for {@code ana_tree.jsh}. */
     static String owner(String file, Collection<String> known) {
         Matcher name = NAME.matcher(file);
         String stem = name.matches() ? name.group(1) : file;
@@ -93,7 +93,7 @@ record AnswerName(Form form, Optional<String> exercise, boolean isExact) {
                 .toList();
     }
 
-    /** Without its hyphens, which the name of a Java class cannot have. */
+    /** The exercise's name without its hyphens, which the name of a Java class cannot have. */
     private static String squashed(String exercise) {
         return String.join("", words(nameOf(exercise)));
     }

@@ -3,7 +3,7 @@ package quorumbook.repl.grading.intake;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Tells archives by their names. */
+/** Recognises archives by their file names. */
 final class Archives {
     private static final Pattern TAR = Pattern.compile("(?is).*\\.(tar|tar\\.gz|tgz)");
     private static final Pattern UNSUPPORTED = Pattern.compile("(?is).*\\.(rar|gz|bz2|xz|zst)");
@@ -23,7 +23,7 @@ final class Archives {
         return TAR.matcher(name).matches();
     }
 
-    /** Of any kind, whether it can be opened or not. */
+    /** True for any kind of archive, including those that Quorumbook cannot open. */
     static boolean isArchive(String name) {
         return isZip(name)
                 || isTar(name)

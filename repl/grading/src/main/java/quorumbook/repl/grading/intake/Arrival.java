@@ -31,7 +31,7 @@ public record Arrival(Kind kind, String time) {
         return new Arrival(Kind.INSTANT, time.toString());
     }
 
-    /** Unknown unless the text has that format. */
+    /** Returns {@link #UNKNOWN} unless the text has that format. */
     public static Arrival parse(String text, String pattern, Locale locale) {
         return parse(text, DateTimeFormatter.ofPattern(pattern, locale));
     }
@@ -45,7 +45,7 @@ public record Arrival(Kind kind, String time) {
         }
     }
 
-    /** A local time is taken to be in that zone. */
+    /** The time in that zone, if there is a time. A local time is assumed to be in that zone. */
     public Optional<ZonedDateTime> in(ZoneId zone) {
         return switch (kind) {
             case INSTANT -> Optional.of(Instant.parse(time).atZone(zone));

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.grading.intake.Inventory.Found;
 
-/** Chooses each exercise's file from an {@link Inventory}, by the rule in docs/teaching/course-sites.md, and says what it assumed. */
+/** Chooses each exercise's file from an {@link Inventory}, by the rule in docs/teaching/course-sites.md, and reports its assumptions. */
 final class Choice {
     private static final int MOST_NAMED = 3;
 

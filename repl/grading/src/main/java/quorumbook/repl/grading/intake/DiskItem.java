@@ -14,19 +14,18 @@ import java.util.List;
 import quorumbook.labs.text.Texts;
 
 /**
- * On a disk. Links are seen and never followed; what is no regular file is never opened: opening a pipe would wait for
- * ever.
+ * A file or folder on disk. Symbolic links are never followed. Only regular files are opened, since opening a pipe would block forever.
  *
- * @param root the submission's folder: a real path
+ * @param root the real path of the submission's folder
  */
 record DiskItem(Path root, Path path, Kind kind) implements Item {
-    /** What the teacher named; a link is followed, since it is theirs. */
+    /** A path from the teacher's command line. It is trusted, so a symbolic link is followed here. */
     static DiskItem given(Path path) throws IOException {
         Path real = path.toRealPath();
         return new DiskItem(real, real, kind(real));
     }
 
-    /** The same as a submission of its own, out of which nothing may lead. */
+    /** This item as the root of a separate submission, so that no path outside it can be read. */
     DiskItem byItself() {
         return new DiskItem(path, path, kind);
     }
@@ -59,13 +58,13 @@ record DiskItem(Path root, Path path, Kind kind) implements Item {
         return List.copyOf(entries());
     }
 
-    /** What is in the folder, by name. */
+    /** The folder's entries, sorted by name. */
     List<DiskItem> entries() throws IOException {
         List<DiskItem> found = new ArrayList<>();
         try (DirectoryStream<Path> children = Files.newDirectoryStream(path)) {
             for (Path child : children) {
                 if (!Files.exists(child, LinkOption.NOFOLLOW_LINKS)) {
-                    continue; // somebody has taken it away meanwhile
+                    continue; // deleted since it was listed
                 }
                 found.add(new DiskItem(root, child, kind(child)));
                 if (found.size() > MOST_ENTRIES) {

@@ -25,12 +25,12 @@ import quorumbook.repl.grading.intake.Identity.Site;
 
 /** Recognizes the bulk downloads of course sites by the names in them. */
 final class Downloads {
-    /** mod/assign/classes/downloader.php: a folder for each learner and plugin, or that as a prefix of each file. The default group has no number. */
+    /** From Moodle's mod/assign/classes/downloader.php: a folder or file prefix per learner and plugin. The default group has no number. */
     private static final Pattern MOODLE = Pattern.compile("(?s)(.+?)(?:_(\\d+))?_assignsubmission_([a-z]+)(?:_(.*))?");
 
     /**
-     * lib/content_zipper.rb: name, user id, and then the file's id and name, or a typed text. A group's name may end in a small number, as in
-     * {@code team_1}. Anonymous grading leaves out the name, and has five characters in place of the user id.
+     * From Canvas's lib/content_zipper.rb: name, user id, and then the file's id and name, or a typed text. A group's name may end in a
+     * small number, as in {@code team_1}. Anonymous grading leaves out the name, and has five characters in place of the user id.
      */
     private static final Pattern CANVAS = Pattern.compile("(?si)(?:(?<hidden>(?:late_)?anon_[a-z0-9]{5})"
             + "|(?<name>[^_]+(?:_\\d\\d?(?=(?:_late)?_\\d{3,}_\\d+_))?)(?<late>_late)?_(?<user>\\d+))"
@@ -105,7 +105,7 @@ final class Downloads {
                 remarks));
     }
 
-    /** Moodle's number is drawn for each assignment, so the name is the key. Only namesakes and anonymous students need the number. */
+    /** Moodle's number differs in each assignment, so the name is the key. Only namesakes and anonymous students need the number. */
     private List<Upload> moodle() {
         Map<Item, Matcher> names = matching(MOODLE);
         Map<String, Set<String>> numbers = names.values().stream()
@@ -193,7 +193,7 @@ final class Downloads {
         return uploads;
     }
 
-    /** Its first line is "Name: Ana Example (aexample)", with the label in the site's language. */
+    /** Parses a Blackboard receipt, whose first line is "Name: Ana Example (aexample)", with the label in the site's language. */
     private static Optional<Identity> fromReceipt(Item receipt, String prefix) {
         try {
             String first = SavedText.of(receipt.bytes(SubmittedText.LARGEST))
@@ -211,7 +211,7 @@ final class Downloads {
         }
     }
 
-    /** Title and user name may both contain underscores. The title is what all names begin with. */
+    /** Extracts the user name. It and the title may both contain underscores, so the title is found as the common prefix of all names. */
     private static String withoutTitle(String prefix, Set<String> all) {
         int end = prefix.lastIndexOf('_');
         while (end > 0) {

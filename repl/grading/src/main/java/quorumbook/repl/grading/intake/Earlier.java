@@ -6,9 +6,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Who has been graded into the output folder before.
+ * The learners who have been graded into the output folder before.
  *
- * @param keys of the learners who have receipts, or are in an import
+ * @param keys the keys of the learners who have receipts, or are in an import
  */
 public record Earlier(Set<String> keys, Learners learners) {
     public static final Earlier NOBODY = new Earlier(Set.of(), Learners.NONE);
@@ -32,7 +32,7 @@ public record Earlier(Set<String> keys, Learners learners) {
         if (knows(fresh)) {
             return fresh;
         }
-        // A Moodle key with the number belongs to one of several namesakes, whom nothing identifies across assignments.
+        // A Moodle key with a number belongs to one of several namesakes, who cannot be identified across assignments.
         boolean isNamesake =
                 identity.site() == Identity.Site.MOODLE && !uploads.get(0).key().equals(identity.name());
         List<String> sameUpload = uploads.stream()
@@ -52,7 +52,8 @@ public record Earlier(Set<String> keys, Learners learners) {
         if (!sameUpload.isEmpty()) {
             return sameUpload.get(0);
         }
-        // Several keys with one Moodle name may be several people. With one user id they are one, and any will do.
+        // Several keys with the same Moodle name may be different people. Keys with the same user id are one person, so
+        // any of them will do.
         boolean isSure = released.size() == 1 || (!released.isEmpty() && identity.site() != Identity.Site.MOODLE);
         return isSure ? released.get(released.size() - 1) : fresh;
     }

@@ -14,14 +14,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What Gradescope tells an autograder about the one submission that it grades. The exported script copies {@code
- * submission_metadata.json} into the folder of the format {@code gradescope}.
+ * Gradescope's metadata about the one submission that an autograder grades. The exported script copies {@code submission_metadata.json}
+ * into the output folder of the format {@code gradescope}.
  */
 public record GradescopeMetadata(JsonNode root) {
     /** No learner's folder can have this name, because none begins with a dot. */
     public static final String FILE = ".submission_metadata.json";
 
-    /** Empty if that folder has no copy. One that is not JSON is ignored, because the verdicts must be written all the same. */
+    /** Empty if that folder has no copy. A file that is not JSON is ignored, because the verdicts must still be written. */
     public static Optional<GradescopeMetadata> in(Path formatFolder) throws IOException {
         Path file = formatFolder.resolve(FILE);
         try {
@@ -34,7 +34,7 @@ public record GradescopeMetadata(JsonNode root) {
         }
     }
 
-    /** The same with the time of the submission, and with its first author, whom the term's extensions may name. */
+    /** Returns a copy with the submission's time and its first author, whom a deadline extension in the term's file may name. */
     public Intake describe(Intake intake) {
         JsonNode user = root.path("users").path(0);
         Identity author = new Identity(
@@ -45,7 +45,7 @@ public record GradescopeMetadata(JsonNode root) {
         return intake.with(author, intake.revisions()).with(new SiteUpload("", time(root.path("created_at"))));
     }
 
-    /** That of the assignment, and that of each author, which an extension on Gradescope moves. */
+    /** The due time of the assignment, and that of each author, which differs if they have an extension on Gradescope. */
     public List<Arrival> dueTimes() {
         return Stream.concat(Stream.of(root), root.path("users").valueStream())
                 .map(each -> time(each.path("assignment").path("due_date")))

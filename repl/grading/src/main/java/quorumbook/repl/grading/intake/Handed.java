@@ -2,15 +2,15 @@ package quorumbook.repl.grading.intake;
 
 import quorumbook.repl.file.Sha256;
 
-/** What one learner handed in for one exercise. */
+/** The content of one learner's submission for one exercise: a text, or the reason why there is none. */
 public sealed interface Handed {
-    /** The words for the person reading, of what cannot be judged; empty for a text. */
+    /** A message that explains why this cannot be judged; empty for a text. */
     String why();
 
     /**
-     * A text to be judged, with line ends of one kind.
+     * A text to be judged, with normalised line endings.
      *
-     * @param sha256 of the text in UTF-8, in hexadecimal digits
+     * @param sha256 the hash of the text in UTF-8, in hexadecimal digits
      */
     record Text(String text, String sha256) implements Handed {
         static Text of(String text) {
@@ -23,15 +23,15 @@ public sealed interface Handed {
         }
     }
 
-    /** Something that is no text to be judged, and that only the learner can put right. */
+    /** A file for this exercise that is not usable as text. Only the learner can correct it. */
     record Refused(String why) implements Handed {}
 
     /**
-     * Something that may be an answer or not, and that only the learner can put right, such as a zip that is cut off or a file
-     * of a similar name. It does not replace what was handed in before.
+     * A file that may or may not be an answer, such as a truncated zip or a file with a similar name. Only the learner can correct it. It
+     * does not replace an earlier hand-in.
      */
     record Unopened(String why) implements Handed {}
 
-    /** Something that this machine could not read: nobody knows what it holds, and the learner is not charged. */
+    /** A file that this machine could not read. Its content is unknown, and the failure does not count against the learner. */
     record Unread(String why) implements Handed {}
 }

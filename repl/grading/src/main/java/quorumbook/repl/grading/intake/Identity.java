@@ -12,7 +12,7 @@ public record Identity(String name, Site site, String id, String login) {
     /** What Moodle calls a student while marking is anonymous. */
     public static final String PARTICIPANT = "Participant";
 
-    /** Where the submission was downloaded from. */
+    /** The site from which the submission was downloaded. */
     public enum Site {
         NONE,
         MOODLE,

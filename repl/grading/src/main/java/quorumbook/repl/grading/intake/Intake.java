@@ -10,12 +10,12 @@ import java.util.stream.Stream;
 import quorumbook.labs.text.Texts;
 
 /**
- * What one learner handed in.
+ * One learner's submission, as it was read from its files.
  *
- * @param learner the learner's key: safe for a file's name, a table and a page
- * @param exercises by their id, in the order in which they were asked for; what was not handed in is absent
- * @param remarks sentences for the teacher: what was assumed, what was not taken and why
- * @param revisions the versions that a classroom or Blackboard knows of, the oldest first
+ * @param learner the learner's key, which is safe to use in a file name, a table and a page
+ * @param exercises by id, in the order in which they were requested; an exercise that was not handed in is absent
+ * @param remarks sentences for the teacher: what was assumed, and what was ignored and why
+ * @param revisions the versions that a classroom or Blackboard has kept, the oldest first
  */
 public record Intake(
         String learner,
@@ -35,9 +35,9 @@ public record Intake(
     }
 
     /**
-     * Searches these files, folders and archives. Never throws for what is in them, and follows no link.
+     * Searches these files, folders and archives. Never throws because of their content, and follows no symbolic link.
      *
-     * @param exercises the ids of those that are taken
+     * @param exercises the ids of the exercises whose answers are read
      * @param known the ids of all exercises
      */
     static Intake of(
@@ -59,7 +59,7 @@ public record Intake(
         return !exercises.values().stream().allMatch(Handed.Text.class::isInstance);
     }
 
-    /** The same under another key. */
+    /** A copy under another key, with a remark that gives the reason. */
     Intake called(String other, String why) {
         return new Intake(
                 other,
@@ -70,7 +70,7 @@ public record Intake(
                 upload);
     }
 
-    /** The same without the other exercises. */
+    /** A copy with only these exercises. */
     Intake only(Set<String> kept) {
         Map<String, Handed> some = new LinkedHashMap<>(exercises);
         some.keySet().retainAll(kept);

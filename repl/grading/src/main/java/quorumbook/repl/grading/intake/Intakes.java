@@ -13,11 +13,11 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.course.Book;
 
 /**
- * What a class handed in.
+ * The submissions of a class, as they were read from their files.
  *
- * @param learners one for each submission, no two with the same name, in an order that depends on nothing but their paths
- * @param remarks sentences for the teacher on what is no submission
- * @param keys the learner's key by the real path of each submission
+ * @param learners one for each submission, with distinct keys, in an order that depends only on their paths
+ * @param remarks sentences for the teacher about files that are not submissions
+ * @param keys maps the real path of each submission to its learner's key
  */
 public record Intakes(List<Intake> learners, List<String> remarks, Map<Path, String> keys) {
     public Intakes {
@@ -26,23 +26,23 @@ public record Intakes(List<Intake> learners, List<String> remarks, Map<Path, Str
     }
 
     /**
-     * Opens what {@code grade} was given: submissions, folders of submissions, and downloads of course sites.
+     * Reads the paths that {@code grade} was given: submissions, folders of submissions, and downloads of course sites.
      *
-     * @param exercises what is taken out of each submission
-     * @param known all exercises there are: by their names a submission is told from a class, whatever is taken out of it
-     * @throws IllegalArgumentException if one of the paths is not there: a sentence that names it
+     * @param exercises the exercises whose answers are read
+     * @param known all exercises. Their names distinguish one learner's folder from a class's, whichever exercises are read.
+     * @throws IllegalArgumentException if one of the paths does not exist; the message names it
      */
     public static Intakes of(
             List<Path> submissions, Collection<String> exercises, Collection<String> known, Earlier earlier) {
         return new Submitters(exercises, known, earlier).open(submissions, false);
     }
 
-    /** Whether it is a course site's download, packed or not. */
+    /** Whether the path is a course site's download, as a folder or an archive. */
     public static boolean isDownload(Path path) {
         return Submitters.isDownload(path);
     }
 
-    /** The same where each path is one submission, whatever it looks like. */
+    /** Like {@link #of}, but treats each path as one submission, whatever it contains. */
     public static Intakes ofOneEach(
             List<Path> submissions, Collection<String> exercises, Collection<String> known, Earlier earlier) {
         return new Submitters(exercises, known, earlier).open(submissions, true);
@@ -54,7 +54,7 @@ public record Intakes(List<Intake> learners, List<String> remarks, Map<Path, Str
                 .allNames();
     }
 
-    /** What submissions for this book can be named after: its exercises, and its projects. */
+    /** The ids after which a submitted file can be named: those of the course's exercises and projects. */
     public static List<String> knownIn(Book book) {
         return book.syllabus().lessons().stream()
                 .flatMap(id -> book.lab(id).stream())
@@ -65,7 +65,7 @@ public record Intakes(List<Intake> learners, List<String> remarks, Map<Path, Str
                 .toList();
     }
 
-    /** The sentences on all of it, each with the learner whom it is about. Those on what cannot be graded come first. */
+    /** All remarks, each with the key of the learner whom it concerns. Learners with work that cannot be graded come first. */
     public List<String> allRemarks() {
         return Stream.concat(
                         remarks.stream(),

@@ -17,8 +17,8 @@ import quorumbook.labs.kit.Message;
 import quorumbook.labs.text.Texts;
 
 /**
- * Every file of one submission that may be an answer, wherever it lies, and everything that could not be searched. Files are read
- * during the walk, so that only one archive is in memory at a time.
+ * Finds every file of one submission that may be an answer, at any depth, and everything that could not be searched. Files are read during
+ * the walk, so that only one archive is in memory at a time.
  */
 final class Inventory {
     static final int DEEPEST = 16;
@@ -28,7 +28,7 @@ final class Inventory {
     private static final int MOST_CHARACTERS = 8 << 20;
     private static final Set<String> GENERATED = Set.of("target", "node_modules");
 
-    /** In a copy of Quorumbook, these hold starter files, our answers, and classes that are named after the exercises. */
+    /** In a copy of Quorumbook, these folders hold starter files, the model answers, and classes that are named after the exercises. */
     private static final Set<String> OF_THE_WORKBOOK = Set.of("lessons", "labs", "repl", "answers", "docs");
 
     private final Collection<String> known;
@@ -87,7 +87,7 @@ final class Inventory {
         return allNames;
     }
 
-    /** What could not be searched, and so may hide an answer to any exercise. */
+    /** The parts that could not be searched, and so may contain an answer to any exercise. */
     List<Handed> obstacles() {
         return obstacles;
     }
@@ -100,7 +100,7 @@ final class Inventory {
         return remarks;
     }
 
-    /** The exercises that it has code for. */
+    /** The exercises for which the submission has code. */
     Set<String> exercises() {
         return files.stream()
                 .filter(file -> file.name().form() == AnswerName.Form.CODE)
@@ -217,7 +217,7 @@ final class Inventory {
                     List.of())));
             return !answers.isEmpty();
         } catch (IOException e) {
-            return false; // as a document, it is left to the teacher
+            return false; // the file is then treated as a document, which the teacher must read
         }
     }
 

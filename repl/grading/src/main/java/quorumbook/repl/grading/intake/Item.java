@@ -3,12 +3,12 @@ package quorumbook.repl.grading.intake;
 import java.io.IOException;
 import java.util.List;
 
-/** A file or folder of a submission, on a disk or in a zip; nothing is known of it but what its maker wanted. */
+/** A file or folder of a submission, on disk or in an archive. Its name, size and content are untrusted. */
 interface Item {
-    /** More than that in one folder or zip was not made by hand. */
+    /** The limit for one folder or zip. A submission that a person has put together never has more entries. */
     int MOST_ENTRIES = 10_000;
 
-    /** What an item is, before anything of it is opened. */
+    /** The type of an item, which is known without opening it. */
     enum Kind {
         FILE("a file"),
         FOLDER("a folder"),
@@ -28,28 +28,26 @@ interface Item {
 
     String name();
 
-    /** Its path below the submission, for a sentence: harmless. */
+    /** The item's path within the submission, sanitised for use in a message. */
     String shown();
 
     Kind kind();
 
     /**
-     * What is in the folder, by name; two can have the same name.
+     * The folder's entries, sorted by name. In an archive, two can have the same name.
      *
-     * @throws Refusal if that is too much
-     * @throws IOException if it cannot be read
+     * @throws Refusal if there are too many
      */
     List<Item> inside() throws IOException;
 
     /**
      * The file's bytes.
      *
-     * @throws Refusal if there are more than {@code most}, or the zip does not hold together
-     * @throws IOException if they cannot be read
+     * @throws Refusal if there are more than {@code most}, or the zip is corrupt
      */
     byte[] bytes(int most) throws IOException;
 
-    /** Whether a person looking into the folder would see it. */
+    /** False for hidden files, and for the metadata that macOS and Windows add to folders. */
     default boolean isVisible() {
         return isVisible(name());
     }
@@ -61,7 +59,7 @@ interface Item {
                 && !name.equalsIgnoreCase("desktop.ini");
     }
 
-    /** A size as people write it. */
+    /** Formats a size in KiB or MiB. */
     static String size(int bytes) {
         return bytes >= 1024 * 1024 ? bytes / (1024 * 1024) + " MiB" : bytes / 1024 + " KiB";
     }

@@ -38,7 +38,9 @@ final class JavaProject {
         return sources.values().stream().anyMatch(StarterMark::isUntouched);
     }
 
-    /** Leaves out untouched generated files, and helpers, which may be named like an exercise. */
+    /**
+     * Joins each solution with its helper classes. Drops unchanged generated files, and the helpers, which may be named like an exercise.
+     */
     List<Found> solutions(List<Found> files) {
         List<Found> joined = files.stream()
                 .filter(file -> !StarterMark.isUntouched(textOf(file)))
@@ -49,7 +51,7 @@ final class JavaProject {
                 .toList();
     }
 
-    /** A zip may hold two files of one name, so the file's own content comes first. */
+    /** Prefers the file's own content to a lookup by path, because a zip may hold two files with the same name. */
     private String textOf(Found file) {
         return file.content()
                 .map(each -> each instanceof Handed.Text text ? text.text() : "")

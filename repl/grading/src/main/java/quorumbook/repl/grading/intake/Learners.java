@@ -45,7 +45,7 @@ public record Learners(Map<String, Identity> learners, Map<String, String> rows,
         return new Learners(learners, rows, others);
     }
 
-    /** @throws IllegalArgumentException if the file is there and cannot be read; the message says what to do */
+    /** @throws IllegalArgumentException if the file exists and cannot be read; the message says what to do */
     public static Learners in(Path out) {
         Path file = out.resolve(FILE);
         try {
@@ -62,14 +62,14 @@ public record Learners(Map<String, Identity> learners, Map<String, String> rows,
         return learners.getOrDefault(key, Identity.named(key));
     }
 
-    /** These, with what the submissions say now. */
+    /** A copy that is updated with the identities in these submissions. */
     public Learners with(List<Intake> intakes) {
         Map<String, Identity> all = new TreeMap<>(learners);
         intakes.forEach(intake -> all.put(intake.learner(), intake.identity()));
         return new Learners(all, rows, students);
     }
 
-    /** These, with what a classroom says now. */
+    /** A copy that is updated with newer identities and rows, such as those of a classroom. */
     public Learners and(Learners newer) {
         Map<String, Identity> identities = new TreeMap<>(learners);
         identities.putAll(newer.learners);

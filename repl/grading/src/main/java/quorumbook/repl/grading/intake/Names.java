@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import quorumbook.repl.file.Sha256;
 
-/** Names that a learner has chosen, made harmless. */
+/** Sanitises names that a learner has chosen, for use as keys and in messages. */
 final class Names {
     private static final int LONGEST_KEY = 72;
     private static final int LONGEST_SHOWN = 120;
@@ -19,8 +19,8 @@ final class Names {
     private Names() {}
 
     /**
-     * A learner's key: letters of any script, digits, {@code . _ - @ +}; it begins with a letter, a digit or an underscore,
-     * so that no shell, table or page takes it for something else.
+     * Makes a learner's key, of letters of any script, digits and {@code . _ - @ +}. It begins with a letter, a digit or an underscore, so
+     * that no shell, spreadsheet or page gives it a special meaning.
      */
     static String key(String name) {
         String normal = Normalizer.normalize(name, Normalizer.Form.NFC);
@@ -68,14 +68,14 @@ final class Names {
         return cut;
     }
 
-    /** Two keys are one on some disk if they are equal by this. */
+    /** Normalises case and Unicode. Two keys with the same result would name the same file on some file systems. */
     static String folded(String key) {
         return Normalizer.normalize(key, Normalizer.Form.NFKC)
                 .toUpperCase(Locale.ROOT)
                 .toLowerCase(Locale.ROOT);
     }
 
-    /** A name, or a library's words with a name in them, fit for a sentence: nothing moves, hides or goes on for ever. */
+    /** Makes a name, or a library's message that contains one, safe to print: escapes control and invisible characters, and truncates. */
     static String shown(String name) {
         StringBuilder shown = new StringBuilder();
         name.codePoints().limit(LONGEST_SHOWN).forEach(point -> {

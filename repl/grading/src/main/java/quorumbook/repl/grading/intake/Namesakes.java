@@ -18,16 +18,16 @@ import org.jspecify.annotations.Nullable;
 import quorumbook.repl.file.Sha256;
 
 /**
- * Tells learners of the same name apart. From the first run that meets two of them, each has the name of their class too, as in
- * {@code ana@monday}, and keeps it when they come alone: if it depended on who else hands in, two people would share a row.
+ * Gives distinct keys to learners with the same name. From the first run that sees two of them, each key includes the name of the class's
+ * folder, as in {@code ana@monday}. That key is also used in later runs without the namesake, or the two people would share a row.
  *
- * @param earlier whether an earlier run has judged somebody of that name
+ * @param earlier whether an earlier run has graded a learner with that key
  */
 record Namesakes(Predicate<String> earlier) {
-    /** So many folders around a submission may tell its class: the nearest is often called the same in each. */
+    /** The most parent folders that are used to name a class. The nearest parent often has the same name in each class. */
     private static final int FARTHEST = 4;
 
-    /** @param alone those of whom nobody knows whether the folder around them is a class, or the learner's own */
+    /** @param alone the submissions whose parent folder could be either a class's folder or the learner's own */
     List<Intake> toldApart(Map<Path, Intake> opened, Set<Path> alone) {
         Map<String, Set<Path>> classes = new HashMap<>();
         opened.forEach((path, intake) -> classes.computeIfAbsent(Names.folded(intake.learner()), any -> new HashSet<>())
@@ -62,7 +62,7 @@ record Namesakes(Predicate<String> earlier) {
         return Names.key(learner + "@" + around(submission.getParent(), distance));
     }
 
-    /** By how many folders' names these classes differ. */
+    /** The number of parent folders whose names are needed to distinguish these classes. */
     private static int distance(Set<Path> classes) {
         return IntStream.rangeClosed(1, FARTHEST)
                 .filter(distance -> classes.stream()
@@ -74,7 +74,7 @@ record Namesakes(Predicate<String> earlier) {
                 .orElse(1);
     }
 
-    /** The names of so many folders, that one last: {@code spring-monday}. */
+    /** Joins the names of the last {@code many} folders of the path, as in {@code spring-monday}. */
     private static String around(@Nullable Path folder, int many) {
         Deque<String> names = new ArrayDeque<>();
         for (Path each = folder;
@@ -91,9 +91,8 @@ record Namesakes(Predicate<String> earlier) {
     }
 
     /**
-     * Those of one class, whose names differ in letters that no file or table can tell apart. Each is called by a sum of the
-     * name as it was written, and keeps it: a number would depend on who else hands in. No learner can choose a name with that
-     * sign in it.
+     * Distinguishes learners of one class whose keys are equal after sanitising and case folding. Each key gets {@code ~} and a hash of the
+     * original name. Unlike a counter, the hash does not depend on who else hands in. A learner cannot choose a key with {@code ~}.
      */
     private List<Intake> spelled(Map<Path, Intake> named) {
         Map<String, Long> sharing = named.values().stream()

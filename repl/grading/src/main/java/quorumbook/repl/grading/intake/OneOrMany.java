@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Tells the submission of one learner from a folder that holds those of many. */
+/** Decides whether a folder is one learner's submission, or holds the submissions of many learners. */
 record OneOrMany(Collection<String> known) {
-    /** Whether it is a folder or an archive with an answer in it, however deep. */
+    /** Whether the item is a folder or an archive that contains an answer, at any depth. */
     boolean leadsToAnswers(Item item) {
         return !exercisesIn(item).isEmpty();
     }
@@ -20,7 +20,7 @@ record OneOrMany(Collection<String> known) {
                 : Set.of();
     }
 
-    /** Whether two of these answer the same exercise, as two learners do, and the weeks of one learner do not. */
+    /** Whether two of these answer the same exercise. That indicates two learners, and not one learner's folders for different weeks. */
     boolean shareAnExercise(List<Item> items) {
         Set<String> seen = new HashSet<>();
         return items.stream().flatMap(item -> exercisesIn(item).stream()).anyMatch(exercise -> !seen.add(exercise));
@@ -36,13 +36,14 @@ record OneOrMany(Collection<String> known) {
         List<Item> own = visible.stream().filter(this::isPartOfOne).toList();
         boolean marked = inside.stream().anyMatch(child -> child.name().equals(".git") || isTrack(child));
         if (own.isEmpty() && !marked) {
-            // Any other folder or archive could be another learner's, so it makes this a class.
+            // Any other folder or archive could be another learner's, and then this is a class's folder.
             return submitted
                     && visible.stream()
                             .filter(child -> !isSubmitted(child))
                             .allMatch(child -> child.kind() == Item.Kind.FILE && !Archives.isArchive(child.name()));
         }
-        // A learner may keep drafts beside the tracks, and in a class somebody may be called like a track.
+        // Tolerate some other entries: a learner may keep drafts beside the track folders, and in a class a learner may
+        // be named like a track.
         long allowed = Math.max(
                 own.isEmpty() ? 0 : 1, own.stream().filter(this::isTrack).count());
         return visible.stream()
@@ -55,7 +56,7 @@ record OneOrMany(Collection<String> known) {
                 <= allowed;
     }
 
-    /** A file such as {@code ana_tree.jsh}; {@code tree (1).jsh} names nobody. */
+    /** Whether it is an answer with a learner's name, such as {@code ana_tree.jsh}. {@code tree (1).jsh} has no such name. */
     private boolean isLooseAnswer(Item item) {
         AnswerName name = AnswerName.of(item.name(), "", known);
         return name.form() == AnswerName.Form.CODE
@@ -63,7 +64,7 @@ record OneOrMany(Collection<String> known) {
                 && AnswerName.owner(item.name(), known).codePoints().anyMatch(Character::isLetter);
     }
 
-    /** A track with an answer directly in it, an answer under its exact name, or the sources of a Maven project. */
+    /** True for the parts of one learner's submission: an exactly named answer, a track's folder with one, or a Maven project's sources. */
     private boolean isPartOfOne(Item child) {
         if (child.kind() != Item.Kind.FOLDER) {
             return AnswerName.of(child.name(), "", known).isExact();
@@ -84,7 +85,7 @@ record OneOrMany(Collection<String> known) {
         return known.stream().map(AnswerName::trackOf).anyMatch(item.name()::equalsIgnoreCase);
     }
 
-    /** What {@code /submit} writes, packed or not. */
+    /** Whether it has the name of the folder or archive that {@code /submit} writes. */
     private static boolean isSubmitted(Item item) {
         return Archives.withoutEnding(item.name()).equalsIgnoreCase("submission");
     }
