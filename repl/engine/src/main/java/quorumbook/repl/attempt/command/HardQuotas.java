@@ -6,14 +6,14 @@ import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.ServerSettings;
 import quorumbook.labs.cluster.Software;
 
-/** ZooKeeper enforces hard quotas only on request. Exercises do not request it, since a quota could refuse a check's writes. */
+/** ZooKeeper enforces hard quotas only if a property is set. Exercises leave it off, since a quota could refuse a check's writes. */
 public final class HardQuotas {
     private static final String PROPERTY = "zookeeper.enforceQuota";
     public static final ServerSettings ENFORCED = ServerSettings.DEFAULT.withSystemProperty(PROPERTY, true);
 
     private HardQuotas() {}
 
-    /** A sentence if the zkCli command sets a hard quota that this cluster ignores. */
+    /** A warning if the zkCli command sets a hard quota that this cluster ignores. */
     static Optional<String> note(String command, ClusterSpec cluster) {
         List<String> words = new Words(command).all();
         boolean isIgnored = words.contains("setquota")

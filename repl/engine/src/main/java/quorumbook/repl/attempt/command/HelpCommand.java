@@ -13,9 +13,9 @@ import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Lists the commands, or explains one. */
+/** Implements {@code /help}, which lists the commands or explains one. */
 public final class HelpCommand implements CommandHandler<AttemptSession> {
-    /** The tools and the predefined Java. Each has a page among the resources. */
+    /** The help topics for the tools and the predefined Java. Each has a Markdown file among the resources. */
     public static final List<String> TOPICS =
             List.of("zk", "kafka", "producer", "consumer", "admin", "given", "report", "connectString");
 
@@ -60,7 +60,7 @@ public final class HelpCommand implements CommandHandler<AttemptSession> {
         }
     }
 
-    /** One screen with these commands, which says where the others are. */
+    /** A one-screen list of these commands, with a hint on how to list the others. */
     public static Page overview(List<Command> commands) {
         return introduction()
                 .gap()

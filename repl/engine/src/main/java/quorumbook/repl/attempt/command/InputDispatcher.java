@@ -32,7 +32,7 @@ import quorumbook.repl.page.InputRunner;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Runs each input as a command, a tool or Java, and decides whether a failure is the learner's or ours. */
+/** Runs each input as a command, a tool or Java, and decides whether a failure is the learner's or an infrastructure failure. */
 public final class InputDispatcher implements InputRunner {
     private final CommandSet commands;
     private final InputReader reader;
@@ -40,7 +40,7 @@ public final class InputDispatcher implements InputRunner {
     private int runningScripts;
     private volatile Optional<Thread> busy = Optional.empty();
 
-    /** An input, and each script around it, compares this count with its value when it began. */
+    /** Counts interrupts. An input, and each enclosing script, was interrupted if the count has changed since it began. */
     private final AtomicInteger interrupts = new AtomicInteger();
 
     public InputDispatcher(CommandSet commands) {
@@ -83,7 +83,7 @@ public final class InputDispatcher implements InputRunner {
         return submitEach(text, this::submit);
     }
 
-    /** As {@link #submitAll}, for a caller that looks at each input before it {@linkplain #submit submits} it. */
+    /** Like {@link #submitAll}, for a caller that inspects each input before it {@linkplain #submit submits} it. */
     public Turn submitEach(String text, Function<String, Turn> submit) {
         List<String> inputs = inputs(text);
         int before = interrupts.get();
@@ -128,7 +128,7 @@ public final class InputDispatcher implements InputRunner {
         } catch (InterruptedException e) {
             return failed(Span.warning("Stopped."));
         } catch (StartDeclinedException e) {
-            // Otherwise each further line of a pasted text would ask again.
+            // Count it as an interrupt. Otherwise each further line of a pasted text would ask the same question.
             interrupts.incrementAndGet();
             return failed(Span.plain(String.valueOf(e.getMessage())));
         } catch (ClusterException | LessonException | IllegalArgumentException e) {
@@ -141,7 +141,8 @@ public final class InputDispatcher implements InputRunner {
             return failed(Span.bad(Resources.explained(String.valueOf(e.getMessage()))));
         } catch (Exception e) {
             String message = Unexpected.report(e);
-            // Stopping an input at a limit can make its I/O throw. The limit then decides who is to blame.
+            // Stopping an input at a limit can make its I/O throw. That is not an infrastructure failure: the limit
+            // decides whose fault it is.
             if (interrupts.get() == interruptsBefore) {
                 session.infrastructureFailed(message);
             }
@@ -196,7 +197,7 @@ public final class InputDispatcher implements InputRunner {
                 && !session.lab().questions().isEmpty();
     }
 
-    /** A submission has no {@code /search}. */
+    /** Explains the errors that the input has printed. Not in a submission, which cannot use the suggested {@code /search}. */
     private Turn offeringExplanations(AttemptSession session, Turn turn) {
         String errors = session.interpreters().takeErrors();
         if (!errors.isBlank() && !commands.isSubmission()) {
@@ -210,14 +211,14 @@ public final class InputDispatcher implements InputRunner {
         return Turn.FAILED;
     }
 
-    /** Runs a Kafka tool or Java, and returns when all brokers know what it has changed. */
+    /** Runs a Kafka tool or Java, and returns when all brokers have received its changes. */
     private static Turn runClient(AttemptSession session, Callable<Boolean> client) throws Exception {
         int linesBefore = session.typed().all().size();
         boolean succeeded = client.call();
         if (session.attemptNow().isPresent()) {
             session.attempt().letBrokersHear();
             boolean wasRecorded = session.typed().all().size() > linesBefore;
-            // The servers may have come to rest while the client was starting, and its result may depend on that.
+            // The servers may have settled while the client was starting, and its result may depend on that.
             if (wasRecorded && session.observeRest()) {
                 session.typed().note(new Fact.AfterRest());
             }
@@ -263,7 +264,8 @@ public final class InputDispatcher implements InputRunner {
             return commands.run(
                     command, new Words(command.expandsVariables() ? Variables.expand(session, arguments) : arguments));
         } catch (InterruptedException e) {
-            // It was stopped while it waited. Only a command for ready servers may have acted before that.
+            // The command was interrupted while it waited. It can have had an effect only if it controls servers and
+            // they were ready.
             if (!command.controlsServers() || session.attemptNow().isEmpty()) {
                 session.typed().dropRunning();
             }
@@ -295,7 +297,7 @@ public final class InputDispatcher implements InputRunner {
                 scripts.interrupted();
             }
             scripts.ended(turn);
-            // The script's last input has cleared it, but the wait for the next script must be interruptible.
+            // The script's last input has cleared this field, but the wait for the next script must be interruptible.
             busy = Optional.of(Thread.currentThread());
             next = turn == Turn.LEAVE ? Optional.empty() : scripts.next();
         }
@@ -324,12 +326,12 @@ public final class InputDispatcher implements InputRunner {
                 : runClient(session, () -> java(session, input));
     }
 
-    /** Nothing runs in the foreground instead, because it might never end. */
+    /** If the job cannot start, the Java is not run in the foreground instead, because it might never end. */
     private Turn startJob(AttemptSession session, String java) throws InterruptedException {
         if (!isTypedForProgram()) {
             return failed(Span.bad("To run Java in the background here, put it in a file and type /open FILE &"));
         }
-        // The compiler explains a syntax error.
+        // Malformed Java is passed on, so that the compiler explains the syntax error.
         if (!BackgroundCall.isPossibleFor(java) && BackgroundCall.isWellFormed(java)) {
             return failed(Span.bad("Only a call, a loop or a block can end with &, so nothing was run."));
         }
@@ -387,7 +389,7 @@ public final class InputDispatcher implements InputRunner {
         Evaluation evaluation =
                 notingStop(session, () -> isTypedForProgram() ? JobHint.evaluate(session, input) : session.java(input));
         ScratchFacts.noteResults(session, evaluation);
-        // The first mention of zk opens a session even so, and in an election that transaction counts.
+        // Keep an input without effect if it opened the session of zk, because that transaction can decide an election.
         if (interrupts.get() == before
                 && evaluation.hadNoEffect()
                 && zkSessions.equals(session.interpreters().sessions())) {
@@ -396,7 +398,7 @@ public final class InputDispatcher implements InputRunner {
         return evaluation.succeeded();
     }
 
-    /** For what might have gone on for ever. The time is rounded up to seconds. */
+    /** Runs work that may never end. If it is interrupted, records how long it ran, rounded up to seconds. */
     private <T> T notingStop(AttemptSession session, Callable<T> work) throws Exception {
         int before = interrupts.get();
         long begun = System.nanoTime();

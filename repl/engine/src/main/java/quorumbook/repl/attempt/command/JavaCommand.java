@@ -5,7 +5,7 @@ import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Starts the learner's JVM anew. */
+/** Implements {@code /java restart}, which restarts the agent JVM. */
 final class JavaCommand implements CommandHandler<AttemptSession> {
 
     @Override

@@ -13,7 +13,7 @@ public final class JobStarted {
         return Page.of(Span.faint(Message.of("Job {0} runs in the background. /jobs stop {0} ends it.", number)));
     }
 
-    /** For a job that a learner might take for a part of the solution. */
+    /** Adds a warning in an exercise, where a learner might think that the job is part of the solution. */
     public static Page page(AttemptSession session, int number) {
         Page started = page(number);
         return session.hasExercise()

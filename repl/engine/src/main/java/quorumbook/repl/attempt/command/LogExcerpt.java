@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import quorumbook.labs.kit.Message;
 
-/** Chooses the part of a log that {@code /logs} shows. It begins with the first line of an entry, never inside a stack trace. */
+/** Selects the part of a log that {@code /logs} shows. It begins with the first line of an entry, never inside a stack trace. */
 final class LogExcerpt {
     private static final Pattern ENTRY = Pattern.compile("\\[?(?:\\d{4}-\\d\\d-\\d\\d[ T])?\\d\\d:\\d\\d:\\d\\d");
     private static final Pattern ERROR = Pattern.compile(ENTRY.pattern() + ".{0,30}?\\b(?:ERROR|FATAL)\\b");
@@ -16,7 +16,7 @@ final class LogExcerpt {
 
     private LogExcerpt() {}
 
-    /** At least that many lines, if there are so many. */
+    /** The end of the log: at least that many lines, if the log has them. */
     static List<String> last(List<String> log, int lines) {
         int from = Math.max(0, log.size() - lines);
         for (int start = from; start >= 0 && start < log.size(); start--) {
@@ -27,7 +27,7 @@ final class LogExcerpt {
         return log.subList(from, log.size());
     }
 
-    /** From the first error of the last group of errors on; without errors, the {@link #last} lines. */
+    /** The log from the start of its last group of errors. If there are no errors, the {@link #last} lines. */
     static List<String> fromLastErrors(List<String> log, int lines) {
         int from = log.size();
         for (int at = log.size() - 1; at >= 0 && (from == log.size() || from - at <= LINES_BETWEEN_ERRORS); at--) {

@@ -17,7 +17,7 @@ import quorumbook.repl.page.Tone;
 
 /** Shows the log of a server, a drill's application or a worker, or sends it through filters such as {@code grep}. */
 final class LogsCommand implements CommandHandler<AttemptSession> {
-    /** Names the last stack trace of a Kafka tool, if there is one. */
+    /** {@code /logs tool} shows the last stack trace of a Kafka tool. */
     private static final String TOOL = "tool";
 
     private static final int USUAL = 20;

@@ -24,7 +24,7 @@ import quorumbook.repl.page.look.Columns;
 public final class Measurements {
     private Measurements() {}
 
-    /** To go above the verdict; empty if nothing was measured. */
+    /** The page to show above the verdict; empty if nothing was measured. */
     public static Page of(Lab lab, Report report) {
         return figures(lab, report)
                 .then(results(lab, report))
@@ -53,7 +53,7 @@ public final class Measurements {
                 .distinct();
     }
 
-    /** Nothing while a question is open, because the result for one question can give away the answer to another. */
+    /** The results to show with a wrong answer. None while a question is unanswered, because a result could reveal its answer. */
     private static Stream<ExperimentResult> besideWrongAnswer(LabQuestions lab, Report report) {
         History history = report.history();
         boolean hasWrongAnswer = report.judged().stream().anyMatch(each -> isWrongAnswer(report, each));
@@ -76,7 +76,7 @@ public final class Measurements {
         return report.evidence(judged).stream().anyMatch(Event.Predicted.class::isInstance);
     }
 
-    /** Any other failure than a wrong answer needs the screen. */
+    /** The experiments' results. Omitted if a check fails for another reason than a wrong answer, which needs the space. */
     private static Page results(LabQuestions lab, Report report) {
         boolean hasRoom = report.judged().stream()
                 .allMatch(each -> !(each.verdict() instanceof Verdict.Fail) || isWrongAnswer(report, each));

@@ -21,7 +21,7 @@ import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Starts, stops or disturbs servers, and shows the proof that it took effect. */
+/** Implements the commands that act on nodes, such as {@code /kill}, and shows the proof that each action took effect. */
 record NodeCommand(Command command) implements CommandHandler<AttemptSession> {
     private static final Map<Command, Verb> VERBS = Map.of(
             Command.START, Verb.STARTED,
@@ -59,7 +59,7 @@ record NodeCommand(Command command) implements CommandHandler<AttemptSession> {
             page.indented(2, Span.strong(ApplicationControl.apply(command, application.get())));
         }
         if (command == Command.STOP && !nodes.isEmpty()) {
-            // All at once, so that they hold no election in between.
+            // Stop them all at once, so that they hold no election in between.
             attempt.act(() -> cluster.stop(nodes)).forEach(proof -> show(proof, page));
             return Reply.done(page.done());
         }
@@ -71,14 +71,15 @@ record NodeCommand(Command command) implements CommandHandler<AttemptSession> {
         }
         if (command == Command.KILL && words.all().contains(LeaderWord.LEADER)) {
             session.screen().show(page.done());
-            // Otherwise a lesson's next example may reach a follower just as that closes its connections.
+            // Wait for the new leader. Otherwise a lesson's next example may reach a follower that is just closing its
+            // connections.
             Eventually.Sight<Observation> unused = AwaitCommand.settled(session, Members.of(cluster), Instant.now());
             return Reply.done(Page.empty());
         }
         return Reply.done(page.done());
     }
 
-    /** What the command would add to the history. */
+    /** The events that the command would add to the history. */
     List<Event.Done> plannedActions(AttemptSession session, Words words) throws InterruptedException {
         Verb verb = VERBS.get(command);
         if (verb == null) {
@@ -125,7 +126,7 @@ record NodeCommand(Command command) implements CommandHandler<AttemptSession> {
                 Span.faint(Message.of("  {0}", Texts.join("; ", evidence))));
     }
 
-    /** The history keeps that evidence, but a learner would take it for an error. */
+    /** Such evidence stays in the history but is not shown, because a learner would mistake it for an error. */
     private static boolean isAboutClosedPort(String evidence) {
         return Texts.sourceOf(evidence)
                 .filter(source -> source.template().equals(Proof.PORT_IS_CLOSED))

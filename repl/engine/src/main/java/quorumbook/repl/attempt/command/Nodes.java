@@ -9,11 +9,11 @@ import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.AttemptSession;
 
-/** The nodes that a command may name. */
+/** Resolves and lists the node names that commands accept. */
 public final class Nodes {
     private Nodes() {}
 
-    /** The node that was meant, or an error that lists those there are. */
+    /** The node with that name. Throws a {@link ClusterException} that lists the valid names if there is none. */
     static NodeId named(Cluster cluster, String word) {
         NodeId node = NodeId.parse(word)
                 .orElseThrow(() -> new ClusterException(Message.of(

@@ -51,7 +51,7 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
     }
 
     private static Page ask(AttemptSession session, String question) {
-        // Each Enter at a question comes here, and none of them belongs in a submission.
+        // Pressing Enter at a question runs /predict without an answer, which does not belong in a submission.
         session.typed().dropRunning();
         Page.Writing page = Page.writing()
                 .line(Span.plain(
@@ -99,7 +99,7 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
                     .filter(choices -> !choices.isEmpty())
                     .ifPresent(choices -> page.line(Span.plain(Message.of("The possible answers are {0}.", choices))));
         }
-        // The page has a field for the answer.
+        // The live page has an input field for the answer, so it needs no command.
         String command = session.screen().isInPage() ? "" : "/predict " + question + " ";
         session.lab()
                 .exampleAnswer(session.given(), question)
@@ -108,7 +108,7 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
         return page.done();
     }
 
-    /** All questions, each with the answer that holds now. */
+    /** Lists all questions, each with its current locked-in answer. */
     public static Page questions(AttemptSession session) {
         Page.Writing page = Page.writing();
         session.lab().questions().forEach((id, question) -> {

@@ -15,10 +15,10 @@ import quorumbook.repl.page.Span;
 
 /** Asks before a step after which a missing prediction would be too late, and throws {@link StartDeclinedException} on "no". */
 final class PredictionGuard {
-    /** A learner who has gone on once is not asked again in that attempt. */
+    /** A learner who has chosen to continue is not asked again in that attempt. */
     private Optional<Attempt> confirmedIn = Optional.empty();
 
-    /** Tries the exercise's own deadlines on the history as it would be after these actions. */
+    /** Asks for confirmation if these actions would make an answer too late by the exercise's own rules. */
     void beforeActions(AttemptSession session, List<Event.Done> actions) throws InterruptedException {
         Attempt attempt = session.attempt();
         if (session.isTrying()) {
@@ -31,7 +31,7 @@ final class PredictionGuard {
         confirm(session, due);
     }
 
-    /** A fault of {@code /try} may show the result of any experiment, and the learner has not chosen to cause it. */
+    /** A fault that {@code /try} injects may reveal the result of any experiment, and the learner has not chosen to cause it. */
     private static void requireAllAnswers(Attempt attempt) {
         List<String> open = attempt.lab().questions().keySet().stream()
                 .filter(id -> attempt.lockedIn(id).isEmpty())

@@ -15,17 +15,17 @@ public final class PromptAdvice {
 
     private PromptAdvice() {}
 
-    /** The command that shows a failure; empty if it needs a prompt. */
+    /** Filters a failure's {@code see} command: empty if it needs a prompt. */
     public static String see(String command) {
         return command.startsWith("/") && needsPrompt(command) ? "" : command;
     }
 
-    /** What to do after an unknown verdict. */
+    /** Filters the advice of an unknown verdict. */
     public static String next(String advice) {
         return needsPrompt(advice) ? "run the check again" : advice;
     }
 
-    /** Every run of a file starts anew, so it needs no {@code /reset}. */
+    /** Removes the advice to type {@code /reset} from a failure's text, because every run of a file starts with a new attempt. */
     public static String actual(String text) {
         return RESET.matcher(text).find()
                 ? RESET.matcher(Translator.current().text(text)).replaceFirst("")

@@ -16,11 +16,11 @@ import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** What {@code /cluster TOPIC} prints: the last records of each replica. */
+/** The output of {@code /cluster TOPIC}: the last records of each replica. */
 final class ReplicasPage {
     private static final Duration BUDGET = Duration.ofSeconds(10);
     private static final int MAX_PARTITIONS = 6;
-    /** What the names, the states and the high watermark leave of 80 columns. */
+    /** The part of 80 columns that remains beside the names, the states and the high watermark. */
     private static final int RECORDS_WIDTH = 57;
 
     private ReplicasPage() {}
@@ -33,7 +33,7 @@ final class ReplicasPage {
                 .toList();
     }
 
-    /** An unknown name is no failure, because hand-ins may have surplus words after /cluster. */
+    /** An unknown name only gives a warning, because hand-ins may have extra words after /cluster. */
     static Page read(AttemptSession session, String name) {
         if (!session.replicas().showsRecords()) {
             return Page.of(Span.warning("A drill does not show records. /cluster alone shows each replica's offsets."));
@@ -104,7 +104,7 @@ final class ReplicasPage {
                 .done();
     }
 
-    /** No character takes more columns than bytes. */
+    /** An upper bound for a column's width: no character takes more terminal columns than UTF-8 bytes. */
     private static int width(LogGrid grid, long offset) {
         return 2
                 + grid.rows().stream()

@@ -11,18 +11,15 @@ import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/**
- * What a command comes to: a page, whether it was done, failed, or means to leave, and perhaps scripts to be run next as
- * if they had been typed.
- */
+/** The result of a command: a page to show, an outcome (done, failed or exit), and optionally scripts to run as if they were typed. */
 public record Reply(Page page, Turn turn, Optional<Scripts> scripts) {
-    /** Scripts that come one after the other, each asked for when the one before has ended. */
+    /** A sequence of scripts. Each is requested when the previous one has ended. */
     @FunctionalInterface
     public interface Scripts {
-        /** Waits for the next; empty if there is no other. */
+        /** Waits for the next script. Empty if there are no more. */
         Optional<String> next() throws Exception;
 
-        /** After how long the latest script is stopped, as by Ctrl-C; empty if it ends by itself. */
+        /** The time after which the current script is stopped as if by Ctrl-C. Empty for no limit. */
         default Optional<Duration> stopAfter() {
             return Optional.empty();
         }
@@ -32,13 +29,13 @@ public record Reply(Page page, Turn turn, Optional<Scripts> scripts) {
             return false;
         }
 
-        /** Tells that the latest script was stopped, before {@link #ended} does. Its last input may have succeeded even so. */
+        /** Called before {@link #ended} if the current script was stopped. Its last input may still have succeeded. */
         default void interrupted() {}
 
-        /** Tells how the latest script ended. */
+        /** Called with the outcome of the current script. */
         default void ended(Turn turn) throws Exception {}
 
-        /** Surrounds each input of a script. After Ctrl-C, the remaining inputs do not get here. */
+        /** Wraps the execution of each input of a script. It is not called for the inputs that remain after Ctrl-C. */
         default Turn around(String input, Supplier<Turn> run) {
             return run.get();
         }
@@ -57,7 +54,7 @@ public record Reply(Page page, Turn turn, Optional<Scripts> scripts) {
         return new Reply(page, Turn.FAILED, Optional.empty());
     }
 
-    /** The command could not be done, and what to do next, in one or two sentences. */
+    /** A failure whose message says, in one or two sentences, why the command cannot run and what to do next. */
     public static Reply refused(String sentence) {
         return failed(Page.of(Span.bad(sentence)));
     }
@@ -66,7 +63,7 @@ public record Reply(Page page, Turn turn, Optional<Scripts> scripts) {
         return new Reply(page, Turn.LEAVE, Optional.empty());
     }
 
-    /** What the script comes to is what the command comes to. */
+    /** Runs the script next. Its outcome becomes the command's outcome. */
     public static Reply run(String script) {
         return run(script, (input, run) -> run.get(), () -> {});
     }
@@ -92,7 +89,7 @@ public record Reply(Page page, Turn turn, Optional<Scripts> scripts) {
         });
     }
 
-    /** What the last script comes to is what the command comes to. */
+    /** Runs the scripts next. The outcome of the last one becomes the command's outcome. */
     public static Reply runAll(Scripts scripts) {
         return new Reply(Page.empty(), Turn.DONE, Optional.of(scripts));
     }

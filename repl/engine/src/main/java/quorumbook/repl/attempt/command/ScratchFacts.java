@@ -8,7 +8,7 @@ import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.input.JavaWords;
 
-/** Notes where JShell's scratch variables, such as {@code $5}, come from. Another JShell gives them other numbers. */
+/** Records where JShell's scratch variables, such as {@code $5}, come from, because a replay in another JShell numbers them differently. */
 final class ScratchFacts {
     private static final String NAME = "\\$\\d+";
 
@@ -23,7 +23,7 @@ final class ScratchFacts {
             line.facts(Fact.Inherited.class)
                     .forEach(known -> used.remove(known.variable().name()));
         });
-        // Reading the variables calls toString on each of them.
+        // Read the variables only if needed, because that calls toString on each of them.
         if (!used.isEmpty()) {
             session.interpreters().variables().stream()
                     .filter(variable -> used.contains(variable.name()) && !java.startsWith("var " + variable.name()))

@@ -16,11 +16,11 @@ import quorumbook.repl.page.look.PageWriter;
 import quorumbook.repl.page.timeline.ExampleText;
 import quorumbook.repl.page.timeline.FailureDetails;
 
-/** A report for the prompt, where it must fit on a screen of 80 by 24. Only the first problem is explained. */
+/** Formats a report for the prompt, where it must fit on a screen of 80 by 24. Only the first problem is explained. */
 public final class ScreenVerdict {
     private static final int COLUMNS = 80;
 
-    /** The prompt, the status line and the name of the checked file take one row each, and the address of the failure's page two. */
+    /** Of the 24 rows, the prompt, the status line and the checked file's name take one each, and the failure page's URL two. */
     private static final int ROWS = 19;
 
     private static final int MIN_STEP_ROWS = 5;
@@ -45,8 +45,8 @@ public final class ScreenVerdict {
     }
 
     /**
-     * @param moments the numbers of the moments of the timeline in which a claim broke
-     * @param above what else this check shows
+     * @param moments the numbers of the timeline's moments at which a claim was violated
+     * @param above the other output of this check, which is shown above the verdict
      */
     public static Page of(Report report, Function<Judged, List<Integer>> moments, NextSteps next, Page above) {
         ScreenVerdict verdict = new ScreenVerdict(report, moments, next);
@@ -67,7 +67,7 @@ public final class ScreenVerdict {
         return new PageWriter(Look.plain()).rows(page, COLUMNS).size();
     }
 
-    /** The other checks have one line each, except that those which were skipped are only counted. */
+    /** Lists all checks, and explains the first problem. The others get one line each, and skipped ones are only counted. */
     private Page everyCheck() {
         Page.Writing page = Page.writing();
         int skipped = 0;
@@ -97,7 +97,7 @@ public final class ScreenVerdict {
                 .done();
     }
 
-    /** The steps get the rows that the reasons and the cause's line of code leave. Further lines of code get the rest. */
+    /** Shows only this failure. Rows go first to its reasons and the causing line of code, then to the steps, then to more code. */
     private Page onlyFailure(Judged failed, int room) {
         Page closing = closing(failed);
         ExampleText shortest = Verdicts.example(report, failed, MIN_STEP_ROWS);
@@ -125,7 +125,7 @@ public final class ScreenVerdict {
         return page.page(closing).done();
     }
 
-    /** Ends at a line that an exception or a waiting thread has quoted already, since the later ones matter less. */
+    /** The code lines to quote. Stops at a line that the failure's details already show, since the later ones matter less. */
     private List<ExampleText.Quote> quotes(ExampleText example) {
         return example.quotes().stream()
                 .takeWhile(quote -> details.rows().stream()
@@ -150,7 +150,7 @@ public final class ScreenVerdict {
         Verdicts.reasons(page, Verdicts.seeAtPrompt(judged, shown, moments.apply(judged)), shown);
     }
 
-    /** The other failures by their headlines. */
+    /** The headlines of the other failures, and the last line of the verdict. */
     private Page closing(Judged failed) {
         Page.Writing page = Page.writing();
         report.judged().stream()

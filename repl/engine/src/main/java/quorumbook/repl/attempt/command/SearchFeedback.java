@@ -13,7 +13,7 @@ import quorumbook.repl.attempt.CheckProgress;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Tells the learner what one check has found so far. What the verdict will repeat, or may contradict, is only progress. */
+/** Shows the learner what a running search has found. Findings that the verdict repeats or may contradict are shown only as progress. */
 public final class SearchFeedback implements SearchListener {
     private final Consumer<Page> output;
     private final Consumer<String> progress;
@@ -25,7 +25,7 @@ public final class SearchFeedback implements SearchListener {
     /**
      * @param output shows a page that stays above the verdict
      * @param progress shows a line until the next one replaces it
-     * @param memory keeps the case that the next check of this exercise tries first
+     * @param memory stores the case that the next check of this exercise tries first
      */
     public SearchFeedback(
             Consumer<Page> output,

@@ -5,7 +5,7 @@ import quorumbook.labs.observe.ServerSight;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.Span;
 
-/** What a server looks like in a word: for the status line, for {@code /cluster}. */
+/** Formats a server's role or condition as a word, for the status line and {@code /cluster}. */
 public final class Sights {
     private Sights() {}
 

@@ -13,7 +13,7 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.timeline.OutputText;
 
-/** Runs the program of a project by hand, with the sub-commands that the project defines. */
+/** Implements {@code /system}, with which the learner runs a project's program through the sub-commands that the project defines. */
 public final class SystemCommand implements CommandHandler<AttemptSession> {
     private static final int CELL_WIDTH = 60;
 
@@ -59,7 +59,7 @@ public final class SystemCommand implements CommandHandler<AttemptSession> {
         }
     }
 
-    /** The table that {@code /cluster} shows too; empty if there are no copies. */
+    /** The table of the program's workers, which {@code /cluster} shows too. Empty if there are none. */
     static Page copies(Bench bench) {
         List<List<Span>> rows = RunningSystem.status(bench).stream()
                 .map(copy -> List.of(

@@ -8,7 +8,7 @@ import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.page.timeline.Break;
 import quorumbook.repl.page.timeline.Timeline;
 
-/** The timeline of the open attempt, marked where the last check found a claim broken. */
+/** Builds the timeline of the current attempt, with a mark wherever the last check found a claim violated. */
 public final class Timelines {
     private Timelines() {}
 
@@ -24,7 +24,7 @@ public final class Timelines {
         }
     }
 
-    /** The events worth going to. If the check itself caused the faults, the moment at which a prediction was typed shows nothing. */
+    /** The events to point the learner to. Predictions are omitted if the check caused the faults, since their moment shows nothing. */
     public static List<Event> eventsToShow(Report report, Report.Judged judged) {
         boolean hasFaults = report.history()
                 .sinceLast(History.TRIAL)

@@ -15,7 +15,7 @@ import quorumbook.repl.page.Span;
 
 /** Runs a line of ZooKeeper's shell or of a tool, and records it if it can affect a verdict. */
 record ToolLines(AttemptSession session, boolean isSubmission) {
-    /** It is not recorded, because a tool's line is recorded with the file that it reads. */
+    /** This input is not recorded, because a tool's line is recorded together with the content of the file that it reads. */
     Turn writeFile(String input) throws InterruptedException {
         Pipeline line = parse(input);
         String text = String.join("\n", line.input().orElseThrow());

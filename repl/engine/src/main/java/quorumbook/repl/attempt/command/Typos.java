@@ -12,7 +12,7 @@ final class Typos {
     private static final String CLASS_PATH =
             "The class path is set at the start: use the option --class-path to add jars.";
 
-    /** What to do in place of the commands that only jshell has. */
+    /** Advice for the commands that only jshell has. */
     private static final Map<String, String> OF_JSHELL = Map.of(
             "imports",
             LIST,

@@ -18,7 +18,7 @@ import quorumbook.repl.page.Span;
 final class Variables {
     private static final Pattern NAME = Pattern.compile("\\$\\{?[A-Za-z]");
 
-    /** Neither a nested class nor a folder such as $KAFKA_HOME/bin. */
+    /** Matches a use of a variable, but not a nested class or a folder such as $KAFKA_HOME/bin. */
     private static final Pattern USE =
             Pattern.compile("\\$\\{?([a-z]\\w*|(?<!\\w\\$)[A-Z][A-Z_\\d]*+\\b(?!}?[/\\\\]))");
 
@@ -28,7 +28,7 @@ final class Variables {
 
     static String expand(AttemptSession session, String text) {
         String given = Submission.particular(text, session.given().values());
-        // Reading the variables calls toString on each of them.
+        // Read the variables only if needed, because that calls toString on each of them.
         if (!NAME.matcher(given).find()) {
             return given;
         }
@@ -44,7 +44,8 @@ final class Variables {
                     .filter(name -> !known.contains(name))
                     .forEach(name -> session.screen().show(Page.of(Span.warning(unknown(name, known)))));
         }
-        // A given value's name ends at an underscore, and that of a shell's variable does not.
+        // Replace names with underscores first. Given.fill ends a name at an underscore, but a shell variable's name
+        // may contain one.
         String withLongNames = WITH_UNDERSCORE
                 .matcher(given)
                 .replaceAll(use -> Matcher.quoteReplacement(
@@ -63,7 +64,7 @@ final class Variables {
                         "$" + name));
     }
 
-    /** Those of the learner's variables, by name. */
+    /** The types of the learner's variables, by variable name. */
     static Map<String, String> types(AttemptSession session) throws InterruptedException {
         session.awaitReady();
         Map<String, String> types = new HashMap<>();

@@ -25,7 +25,7 @@ import quorumbook.repl.page.look.Columns;
 import quorumbook.repl.page.timeline.ExampleText;
 import quorumbook.repl.page.timeline.FailureDetails;
 
-/** How a report looks: each claim with its verdict; what failed with expected, actual and the command that shows it. */
+/** Formats a report: each claim with its verdict, and for a failure the expected and actual state and a command that shows it. */
 public final class Verdicts {
     private static final int INDENT = 12;
     private static final String TIMELINE = "/timeline";
@@ -36,7 +36,7 @@ public final class Verdicts {
         return page(report, judged -> List.of(), NextSteps.USUAL);
     }
 
-    /** @param moments the numbers of the moments of the timeline in which a claim broke */
+    /** @param moments the numbers of the timeline's moments at which a claim was violated */
     static Page page(Report report, Function<Judged, List<Integer>> moments, NextSteps next) {
         return Page.writing()
                 .page(claims(report, (judged, details) -> seeAtPrompt(judged, details, moments.apply(judged))))
@@ -55,7 +55,7 @@ public final class Verdicts {
                         count)));
     }
 
-    /** The claims and the outcome, for who has no prompt at which to go on. */
+    /** The claims and the outcome, for a reader who has no prompt. */
     public static Page result(Report report) {
         return Page.writing()
                 .page(claims(report))
@@ -69,10 +69,11 @@ public final class Verdicts {
         return claims(report, (judged, details) -> withoutPrompt(judged.verdict()));
     }
 
-    /** @param advised the verdict with the advice that fits where the page is shown */
+    /** @param advised returns the verdict with the advice that suits the place where the page is shown */
     private static Page claims(Report report, BiFunction<Judged, FailureDetails, Verdict> advised) {
         Page.Writing page = Page.writing();
-        // Without a failed or unknown check, only their own reasons explain the skipped ones.
+        // List the skipped checks only if no check is failed or unknown, because then nothing else explains why they
+        // were skipped.
         List<Judged> all = report.judged().stream()
                 .filter(each ->
                         !(each.verdict() instanceof Verdict.Skipped) || report.outcome() == Verdict.Outcome.SKIPPED)
@@ -82,7 +83,7 @@ public final class Verdicts {
             Judged judged = all.get(index);
             page.page(scopeOfTicks(report, judged));
             claim(page, report, judged);
-            // Checks with the same reason give it once, below the last of them.
+            // If consecutive checks have the same reason, show it once, below the last of them.
             if (index + 1 == all.size()
                     || !judged.verdict().equals(all.get(index + 1).verdict())) {
                 FailureDetails details = details(report, judged, FailureDetails.Size.PAGE);
@@ -96,7 +97,7 @@ public final class Verdicts {
                 .done();
     }
 
-    /** Empty except before a failed extended check, whose case would otherwise seem to disprove the ticks above it. */
+    /** A note before a failed extended check, which would otherwise seem to contradict the passed checks above it. Else empty. */
     static Page scopeOfTicks(Report report, Judged next) {
         return next.verdict() instanceof Verdict.Fail && report.extended().equals(Optional.of(next))
                 ? Page.of(Span.faint("The checks above had only the task's faults. The extended check adds more:"))
@@ -210,7 +211,7 @@ public final class Verdicts {
         page.indented(INDENT, Span.faint(padded(name)), words);
     }
 
-    /** What happened if the check has failed, and otherwise its claim. */
+    /** The failure's headline if the check has failed, and otherwise its claim. */
     public static String heading(Report report, Judged judged) {
         if (judged.verdict() instanceof Verdict.Fail) {
             return Headline.of(report, judged).text();
@@ -268,7 +269,7 @@ public final class Verdicts {
         }
     }
 
-    /** For a learner who has asked for the extended check; empty if it has run. */
+    /** Explains why the extended check that the learner requested did not run. Empty if it ran. */
     public static Page whyNotExtended(LabChecks lab, Report report) {
         if (report.extended().isPresent()) {
             return Page.empty();

@@ -8,12 +8,12 @@ import quorumbook.repl.file.SavedText;
 import quorumbook.repl.input.ShellWords;
 
 /**
- * What stands behind a command's name.
+ * The arguments of a prompt command.
  *
- * @param text all of it, as typed, without blanks around it
+ * @param text everything after the command's name, without leading and trailing whitespace
  */
 public record Words(String text) {
-    /** An apostrophe inside a name, or a backslash before a letter, is part of the name. */
+    /** Matches shell quoting or escaping. An apostrophe inside a name, or a backslash before a letter, is part of the name. */
     private static final Pattern SHELL_SYNTAX = Pattern.compile("(?:^|/)([\"']).+\\1|\\\\\\W");
 
     public Words {
@@ -28,7 +28,7 @@ public record Words(String text) {
         return text.isEmpty();
     }
 
-    /** All of it as the name of a file or folder: plain, or quoted or escaped as a terminal writes a file that is dragged into it. */
+    /** The whole text as a path. It may be quoted or escaped, as a terminal does when a file is dragged into it. */
     public Path path() {
         return SavedText.path(new File(text).exists() ? text : unquoted(File.separatorChar));
     }
@@ -47,7 +47,7 @@ public record Words(String text) {
         return isEmpty() ? "" : all().get(0);
     }
 
-    /** Everything behind the first word, as typed. */
+    /** Everything after the first word, as typed. */
     public String rest() {
         return text.substring(first().length()).strip();
     }

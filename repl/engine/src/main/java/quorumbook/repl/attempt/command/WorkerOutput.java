@@ -11,7 +11,7 @@ import quorumbook.labs.kit.RunningSystem;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.page.timeline.OutputText;
 
-/** The part of {@code /logs} that shows what the workers of the last check, and the copies of {@code /system}, printed and threw. */
+/** The part of {@code /logs} that shows the output and exceptions of the workers of the last check and of {@code /system}. */
 final class WorkerOutput {
     private WorkerOutput() {}
 
@@ -29,7 +29,7 @@ final class WorkerOutput {
                 .toList();
     }
 
-    /** The name as a verdict shows it, such as {@code member 2}, becomes one word. */
+    /** If the arguments begin with a worker's name as a verdict shows it, such as {@code member 2}, joins it into one word. */
     static Words withJoinedName(AttemptSession session, Words words) {
         return session.latestReport().stream()
                 .flatMap(report -> workers(report.history()))
@@ -39,7 +39,7 @@ final class WorkerOutput {
                 .orElse(words);
     }
 
-    /** Empty if there is no such copy, and the last check had no such worker. */
+    /** The worker's output. Empty if neither {@code /system} nor the last check has a worker with that name. */
     static Optional<List<String>> lines(AttemptSession session, String name) {
         return session.attemptNow()
                 .flatMap(attempt -> attempt.bench().findBackground(RunningSystem.class))

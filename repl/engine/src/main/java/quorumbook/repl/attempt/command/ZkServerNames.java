@@ -54,7 +54,7 @@ final class ZkServerNames {
         return found.matches() ? Optional.of(NodeId.zk(Integer.parseInt(found.group(1)))) : Optional.empty();
     }
 
-    /** The learner wrote these files, so another path is another file, and the server would not start from it. */
+    /** Accepts only the exact paths of the learner's own config files, because the server would not start from any other file. */
     private static Optional<NodeId> installed(String file, HandInstalled spec) {
         return all(spec).stream()
                 .filter(server -> file.replaceFirst("^\\./", "").equals(server + "/zoo.cfg")

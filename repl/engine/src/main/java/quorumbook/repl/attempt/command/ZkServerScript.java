@@ -14,7 +14,7 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
 /**
- * {@code zkServer.sh} for the lab's servers. To start, stop or restart one, it runs the prompt command of that name, so the
+ * Emulates {@code zkServer.sh} for the attempt's servers. To start, stop or restart one, it runs the prompt command of that name, so the
  * history and a submission contain {@code /stop zk2} whichever of the two was typed.
  */
 public final class ZkServerScript {
@@ -40,7 +40,7 @@ public final class ZkServerScript {
     }
 
     /**
-     * A status succeeds whatever it reports, unlike the real script's: a server that is down must not end a piped script.
+     * Unlike in the real script, {@code status} always succeeds, because a server that is down must not end a piped script.
      *
      * @throws IllegalArgumentException if the line cannot be run; the message is for the learner
      */

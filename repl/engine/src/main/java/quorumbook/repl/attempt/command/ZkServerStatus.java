@@ -30,7 +30,7 @@ record ZkServerStatus(List<String> lines, List<String> notes) {
         for (NodeId server : servers) {
             Condition condition = cluster.condition(server);
             conditions.put(server, condition);
-            // Another program may listen at the port of a server that is down.
+            // Query only running servers, because another program may listen at the port of a server that is down.
             if (condition == Condition.RUNNING || condition == Condition.ISOLATED) {
                 asked.put(server, cluster.client(server));
             }
@@ -44,7 +44,7 @@ record ZkServerStatus(List<String> lines, List<String> notes) {
                         .stream())
                 .toList();
         if (servers.size() > 1) {
-            // With the name on every line, "| grep leader" still says who leads.
+            // With the name on every line, "| grep leader" still shows which server leads.
             return new ZkServerStatus(
                     servers.stream()
                             .map(server -> server + ": " + result(answers.getOrDefault(server, "")))
@@ -56,7 +56,7 @@ record ZkServerStatus(List<String> lines, List<String> notes) {
         Endpoint client = cluster.client(server);
         String port =
                 "Client port found: %d. Client address: %s. Client SSL: false.".formatted(client.port(), client.host());
-        // The learner's own zoo.cfg may name another port than the one that was asked.
+        // The learner's own zoo.cfg may name a different port from the one that was queried.
         boolean isKnown = !(cluster.spec() instanceof HandInstalled) || answers.containsKey(server);
         return new ZkServerStatus(isKnown ? List.of(port, result) : List.of(result), notes);
     }
