@@ -27,7 +27,7 @@ import quorumbook.repl.i18n.AnswerWords;
 import quorumbook.repl.i18n.Languages;
 import quorumbook.repl.i18n.Translator;
 
-/** The lessons in their order, each joined by its id with its lab, its starter file and its answers. */
+/** The content of a course: its lessons in order, and for each lesson id the exercise, the starter file and the answers. */
 public final class Book {
     private final Path home;
     private final Optional<CourseFolder> course;
@@ -35,7 +35,7 @@ public final class Book {
     private final Translator translator;
     private final AnswerWords answerWords;
 
-    /** Grading a class opens the same lesson hundreds of times. */
+    /** A cache, because grading a class opens the same lesson hundreds of times. */
     private final Map<LessonId, Read> lessons = new ConcurrentHashMap<>();
 
     private record Read(Lesson lesson, Instant written) {}
@@ -78,7 +78,7 @@ public final class Book {
         return new Languages(course.isPresent() ? List.of(builtIn, course.get().root()) : List.of(builtIn));
     }
 
-    /** The same book, for a sub-command that shows results to learners in that language. */
+    /** The same course, for a sub-command that shows results to learners in that language. */
     public Book withLanguage(String language) {
         return new Book(home, course, languages().load(language));
     }
@@ -116,7 +116,7 @@ public final class Book {
         return exercises().stream().map(LessonId::toString).toList();
     }
 
-    /** As its text is now: an author may be writing it. */
+    /** The lesson's current text. It is read again if the file has changed, because an author may be editing it. */
     public Lesson lesson(LessonId id) {
 
         LessonReader reader = new LessonReader(folderWith(id + ".md"));
@@ -130,7 +130,7 @@ public final class Book {
         return lesson;
     }
 
-    /** None for a lesson that cannot be read, so that an author's draft does not stop the grading of other exercises. */
+    /** Empty for a lesson that cannot be read, so that an author's draft does not stop the grading of other exercises. */
     public List<Block.Run> javaExamples(LessonId id) {
         try {
             return lesson(id).runs().stream()
@@ -141,12 +141,12 @@ public final class Book {
         }
     }
 
-    /** On the core path, a chapter may begin and end with other lessons. */
+    /** The lesson as the core path shows it. A chapter's first and last lesson may differ there, which moves the chapter's texts. */
     public Lesson lessonOnCorePath(LessonId id) {
         return syllabus.withChapterText(new LessonReader(folderWith(id + ".md")).read(id), syllabus.core()::contains);
     }
 
-    /** A course's own file takes the place of the built-in one. */
+    /** The folder that has the file. A course's own file overrides the built-in one. */
     private Path folderWith(String file) {
         return course.map(CourseFolder::root)
                 .filter(root -> Files.exists(root.resolve(file)))
@@ -167,12 +167,12 @@ public final class Book {
         return lab(id).filter(lab -> lab.programs() > 0).isPresent();
     }
 
-    /** Present if the lesson is a later stage of a project. */
+    /** The previous stage, if the lesson is a later stage of a project. */
     public Optional<LessonId> stageBefore(LessonId id) {
         return lab(id).flatMap(Project::stageBefore).map(stage -> LessonId.of(stage.toString()));
     }
 
-    /** The lesson itself, unless it is a later stage of a project. */
+    /** The first stage of the lesson's project, or the lesson itself if it is not a later stage. */
     public LessonId firstStage(LessonId id) {
         return stageBefore(id).map(this::firstStage).orElse(id);
     }

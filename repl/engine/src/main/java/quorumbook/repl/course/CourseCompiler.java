@@ -51,7 +51,7 @@ final class CourseCompiler {
         return load(classes, sources);
     }
 
-    /** Classes hold copies of the kit's constants, so another build of the kit needs another compilation. */
+    /** Part of the cache key. javac inlines the kit's constants, so another build of the kit needs a new compilation. */
     private static String kitVersion() throws IOException {
         java.net.URLConnection kit =
                 Objects.requireNonNull(Lab.class.getResource("Lab.class")).openConnection();
@@ -117,7 +117,7 @@ final class CourseCompiler {
                 return Optional.empty();
             }
             Lab lab = type.asSubclass(Lab.class).getConstructor().newInstance();
-            // A mistake in these would otherwise show only in the middle of a lesson.
+            // Call these now, because a mistake in them would otherwise show only in the middle of a lesson.
             lab.cluster(lab.given(1));
             lab.checks();
             return Optional.of(lab);

@@ -27,7 +27,7 @@ import quorumbook.repl.file.Sha256;
  *
  * @param sources its Java files
  * @param labs the exercises that they define
- * @param digest of the syllabus and the sources, which decide verdicts; lesson text does not
+ * @param digest a hash of the syllabus and the sources, which decide verdicts; it excludes the lessons' text
  */
 public record CourseFolder(Path root, Syllabus syllabus, List<Path> sources, List<Lab> labs, String digest) {
     /** Folders of a course that hold no exercises: its answers, and what an IDE builds. */
@@ -104,7 +104,7 @@ public record CourseFolder(Path root, Syllabus syllabus, List<Path> sources, Lis
         return tracks(root, syllabus);
     }
 
-    /** The same on every system, whichever line ends a checkout has. */
+    /** A hash of the files that is the same on every system, whichever line ends a checkout has. */
     private static String digest(Path root, List<Path> files) throws IOException {
         StringBuilder all = new StringBuilder();
         for (Path file : files) {
@@ -129,7 +129,7 @@ public record CourseFolder(Path root, Syllabus syllabus, List<Path> sources, Lis
                 .findFirst();
     }
 
-    /** The name of its folder, under which a learner's progress is kept. */
+    /** The name of the course's folder, under which a learner's progress is stored. */
     public String name() {
         return String.valueOf(root.toAbsolutePath().normalize().getFileName());
     }

@@ -26,7 +26,7 @@ import quorumbook.repl.file.SavedText;
 
 /** Verifies that a course's syllabus, lessons and exercises refer to the same things. */
 final class CourseLint {
-    /** The built-in lessons of 1.0.0. A course may have used the id of a later one before we did. */
+    /** Only the ids of the built-in lessons of 1.0.0 are reserved. A course may have used an id before a later built-in lesson did. */
     private static final int LAST_RESERVED_GENERATION = 1;
 
     private final CourseFolder course;
@@ -57,7 +57,7 @@ final class CourseLint {
         return CourseCompiler.source(lab.getClass().getName(), course.sources());
     }
 
-    /** The grader gives a project's package to every exercise whose id begins with the project's. */
+    /** Checks that a project lists all exercises whose id begins with its own, because the grader gives them the project's package. */
     private void stages(Lab lab) {
         Project.containing(lab).ifPresent(project -> {
             Set<LabId> named = course.labs().stream()

@@ -21,14 +21,14 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.i18n.Translator;
 
-/** Short explanations of the errors and settings that people meet most. They are data, as are the other names of subjects. */
+/** Short explanations of common errors and settings, from {@code glossary.yaml}, and search synonyms, from {@code synonyms.yaml}. */
 public final class Glossary {
     private static final String KAFKA_LOG_FIELD =
             "\\b(?:(?:client|group|groupInstance|transactional|broker|node|cluster)Id|isolationLevel|securityProtocol)\\W";
     private static final String JDK_NAMESAKE = "java\\.util\\.[\\w.]+";
     private static final String ZOOKEEPER_RECONNECTS = "except it is a SessionExpiredException";
 
-    /** A healthy server names many settings at this level. The pasted text may go on with an exception or a warning. */
+    /** The text of an INFO line, in which a healthy server names many settings. It ends at a following exception or warning. */
     private static final String INFO_TEXT =
             "\\bINFO\\b.*?(?=\\b(?:WARN|ERROR|FATAL|[\\w.$]{1,200}(?:Exception|Error))\\b|$)";
 
@@ -36,10 +36,10 @@ public final class Glossary {
     public static final Pattern FALSE_TERMS =
             Pattern.compile(String.join("|", KAFKA_LOG_FIELD, JDK_NAMESAKE, ZOOKEEPER_RECONNECTS, INFO_TEXT));
 
-    /** What may stand between two parts of a message. */
+    /** Matches the variable text between two fixed parts of a message. */
     private static final String GAP = ".{0,200}?";
 
-    /** A name with its package and outer class. */
+    /** Matches a name, including its package and outer class. */
     private static final Pattern WORD = Pattern.compile("\\w++(?:[.$]\\w++){0,20}");
 
     private static final Pattern ERROR_CODE = Pattern.compile("[A-Z]+(?:_[A-Z]+)+");
@@ -82,7 +82,7 @@ public final class Glossary {
             return terms.stream().map(Glossary::key).toList();
         }
 
-        /** A term with a dot is a setting, although a name such as {@code GROUP_ID} has its key. */
+        /** The term that matches one of the error names. Terms with a dot are settings and are skipped, even if their key matches. */
         private Optional<String> errorAmong(List<String> names) {
             return names.stream()
                     .flatMap(name -> terms.stream().filter(term -> key(term).equals(key(name))))
@@ -98,7 +98,7 @@ public final class Glossary {
      * @param entry a term of the entry that explains it, or empty
      */
     public record Subject(String english, List<LessonId> lessons, String entry, boolean isIgnored) {
-        /** What is translated. A name alone would share its translation with a lesson that has the same word. */
+        /** The text to translate. It has a label, because a bare name would share its translation with the same word in a lesson. */
         public String source() {
             return SUBJECT_LABEL + english;
         }
@@ -130,13 +130,13 @@ public final class Glossary {
     }
 
     /**
-     * The entries for a name in any case, such as {@code nonode}, or for a pasted line. Only the best kind of evidence counts: a
-     * message says more than the name of its exception, and that says more than a symptom.
+     * The entries for a name in upper or lower case, such as {@code nonode}, or for a pasted line. Only the most specific kind of match is
+     * returned: a message is more specific than an exception's name, which is more specific than a symptom.
      */
     public static List<Entry> search(String query) {
-        // Without a library class's package, or a setting's value.
+        // Remove a library class's package, or a setting's value.
         String wholeName = query.replaceFirst("^(?!java\\.)[a-z][\\w.$]*[.$](?=[A-Z])|=.*", "");
-        // Among other words, "timeout" is not the name of an exception.
+        // Skip ordinary words: in a longer text, "timeout" is not the name of an exception.
         Stream<String> names =
                 words(query).filter(word -> !word.matches("[A-Za-z][a-z]*")).map(Glossary::withoutPackage);
         return Stream.of(
@@ -155,7 +155,7 @@ public final class Glossary {
                 .toList();
     }
 
-    /** The message that ends last comes first, because a log line and a stack trace both end with the cause. */
+    /** The entries whose messages occur in the text. The last match comes first, because logs and stack traces end with the cause. */
     private static List<Entry> quoted(String text, Function<Entry, List<String>> messages) {
         String letters = lettersAndDigits(text);
         return ENTRIES.stream()
@@ -173,7 +173,7 @@ public final class Glossary {
                 .orElse(0);
     }
 
-    /** Versions differ in punctuation, and a terminal may wrap a line inside a word. */
+    /** Normalizes a message, because versions differ in punctuation, and a terminal may wrap a line inside a word. */
     private static String lettersAndDigits(String text) {
         return lowerCase(text).replaceAll("[^\\p{L}\\p{N}]", "");
     }
@@ -186,8 +186,8 @@ public final class Glossary {
     public record Explanation(String term, Entry entry) {}
 
     /**
-     * The entries for the errors in this output, best first. As in {@link #search}, a message says more than a name. An exception of the
-     * JDK needs its message.
+     * The entries for the errors in this output, best first. As in {@link #search}, a matching message ranks above a matching name. An
+     * exception of the JDK matches only by its message.
      */
     public static List<Explanation> errorsIn(String output) {
         List<String> names = words(output)
@@ -213,7 +213,7 @@ public final class Glossary {
         return lowerCase(word).matches(".*(?:exception|error)") ? word.replaceFirst(".*[.$]", "") : word;
     }
 
-    /** The same for {@code NotEnoughReplicasException} and {@code NOT_ENOUGH_REPLICAS}. */
+    /** The lookup key, which is the same for {@code NotEnoughReplicasException} and {@code NOT_ENOUGH_REPLICAS}. */
     private static String key(String name) {
         return lowerCase(name).replaceAll("[^a-z0-9]", "").replaceFirst("exception$", "");
     }

@@ -29,9 +29,9 @@ import quorumbook.repl.file.SavedText;
 import quorumbook.repl.input.JavaParsing;
 
 /**
- * Finds the sentences of {@code onFailure} and {@code promise} that no learner would read. A sentence is selected by the exact wording
- * of an expectation, so that wording must occur elsewhere in the exercise's code, or in the kit. Only literals are compared,
- * because a constant that both places share cannot differ.
+ * Finds the sentences of {@code onFailure} and {@code promise} that would never be shown. A sentence is selected by the exact wording of an
+ * expectation, so that wording must occur elsewhere in the exercise's code, or in the kit. Only literals are compared, because a constant
+ * that both places share cannot differ.
  */
 public final class UnmatchedHeadlines {
     private static final List<String> FOLDERS_WITH_EXPECTATIONS = List.of("kit", "search", "search/inject", "worker");
@@ -60,7 +60,7 @@ public final class UnmatchedHeadlines {
         for (Path source : sources) {
             read(source);
         }
-        // The kit composes the subjects that contain "…" while it runs.
+        // Skip the texts that contain "…", because the kit builds those at run time.
         declarations.removeIf(each ->
                 otherTexts.contains(each.expectation()) || each.expectation().contains("…"));
         String kit = declarations.isEmpty() ? "" : classFilesOfKit();
@@ -101,7 +101,7 @@ public final class UnmatchedHeadlines {
                         == call.getArguments().size() - 2;
     }
 
-    /** A package has no sources of the kit, but its class files have all string constants. Each character stands for one byte. */
+    /** The kit's class files as one string, a character per byte. A distribution has no sources, but these have all constants. */
     private static String classFilesOfKit() throws IOException, URISyntaxException {
         Path location = Path.of(Headline.class
                 .getProtectionDomain()
