@@ -22,8 +22,8 @@ import org.fedorahosted.tennera.jgettext.MessageHashKey;
 import quorumbook.repl.i18n.PoFiles;
 
 /**
- * The catalogues of one language, merged with today's English as {@code msgmerge} would. A translation follows its text to another
- * file. If the text has changed it becomes fuzzy, and if the text is gone it becomes obsolete, so none is lost.
+ * The catalogues of one language, merged with the current English texts as {@code msgmerge} would. A translation follows its text to
+ * another file. It becomes fuzzy if the text has changed, and obsolete if the text is gone, so none is lost.
  */
 public final class CatalogueUpdate {
     private static final double MIN_SIMILARITY = 0.6;
@@ -154,7 +154,7 @@ public final class CatalogueUpdate {
         return findings.stream().filter(finding -> finding.kind() == kind).toList();
     }
 
-    /** Names the entries that a change of the English has left to update, but not the thousands that a new language lacks. */
+    /** Lists the entries that need an update after the English has changed. It omits missing ones if there are many. */
     public String entriesToUpdate() {
         boolean fewAreMissing = findings(Kind.MISSING).size() <= MAX_MISSING_LISTED;
         String advice = findings(Kind.OUTDATED).isEmpty()

@@ -33,7 +33,7 @@ import quorumbook.repl.file.SavedText;
 import quorumbook.repl.i18n.Paragraphs;
 import quorumbook.repl.i18n.TranslationException;
 
-/** Collects the English that a learner reads, by the name of its catalogue. A text that occurs again stays in its first catalogue. */
+/** Collects the English texts that a learner reads, grouped by catalogue. A repeated text is listed only in its first catalogue. */
 public final class Extractor {
     private static final String SOURCES = "src/main/";
     private static final String LABS = "java/quorumbook/labs/";
@@ -173,7 +173,7 @@ public final class Extractor {
                         add(name, texts);
                     }
                 }));
-        // A question that was put together with + is translated as a whole.
+        // A question that is concatenated with + is translated as a whole.
         book.lab(id).stream()
                 .flatMap(lab -> lab.questions().values().stream())
                 .flatMap(question -> Texts.sourceOf(question).stream())
@@ -271,7 +271,7 @@ public final class Extractor {
         }
     }
 
-    /** These constants are shown by their names. */
+    /** The word that is shown for an enum constant, which is derived from its name. */
     private static SourceText word(Enum<?> constant) {
         return new SourceText(
                 constant.name().toLowerCase(Locale.ROOT).replace('_', ' '),
@@ -305,7 +305,7 @@ public final class Extractor {
         for (Path folder : folders) {
             try (Stream<Path> files = Files.walk(folder)) {
                 files.filter(file -> file.getFileName().toString().matches("[^.].*\\.(java|jte|md|txt)"))
-                        // Their strings are searched for in the servers' logs.
+                        // Skip these files: their strings are patterns for the servers' logs, not messages.
                         .filter(file -> !file.endsWith("ElectionLog.java") && !file.endsWith("ServerLogReader.java"))
                         .sorted(Comparator.comparing(Extractor::portable))
                         .forEach(all::add);
