@@ -42,7 +42,7 @@ public record Words(String text) {
         return words.size() == 1 && SHELL_SYNTAX.matcher(text).find() ? words.get(0) : text;
     }
 
-    /** The first word, and everything behind it as typed. */
+    /** The first word, or an empty string if there is none. */
     public String first() {
         return isEmpty() ? "" : all().get(0);
     }
