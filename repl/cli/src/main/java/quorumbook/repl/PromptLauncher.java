@@ -39,7 +39,7 @@ import quorumbook.repl.workbook.Journal;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.command.PromptConversation;
 
-/** Runs the workbook in a terminal, in the page alone, or on a script from standard input. */
+/** Starts the workbook: in an interactive terminal, with only its web page, or on a script from standard input. */
 final class PromptLauncher {
     /** In the playground, this command waits for the servers and prints their addresses. */
     private static final String SHOW_PLAYGROUND = "/play";
@@ -55,7 +55,7 @@ final class PromptLauncher {
 
     /** Returns the exit code. */
     static int open(RuntimeChoice choice, Prompt.Start start) {
-        // Finding the terminal takes as long as all else before the first page.
+        // Detect the terminal in the background, because that takes as long as everything else before the first page.
         FutureTask<Optional<InteractiveScreen>> finding =
                 new FutureTask<>(() -> InteractiveScreen.open(System.getenv()));
         inBackground(finding);
@@ -65,7 +65,7 @@ final class PromptLauncher {
             Places places = book.course().isPresent()
                     ? usual.forCourse(book.course().get().name())
                     : usual;
-            book.lesson(book.syllabus().first()); // read ahead
+            book.lesson(book.syllabus().first()); // Loads the lesson while the terminal is being detected.
             StandardInput input = new StandardInput(System.in);
             boolean hasOnlyPage =
                     start.opensPage() && found(finding).isEmpty() && (StandardInput.isTerminal() || input.isEmpty());
@@ -87,7 +87,7 @@ final class PromptLauncher {
         }
     }
 
-    /** Only a person gets a language that was not asked for, so that scripts keep their output. */
+    /** A language that was not explicitly requested is used only in interactive use, so that the output of scripts does not change. */
     private static void selectLanguage(
             Languages languages, Prompt.Start start, LanguageSetting setting, BooleanSupplier isAttended) {
         Optional<String> requested = LanguageSetting.requested(start.language(), System.getenv());
@@ -128,7 +128,8 @@ final class PromptLauncher {
             if (playground.isPresent()) {
                 return InteractivePrompt.run(conversation, screen, places.typed(), firstInput(start));
             }
-            // Before the page is shown: the first answer waits for it, and another core may be idle.
+            // Start the warm-up before the page is shown, because the first input has to wait for it, and another core
+            // may be idle.
             inBackground(() -> makeReady(program, workbook, screen));
             Page first = workbook.navigator().resume().then(workbook.quizzes().reminder());
             if (start.opensPage()) {
@@ -141,7 +142,7 @@ final class PromptLauncher {
         }
     }
 
-    /** Unlike a script, it has a learner, and so it stores their progress. */
+    /** Runs the workbook with only its web page. Unlike a script, this mode has a learner, so it stores their progress. */
     private static int pageOnly(Program begun, Book book, Prompt.Start start) {
         PageOnlyScreen screen = new PageOnlyScreen(PlainScreen.ofStandardStreams());
         try (Program program = begun;
@@ -227,7 +228,7 @@ final class PromptLauncher {
         DaemonThreads.start("quorumbook-warming", work);
     }
 
-    /** Tells what it removes above the line that is being typed; the first lab or the first moment to spare begins it. */
+    /** Removes leftovers, and reports them above the input line. The warm-up or the first exercise calls this, whichever is first. */
     private static void sweep(Program program, Screen screen) {
         List<String> removed = program.sweep();
         if (!removed.isEmpty()) {
@@ -237,14 +238,14 @@ final class PromptLauncher {
         }
     }
 
-    /** What the first lines would otherwise wait for, the soonest first: the learner's Java, a runtime, archives. */
+    /** Warms up what the first inputs would wait for, in the order of need: the agent JVM, the runtime, and its CDS archives. */
     private static void makeReady(Program program, Workbook workbook, Screen screen) {
         try {
             workbook.host().interpreters().warmUp();
             Backends.Chosen chosen = program.chosen();
             sweep(program, screen);
             if (Boolean.getBoolean(Training.TRAINEE)) {
-                // For its classes: the trainee itself starts no containers.
+                // Only to load these classes into the CDS archive. A training run starts no containers.
                 Backends.choose(RuntimeChoice.AUTO);
             } else {
                 chosen.backend().warmUp(program.run());

@@ -7,9 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import quorumbook.labs.io.DaemonThreads;
 
-/** Types the next line of a script each time that the prompt asks for input. */
+/** Types the next line of a script into a terminal each time the prompt waits for input. */
 final class ScriptedInput {
-    /** Bracketed paste is switched on: the prompt begins to read. */
+    /** The escape sequence that enables bracketed paste. The prompt sends it when it begins to read a line. */
     private static final byte[] PROMPT = "\u001b[?2004h".getBytes(StandardCharsets.US_ASCII);
 
     private final InputStream picture;
@@ -20,7 +20,7 @@ final class ScriptedInput {
         this.keyboard = keyboard;
     }
 
-    /** Types them all, on a thread of its own: it does not end as long as the terminal is there. */
+    /** Types the lines on a daemon thread, which then keeps reading the terminal's output until the terminal is closed. */
     void type(List<String> lines) {
         DaemonThreads.start("quorumbook-typist", () -> typeAll(lines));
     }
@@ -35,10 +35,10 @@ final class ScriptedInput {
                 keyboard.flush();
             }
             while (picture.read() >= 0) {
-                // So that the program is not held up by a full terminal.
+                // Discard the output, so that the program does not block on a full terminal buffer.
             }
         } catch (IOException e) {
-            // The terminal is gone, and with it the program.
+            // The terminal is closed, so the program has exited too.
             return;
         }
     }

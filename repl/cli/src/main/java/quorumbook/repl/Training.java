@@ -16,14 +16,15 @@ import quorumbook.repl.runtime.LearnerArchive;
 import quorumbook.repl.runtime.ToolsArchive;
 
 /**
- * Makes what later starts are quick by, for the launcher: has a workbook sit at a terminal where nobody sits, with nothing of
- * the person's own, and types a little of everything, so that the archive which it writes has the classes of it.
+ * Creates the CDS archives that make later starts fast. The launcher calls it. It starts a training run: a workbook in a pseudo-terminal,
+ * with temporary folders in place of the user's. It then types inputs of every kind, so that the archive which that JVM writes contains the
+ * classes that they need.
  */
 final class Training {
-    /** What the launcher calls it; the trainee's whole command line follows. */
+    /** The hidden command with which the launcher calls this class. The command line of the training run's JVM follows it. */
     static final String COMMAND = "__train";
 
-    /** System property of the trainee: it is not to train others. */
+    /** This system property is set in the JVM of a training run, which must not start further training runs. */
     static final String TRAINEE = "quorumbook.trainee";
 
     private static final List<String> TYPED = List.of(
@@ -57,7 +58,7 @@ final class Training {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final int UNTRAINED = 4;
 
-    /** The launcher tries again at its next start. */
+    /** The exit code if the machine lacks the resources for the archives. The launcher tries again at its next start. */
     private static final int NO_ROOM = 5;
 
     private Training() {}
@@ -71,7 +72,7 @@ final class Training {
         }
         archive.make();
         ToolsArchive.make(Places.ofThisUser().home());
-        // Always the same, so that what a killed training has left goes with the next.
+        // The folder's name is fixed, so that the next training run deletes the files that a killed one has left.
         Path folder = archive.place().resolveSibling("training");
         Folders.delete(folder);
         Map<String, String> environment = Map.of(

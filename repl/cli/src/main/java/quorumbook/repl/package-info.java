@@ -1,4 +1,4 @@
-/** The program: reads the command line and hands over. Knows nothing of what a command does. */
+/** The entry point, which starts the prompt or passes the arguments to the command line parser. It implements none of the commands. */
 @NullMarked
 package quorumbook.repl;
 
