@@ -16,7 +16,7 @@ import quorumbook.repl.file.Places;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.runtime.Program;
 
-/** Measures how fast the workbook is, against how the same is done without it. */
+/** The command {@code bench}: measures the workbook's speed, and compares it with doing the same with the usual tools. */
 @Command(
         name = "bench",
         description = "Measure Quorumbook's speed, and compare it with the usual tools.",

@@ -49,7 +49,7 @@ import quorumbook.repl.workbook.GraderLevel;
 import quorumbook.repl.workbook.IdePasses;
 import quorumbook.repl.workbook.Journal;
 
-/** Runs a submission on a fresh cluster and judges what it leaves. */
+/** The command {@code check}: runs one submission on a fresh cluster and judges the result. */
 @Command(
         name = "check",
         customSynopsis = "quorumbook check [OPTIONS] [EXERCISE] [FILE]",
@@ -220,7 +220,7 @@ final class CheckCli implements Callable<Integer> {
         }
     }
 
-    /** The tests of every release's projects call this command in the same way. */
+    /** Whether a test of an IDE project runs this command. The projects of all releases call it in the same way. */
     private boolean isTestOfIde() {
         return results.isPresent() && file.flatMap(IdeProject::around).isPresent();
     }

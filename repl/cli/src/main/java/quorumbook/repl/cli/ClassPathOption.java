@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.runtime.OwnLibraries;
 
-/** {@code --class-path}, written as for {@code java}. */
+/** The option {@code --class-path}, which has the same syntax as for {@code java}. */
 final class ClassPathOption {
     static final String NAME = "--class-path";
 
@@ -20,7 +20,7 @@ final class ClassPathOption {
             description = "Your own jars, as for java: a.jar${sys:path.separator}b.jar or 'lib/*'.")
     private List<String> paths = new ArrayList<>();
 
-    /** Takes the option from before and after the sub-command. */
+    /** Applies the option, whether it was given before or after the sub-command. */
     void apply(CommandSpec spec) {
         List<String> before = spec.root().findOption(NAME).getValue();
         try {

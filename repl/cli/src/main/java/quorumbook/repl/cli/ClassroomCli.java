@@ -27,7 +27,7 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 
-/** Runs the teacher's side of a class until the process is ended. */
+/** The command {@code classroom}: runs the teacher's side of a class until the process is stopped. */
 @Command(
         name = "classroom",
         description = "Run a class: follow the learners live, and collect their work.",
@@ -87,7 +87,7 @@ final class ClassroomCli implements Callable<Integer> {
         Curriculum curriculum = Curriculum.of(book);
         TermFiles files = Usage.checked(spec, () -> new TermFiles(roster, term, book));
         Screen screen = PlainScreen.ofStandardStreams();
-        // A paused terminal must not hold up a hand-in.
+        // Print on a separate thread, so that a paused terminal does not block a hand-in.
         ExecutorService printer = Executors.newSingleThreadExecutor();
         try {
             if (!ClassFolder.isUsable(folder)) {

@@ -9,7 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Writes a completion script for a shell. */
+/** The command {@code completion}: prints a completion script for a shell. */
 @Command(
         name = "completion",
         description = "Write a completion script for your shell.",
@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
             "fish:       ./quorumbook completion fish | source"
         })
 final class CompletionCli implements Callable<Integer> {
-    /** The shells that we write for. */
+    /** The supported shells. The constants are lower case because they are the argument's values. */
     enum Shell {
         bash,
         zsh,
@@ -37,7 +37,7 @@ final class CompletionCli implements Callable<Integer> {
     public Integer call() {
         CommandLine root = spec.root().commandLine();
         PrintWriter out = root.getOut();
-        // zsh reads what is written for bash.
+        // zsh can use the script for bash.
         out.print(shell == Shell.fish ? FishCompletion.of(root) : AutoComplete.bash("quorumbook", root));
         out.flush();
         return 0;

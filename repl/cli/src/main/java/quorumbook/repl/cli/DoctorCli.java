@@ -24,7 +24,7 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 
-/** Looks at everything that labs need here, and says what to do about what is missing. */
+/** The command {@code doctor}: checks everything that exercises need on this machine, and suggests a fix for each problem. */
 @Command(
         name = "doctor",
         description = "Say whether labs can run here, what was tried, and what to do.",
@@ -64,7 +64,7 @@ final class DoctorCli implements Callable<Integer> {
         }
     }
 
-    /** Shows all that was found; returns the exit code. */
+    /** Shows all findings, and returns the exit code. */
     static int examine(Places folders, RuntimeChoice choice, Screen screen) {
         Page.Writing page = Page.writing();
         List<Finding> machine = Machine.examine(folders);

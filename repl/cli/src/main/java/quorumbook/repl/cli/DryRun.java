@@ -12,7 +12,7 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 
-/** What {@code grade --dry-run} shows: who and what was found. */
+/** Prints the output of {@code grade --dry-run}: the learners and the answers that were found. */
 final class DryRun {
     private DryRun() {}
 

@@ -9,14 +9,15 @@ import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.runtime.Program;
 
-/** What judges here, for the results. */
+/** Creates the {@link Engine} that is stored with each result: the versions, runtime and sandbox that judged it. */
 final class Engines {
     private Engines() {}
 
-    /** @param sandbox what the learner's code is locked in */
+    /** {@code sandbox} is the name of the sandbox that confines the learner's code. */
     static Supplier<Engine> of(Program program, String sandbox, Book book) {
         Versions built = Versions.built();
-        // Its name changes if containers fail and processes take over.
+        // The supplier reads the backend's name each time, because the name changes if containers fail and processes
+        // take over.
         Backend backend = program.chosen().backend();
         Optional<String> course = book.course().map(CourseFolder::digest);
         return () -> new Engine(

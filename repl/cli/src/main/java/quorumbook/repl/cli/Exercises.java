@@ -13,11 +13,11 @@ import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.intake.Intakes;
 
-/** Exercises by the names that were given on the command line. */
+/** Resolves the names of exercises that were given on the command line. */
 final class Exercises {
     private Exercises() {}
 
-    /** Those with that name, or all if there are no names, in the order of the syllabus. */
+    /** Returns the exercises with these names, or all if there are no names, in the order of the syllabus. */
     static List<LessonId> named(List<String> names, Book book, CommandSpec spec) {
         List<LessonId> wanted =
                 names.stream().map(name -> named(name, book, spec)).toList();
@@ -26,7 +26,7 @@ final class Exercises {
                 .toList();
     }
 
-    /** The one of that name, or wrong usage with the nearest name. */
+    /** Returns the exercise with that name. Otherwise throws a usage error that suggests the most similar name. */
     static LessonId named(String name, Book book, CommandSpec spec) {
         book.course().stream()
                 .flatMap(course -> course.labs().stream())
@@ -52,7 +52,7 @@ final class Exercises {
                 : Message.of("There is no exercise '{0}'. Did you mean {1}?", name, near.get(0));
     }
 
-    /** The one that the file's header names, or else its name, read as {@code grade} reads it. */
+    /** Returns the exercise that the file's header names, or else the one that its file name means to {@code grade}. */
     static LessonId answeredBy(Path file, String text, Book book, CommandSpec spec) {
         List<String> ids = ids(book);
         return Submission.exercise(text, ids)
@@ -69,7 +69,7 @@ final class Exercises {
         return book.exercises().stream().map(LessonId::toString).toList();
     }
 
-    /** For completion: each start makes one, so labs are loaded only when somebody asks. */
+    /** The candidates for shell completion. Picocli creates an instance at every start, so exercises are loaded only on iteration. */
     static final class Names implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {

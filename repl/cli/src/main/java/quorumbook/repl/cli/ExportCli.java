@@ -35,7 +35,7 @@ import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Writes what a course's own system needs to call the grader. */
+/** The command {@code export}: writes the files with which Gradescope, Classroom 50 or a CI system calls the grader. */
 @Command(
         name = "export",
         description = "Write an autograder for Gradescope, Classroom 50 or a CI system.",
@@ -192,7 +192,7 @@ final class ExportCli implements Callable<Integer> {
         }
     }
 
-    /** For completion. */
+    /** The candidates for shell completion. */
     static final class KitNames extends ArrayList<String> {
         private static final long serialVersionUID = 1;
 

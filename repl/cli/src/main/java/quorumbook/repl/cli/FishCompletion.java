@@ -10,7 +10,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The completion script for fish, which picocli does not write: a line for each sub-command, argument and option. */
+/** Generates the completion script for fish, which picocli does not support. It has a line for each sub-command, argument and option. */
 final class FishCompletion {
     private final String program;
     private final StringBuilder script = new StringBuilder();
@@ -52,7 +52,7 @@ final class FishCompletion {
                 .collect(Collectors.joining(" "));
     }
 
-    /** What comes behind an option: nothing, a file, or a word, which may be one of a few. */
+    /** Returns fish's flags for the option's value: none, a file, or a word, possibly from a fixed list. */
     private static String value(OptionSpec option) {
         if (option.arity().max() == 0) {
             return "";
@@ -71,7 +71,7 @@ final class FishCompletion {
                         .collect(Collectors.joining(" ", " -a '", "'"));
     }
 
-    /** The first sentence, as far as it fits beside a word. */
+    /** Returns fish's flag for a description. It is cut at the first sentence end, colon or parenthesis, to fit beside the candidate. */
     private static String about(String[] description) {
         String first = description.length == 0 ? "" : description[0].replaceFirst("( \\(|[.:]( |$)).*", "");
         return first.isEmpty() ? "" : " -d '" + first.replace("'", "\\'") + "'";

@@ -76,7 +76,7 @@ final class FormatOption {
         return roster;
     }
 
-    /** For completion. */
+    /** The candidates for shell completion. */
     static final class Names extends ArrayList<String> {
         private static final long serialVersionUID = 1L;
 

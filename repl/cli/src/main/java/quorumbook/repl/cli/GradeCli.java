@@ -42,7 +42,7 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.runtime.Program;
 
-/** Judges what a class has handed in, unattended, and keeps every verdict with what it rests on. */
+/** The command {@code grade}: judges a class's submissions without supervision, and stores every verdict with its evidence. */
 @Command(
         name = "grade",
         description = "Grade the submissions of a class, and write reports.",
@@ -155,7 +155,7 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
     private final TermOption termOption = new TermOption();
 
     private Optional<RememberedFiles> remembered = Optional.empty();
-    /** By option, as the last request has them. */
+    /** The files that the latest request used, by the name of their option. */
     private final Map<String, Path> usedFiles = new LinkedHashMap<>();
 
     private List<Path> worksheets = List.of();
@@ -276,7 +276,7 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
                 .toList();
     }
 
-    /** A course is compiled and run without a sandbox, so no learner may be able to put a file into it. */
+    /** A course is compiled and run without a sandbox, so it must not overlap a folder into which a learner can put files. */
     private void requireApartFromSubmissions(Path course) {
         for (Path submission : submissions) {
             if (Files.exists(submission) && Files.exists(course) && CourseFolder.overlaps(course, submission)) {

@@ -32,7 +32,7 @@ record GradeJudging(
         Path out,
         ProgressScreen screen)
         implements GradeRun.Judge {
-    /** So many submissions are worth the minute of a processor that class-data archives take. */
+    /** From this many grading tasks on, CDS archives are worth the minute of processor time that it takes to create them. */
     static final int MANY = 50;
 
     @Override

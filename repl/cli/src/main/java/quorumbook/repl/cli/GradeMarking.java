@@ -18,7 +18,7 @@ import quorumbook.repl.page.Span;
 
 /** The terminal's part of {@code grade --web}. */
 record GradeMarking(GradeRun run, GradeOptions options, StoredAttempts attempts, ProgressScreen screen) {
-    /** Only a signal ends this. */
+    /** Serves the marking page until the process receives a signal. */
     void serve(GradeRun.Finished finished) throws IOException, InterruptedException {
         MarkingServer server = StepProgress.during(
                 screen, "starting the web server", step -> new MarkingServer(run, options, finished, attempts.store()));

@@ -14,7 +14,7 @@ import quorumbook.repl.grading.run.Grading;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Shows how the grading goes: a line that changes where somebody watches, else a line now and then. Guarded by itself. */
+/** Shows the progress of grading: a line that is redrawn in a terminal, and otherwise a new line every ten seconds. Thread-safe. */
 final class GradeProgress implements Grading.Watcher, GradeListener {
 
     private static final int BAR = 12;
@@ -60,7 +60,7 @@ final class GradeProgress implements Grading.Watcher, GradeListener {
                 "Stopped. What is judged is kept in " + out + "; type the same command to go on from there.")));
     }
 
-    /** Short enough for 80 columns to show who is being judged, too. That some were judged before, the bar tells. */
+    /** Kept short, so that 80 columns also show who is being judged. Tasks judged by earlier runs are not listed separately. */
     static String line(Course course) {
         return bar(course) + " " + (course.earlier() + course.done()) + " of " + course.all() + rate(course) + "  "
                 + String.join(", ", course.now());

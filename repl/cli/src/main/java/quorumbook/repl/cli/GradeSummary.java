@@ -29,7 +29,7 @@ import quorumbook.repl.grading.run.Spent;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** What {@code grade} prints when it has written its files. Whatever needs the teacher stands at the end. */
+/** Prints the summary of {@code grade} after the files are written. Everything that the teacher has to act on is at the end. */
 final class GradeSummary {
     private static final int MOST_NOTICES = 10;
     private static final int MOST_OPEN = 3;
@@ -42,7 +42,7 @@ final class GradeSummary {
 
     private GradeSummary() {}
 
-    /** @param doubts warnings that the command may not be what the teacher has meant */
+    /** {@code doubts} has warnings that the command may not be what the teacher meant. */
     static Page page(GradeRun.Finished run, List<String> doubts, boolean isServed) {
         Path out = run.scores().request().out();
         ClassScores scores = run.scores();
@@ -96,12 +96,13 @@ final class GradeSummary {
                     "There are {0} more. The report and {1} have them all.",
                     notices.size() - MOST_NOTICES, out.resolve(Remarks.FILE))));
         }
-        // A wrong command causes many other notices, which would push this one off the screen.
+        // These warnings come last and are never cut off: a wrong command causes many other notices, which would push
+        // them off the screen.
         doubts.forEach(each -> page.indented(2, Span.warning("- " + each)));
         return page.done();
     }
 
-    /** A draft has a notice of its own. */
+    /** Describes the results whose points are open. Drafts are skipped, because they have a notice of their own. */
     private static List<String> open(ClassScores scores) {
         List<AttemptResult> open = scores.shown().stream()
                 .filter(Scored::isForAPerson)
@@ -122,7 +123,7 @@ final class GradeSummary {
         return lines;
     }
 
-    /** One unknown, in a line: whose, in what, and why. */
+    /** Describes an unknown result in one line: the learner, the exercise and the reason. */
     static String words(AttemptResult result) {
         String why = result.trouble()
                 .orElseGet(() -> result.checks().stream()
@@ -133,7 +134,7 @@ final class GradeSummary {
         return result.learner() + ", " + result.exercise() + ": " + why;
     }
 
-    /** Those of this run, or one sum in place of many. */
+    /** The totals of this run's assignments, or a single sum if there are none or too many. */
     private static List<Total> totals(ClassScores scores) {
         List<Total> current = scores.exercises().assignments().stream()
                 .filter(each -> !Collections.disjoint(each.exercises(), scores.focus()))

@@ -50,7 +50,7 @@ final class GradedOption {
         Term term = termFile.map(file -> Term.read(file, book.exerciseIds())).orElse(Term.NONE);
         Optional<Assignment> assignment = name.map(each -> TermOption.named(each, term, termFile.orElseThrow()));
         Optional<Path> rubricFile = rubric.file().or(term::rubric);
-        // A mistake in it must show here, and not in each student's run.
+        // Read the rubric only to validate it. A mistake must be reported here, and not in each student's run.
         RubricOption.read(rubricFile, book);
         List<String> names = Stream.concat(
                         exercises.stream(), assignment.stream().flatMap(each -> each.exercises().stream()))
