@@ -8,15 +8,15 @@ import quorumbook.labs.kit.Message;
 import quorumbook.labs.text.Texts;
 
 /**
- * The producer settings that a learner may choose. The producer runs in our JVM, so only these keys and values ever reach it: other
- * settings can name classes to load.
+ * The producer settings that a learner may choose. The producer runs in Quorumbook's own JVM, so only the listed keys and values may reach
+ * it. Other producer settings can name classes to load, which would be unsafe.
  */
 record Tuning(Map<String, String> settings) {
     static final Tuning DEFAULTS = new Tuning(Map.of());
     static final Tuning BATCHING = new Tuning(Map.of("batch.size", "524288", "linger.ms", "20"));
     static final Tuning IMMEDIATE = new Tuning(Map.of("linger.ms", "0"));
 
-    /** Kafka's own values, since a check may not use the client. */
+    /** Copies of Kafka's default values, because a check must not depend on the Kafka client. */
     static final Map<String, Object> BATCHING_DEFAULTS = Map.of("batch.size", 16_384, "linger.ms", 5L);
 
     private static final Map<String, Range> RANGES = Map.of(
@@ -53,7 +53,7 @@ record Tuning(Map<String, String> settings) {
                 .collect(Texts.joining(", "));
     }
 
-    /** Why the lab does not run it, if so. */
+    /** The reason why the trial refuses these settings; empty if they are allowed. */
     Optional<String> objection() {
         return settings.entrySet().stream()
                 .flatMap(each -> objection(each.getKey(), each.getValue()).stream())
