@@ -15,7 +15,7 @@ import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Question;
 
-/** The topic at the moment of a prediction. */
+/** The state of the topic at the time of a prediction. */
 record Moment(Event.Predicted answer) {
     private static final Note<String> TOPIC_ID = Note.text("topic-id");
     private static final Note<Long> PARTITIONS = Note.number("partitions");
@@ -29,7 +29,7 @@ record Moment(Event.Predicted answer) {
         return situation;
     }
 
-    /** The moment of the last answer. If that repeats or corrects an answer that was in time, the earlier moment counts. */
+    /** The state at the last answer. If that answer repeats or corrects one that was in time, the state at the earlier answer counts. */
     static Optional<Moment> of(Evidence evidence, Question<?> question, Predicate<Moment> inTime) {
         List<Moment> answers = new ArrayList<>(
                 question.answers(evidence).stream().map(Moment::new).toList());

@@ -19,11 +19,11 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Failure;
 import quorumbook.labs.kit.Prediction;
 
-/** The order of each key's events, and what more partitions did to it. */
+/** Checks the order of each key's records, and the effect of adding partitions on that order. */
 final class OrderChecks {
     private OrderChecks() {}
 
-    /** A key's events before and after the answer to moving-keys. */
+    /** A key's records before and after the learner answered the question moving-keys. */
     private record Halves(String key, List<Event.LogEntry> before, List<Event.LogEntry> after) {}
 
     private static List<Halves> halves(Evidence evidence) {
@@ -82,7 +82,9 @@ final class OrderChecks {
         return pass("each key's records count up in each partition");
     }
 
-    /** Needs no answer to moving-keys: each key has records where it belongs with the first and with the final number of partitions. */
+    /**
+     * Whether each key has records in its partition for both the first and the final partition count. It needs no answer to moving-keys.
+     */
     static boolean wasWrittenBeforeAndAfter(Evidence evidence) {
         Event.LogSeen log = evidence.last(Event.LogSeen.class);
         return TopicsAndOrder.keys(evidence.given()).stream()
@@ -92,7 +94,7 @@ final class OrderChecks {
                         .allMatch(chosen -> log.of(key).stream().anyMatch(entry -> entry.partition() == chosen)));
     }
 
-    /** Needs no answer to moving-keys. */
+    /** Whether each key has enough records, whose values count up. It needs no answer to moving-keys. */
     static boolean allEventsCountUp(Evidence evidence) {
         List<List<Event.LogEntry>> byKey = TopicsAndOrder.keys(evidence.given()).stream()
                 .map(evidence.last(Event.LogSeen.class)::of)
@@ -141,7 +143,8 @@ final class OrderChecks {
                     half.key(),
                     partitions,
                     chosen);
-            // One is enough, since a producer can get old metadata again from a broker that lags.
+            // One record in the new partition is enough, since a producer can get old metadata again from a broker that
+            // lags.
             if (half.after().stream().noneMatch(entry -> entry.partition() == chosen)) {
                 return failure.actual(
                         "none of them is there: they were sent before partitions were added, or by a producer with old metadata");

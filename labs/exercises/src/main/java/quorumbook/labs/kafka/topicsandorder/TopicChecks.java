@@ -14,7 +14,7 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Failure;
 import quorumbook.labs.kit.Prediction;
 
-/** The topic's shape, and where each key's first event went. */
+/** Checks the topic's partitions and replicas, and the partition of each key's first record. */
 final class TopicChecks {
     static final String NOT_ADDED_YET = "the topic still has its first {0}";
 
@@ -92,8 +92,8 @@ final class TopicChecks {
             List<Event.LogEntry> entries = log.of(key);
             require(!entries.isEmpty(), "no record with the key {0} was read", key);
             int chosen = TopicsAndOrder.partition(key, partitions);
-            // If the value 1 was sent twice, the one in the expected partition counts; events-count-up is about the
-            // counting.
+            // If the value 1 was sent twice, use the record in the expected partition. The check events-count-up judges
+            // duplicates.
             int first = entries.stream()
                     .filter(entry -> entry.value().equals("1"))
                     .min(Comparator.comparing(entry -> entry.partition() != chosen))

@@ -33,17 +33,17 @@ import quorumbook.labs.probe.TopicProbe;
 public final class TopicsAndOrder extends Exercise {
     static final int REPLICAS = 3;
 
-    /** Fewer events than this show no order. */
+    /** The minimum number of records for each key. Fewer records would not demonstrate an order. */
     static final int MIN_EVENTS = 3;
 
     private static final List<String> KEYS = List.of("ana", "ben", "cleo");
 
-    /** The length limit keeps a long word from being scanned again from each of its letters. */
+    /** The length limit keeps the regular expression from scanning a long word again from each of its characters. */
     private static final Pattern PAIR = Pattern.compile("(\\S{1,40}?)\\s*[=:]\\s*(\\d{1,4})");
 
     private static final AnswerType<Set<String>> SOME_KEYS = new AnswerType<>(
                     "some of the keys, or none",
-                    // All three keys are never the right answer.
+                    // This example reveals nothing, because all three keys are never the right answer.
                     "$ana $ben $cleo",
                     (given, answer) -> Optional.<Set<String>>of(
                                     new TreeSet<>(answer.equals("none") ? List.of() : AnswerType.words(answer)))
@@ -63,7 +63,7 @@ public final class TopicsAndOrder extends Exercise {
     static final Question<Set<String>> STILL_IN_ORDER =
             new Question<>("still-in-order", "Whose records, old and new, are still kept in order?", SOME_KEYS);
 
-    /** A submission runs its next line at once, while its producer may still be sending. */
+    /** How long to wait for records, because a submission runs its next line at once, while its producer may still be sending. */
     private static final Duration ARRIVAL = Duration.ofSeconds(2);
 
     public TopicsAndOrder() {
@@ -184,7 +184,7 @@ public final class TopicsAndOrder extends Exercise {
         return List.of(topic, log(bench, topic));
     }
 
-    /** Only a learner who has sent too few events waits for the timeout. */
+    /** Waits until each key has enough records. Only a learner who has sent too few records waits for the whole timeout. */
     private static void awaitEvents(Bench bench, Event.TopicSeen topic, IntToLongFunction before)
             throws InterruptedException {
         List<String> keys = keys(bench.given());
