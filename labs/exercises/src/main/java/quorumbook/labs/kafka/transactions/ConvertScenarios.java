@@ -44,7 +44,7 @@ final class ConvertScenarios implements KafkaFaults.Service {
     /** A program that backs off exponentially may be right, so the refusals end after a pause of this length. */
     private static final Duration LONGEST_BACKOFF = Duration.ofSeconds(4);
 
-    /** Time to see an error, and to act on it. */
+    /** The time that a program gets to notice an error and to act on it. */
     private static final Duration REACTION = Duration.ofSeconds(2);
 
     /** Twice the lesson's five seconds. */
@@ -107,7 +107,8 @@ final class ConvertScenarios implements KafkaFaults.Service {
             producer.send(new ProducerRecord<>(input, 0, "k", "aborted")).get();
             producer.abortTransaction();
         }
-        // The marker must not be the last entry, since programs differ in whether they commit past it.
+        // Wait for the abort marker. It must not be the last entry, since programs differ in whether they commit past
+        // it.
         if (!Eventually.holds(Worker.CALL_TIMEOUT, () -> !TopicProbe.hasOpenTransaction(run.bench(), input))) {
             throw new ClusterException("The broker did not abort the lab's transaction. Is the machine busy?");
         }
@@ -145,7 +146,7 @@ final class ConvertScenarios implements KafkaFaults.Service {
                         new ConfigResource(ConfigResource.Type.TOPIC, output),
                         "max.message.bytes",
                         1_000_000));
-        // The program may have thrown, or may pause for long, so a replacement does whatever is left.
+        // The program may have thrown, or may be in a long back-off, so a replacement processes the remaining records.
         Eventually.holds(Worker.REACTION_TIMEOUT, this::hasEndedOrMovedOn);
         run.step("the instance is killed", () -> group.crash(first, member -> true));
         return replace();
@@ -185,7 +186,7 @@ final class ConvertScenarios implements KafkaFaults.Service {
         return interrupted ? replace() : this;
     }
 
-    /** A worker of a case shares its JVM and cannot be frozen. To the broker, holding all of its traffic is the same. */
+    /** A worker in a shared JVM cannot be paused. Holding all its traffic looks the same to the broker. */
     ConvertScenarios pauseAnywhere() throws Exception {
         Fault pause = new Fault.ClientsDelayed(first.link(NodeId.kafka(1)), Duration.ofHours(1));
         run.disturb(
@@ -232,7 +233,7 @@ final class ConvertScenarios implements KafkaFaults.Service {
                 .count();
     }
 
-    /** The new records show when the replacement has passed all that it is going to repeat. */
+    /** When the new records are committed, the replacement has already repeated every record that it is going to repeat. */
     private ConvertScenarios replace() throws Exception {
         interrupted = false;
         append();
@@ -280,7 +281,7 @@ final class ConvertScenarios implements KafkaFaults.Service {
                 .toList();
     }
 
-    /** Without the key, if a wrong one may already have cost the first claim. */
+    /** Omits the key if the first claim has already failed, so that a wrong key is not penalized twice. */
     private String describe(String key, String value) {
         String shown = value.length() > MAX_BATCH_BYTES ? value.substring(0, 8) + "…" : value;
         return run.hasFailed(Transactions.CONVERTED) ? shown : key + "=" + shown;
@@ -313,13 +314,13 @@ final class ConvertScenarios implements KafkaFaults.Service {
         }
     }
 
-    /** The evicted instance cannot end its transaction yet, and that hides the successor's results. They are judged when it is back. */
+    /** The evicted instance's open transaction hides the successor's results, so the results are judged only after it has resumed. */
     @Override
     public void awaitTakeOver() throws Exception {
         awaitCommitted();
     }
 
-    /** Only before the first offsets: once they are in an open transaction, Kafka makes a new owner wait for its end. */
+    /** Applies only before the first offsets are sent. Once they are in an open transaction, Kafka makes a new owner wait for its end. */
     @Override
     public Disturbance whileProcessing(Disturbance fault) {
         return fault.beforeRequest()
