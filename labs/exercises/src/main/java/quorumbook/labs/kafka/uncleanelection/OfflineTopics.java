@@ -25,7 +25,7 @@ import quorumbook.labs.probe.PartitionProbe;
 import quorumbook.labs.probe.TopicProbe;
 import quorumbook.labs.workload.KafkaSender;
 
-/** Takes the two topics offline, and reads what the learner has made of them. */
+/** Takes the two topics offline, and reads their state after the learner's recovery. */
 final class OfflineTopics {
     static final int ACKNOWLEDGED = 10;
     static final Note<List<String>> DOWN = Note.words("nodes down", " ");
@@ -60,7 +60,8 @@ final class OfflineTopics {
                 write(producer, ON_KAFKA2, ON_KAFKA3);
                 return Faults.during(new Fault.Pause(NodeId.kafka(3)), bench.cluster(), bench.journal(), () -> {
                     write(producer, ON_KAFKA3, ACKNOWLEDGED);
-                    // The page and the timeline draw a dead broker's log as it was last seen.
+                    // Record the logs before the kill, because the live page and the timeline draw a dead broker's log
+                    // as it was last observed.
                     for (PartitionProbe partition : both) {
                         bench.note(partition.awaitLogEnd(ACKNOWLEDGED));
                     }
@@ -102,7 +103,7 @@ final class OfflineTopics {
         return clicks.current().map(seen -> (long) seen.leaderEpoch()).equals(OFFLINE_EPOCH.in(bench.history()));
     }
 
-    /** Without kafka1, a topic that has no leader stays as it is. */
+    /** While kafka1 is down, a topic without a leader also counts as settled, because it cannot change by itself. */
     boolean isAtRest() throws IOException, ExecutionException, InterruptedException {
         boolean waiting = bench.cluster().condition(LEADER) != Condition.RUNNING;
         for (PartitionProbe partition : both) {

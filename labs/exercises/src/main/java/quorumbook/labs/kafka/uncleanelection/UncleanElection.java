@@ -30,7 +30,7 @@ import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Replication;
 
-/** The last in-sync replica of two topics is dead. The learner gives up records to bring one back, and lets the other wait. */
+/** The last in-sync replica of two topics is dead. The learner accepts data loss to bring one topic online, and lets the other wait. */
 public final class UncleanElection extends Exercise {
     private static final Question<Long> LOST = new Question<>(
             "lost",
@@ -41,7 +41,7 @@ public final class UncleanElection extends Exercise {
             "kafka1 then returns with all 10 records on its disk. Do the removed records come back?",
             AnswerType.yesOrNo());
 
-    /** In a prediction's situation. */
+    /** Stored with a prediction: whether it was made before the election. */
     private static final Note<Boolean> BEFORE_ELECTION = Note.flag("before the election");
 
     public UncleanElection() {
