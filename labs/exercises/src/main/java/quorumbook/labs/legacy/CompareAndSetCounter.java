@@ -5,7 +5,7 @@ import java.util.Optional;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.Note;
 
-/** The counters of a trial of revision 1. */
+/** The counters that a trial of revision 1 of {@code zookeeper/compare-and-set} used. */
 enum CompareAndSetCounter {
     /** Several workers increment it at once. */
     RACE,
@@ -22,7 +22,7 @@ enum CompareAndSetCounter {
         return Note.number("czxid of " + name());
     }
 
-    /** Empty if the data is no number, or has more than 18 digits. */
+    /** Empty if the data is not a number, or has more than 18 digits. */
     static Optional<Long> number(String data) {
         return Optional.of(data).filter(text -> text.matches("-?[0-9]{1,18}")).map(Long::parseLong);
     }

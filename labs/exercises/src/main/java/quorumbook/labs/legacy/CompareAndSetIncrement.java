@@ -12,20 +12,20 @@ import quorumbook.labs.history.Outcome;
 import quorumbook.labs.history.Znode;
 
 /**
- * One call under faults. Each is judged alone, because one counted twice and one not counted add up to the right sum.
+ * One call of {@code increment} under faults. Each call is judged alone, because a duplicate and a lost update cancel out in the sum.
  *
- * @param by how far it moved the counter, without the rival's updates
- * @param rivals the number of those updates
+ * @param by how much the call added to the counter, without the competing client's updates
+ * @param rivals the number of the competing client's updates
  * @param writes how often the program set the counter
  */
 record CompareAndSetIncrement(int number, Outcome outcome, long by, int rivals, int writes, Event.TreeSeen after) {
-    /** The value after each of the rival's updates. */
+    /** The counter's value after each of the competing client's updates. */
     private static final Note<Long> UPDATED = Note.number("somebody else has counted");
 
-    /** What each of the following updates adds. */
+    /** The amount that each later update of the competing client adds. */
     private static final Note<Long> STEP = Note.number("somebody else adds each time");
 
-    /** The calls in order, up to the first after which no number was read. */
+    /** The calls in order, up to the first call after which the counter could not be read as a number. */
     static List<CompareAndSetIncrement> all(History trial, String path) {
         List<CompareAndSetIncrement> increments = new ArrayList<>();
         long value = trial.given().number("start");

@@ -97,7 +97,7 @@ record CompareAndSetJudges(Evidence trial) {
             return failure.at(LOSS_END).actual("{0}", trial.get(LOSS_END));
         }
         CompareAndSetIncrement first = first();
-        // A call that neither read nor counted is refused by the checks that follow.
+        // A call that neither read nor incremented the counter fails the later checks.
         boolean returned = first.outcome() instanceof Outcome.Ok;
         if (first.rivals() == 0 && (!returned || first.by() == 1)) {
             return unknownThen(
@@ -239,7 +239,7 @@ record CompareAndSetJudges(Evidence trial) {
         return increments();
     }
 
-    /** Ends the check as failed unless the counter is the lab's own znode and holds a number. */
+    /** Ends the check as failed unless the counter is the znode that the trial created, and holds a number. */
     private Znode counter(CompareAndSetCounter which) {
         long created = trial.get(which.czxid());
         Optional<Znode> znode = snapshot().find(path(which));

@@ -15,7 +15,7 @@ import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Polling;
 
 /** Judges revision 1 of {@code zookeeper/configuration}. */
-@SuppressWarnings("deprecation") // A frozen judge keeps the API that it was written with.
+@SuppressWarnings("deprecation") // This judge must not change, so it keeps using deprecated API.
 final class ConfigurationJudges {
     private static final String OVERLAP = "reads and writes overlap";
     private static final String STALE = "an old revision is published again";

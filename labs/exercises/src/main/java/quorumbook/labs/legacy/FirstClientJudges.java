@@ -15,7 +15,7 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Judge;
 
 /** Judges revision 1 of {@code kafka/first-client}. */
-@SuppressWarnings("deprecation") // A frozen judge keeps the API that it was written with.
+@SuppressWarnings("deprecation") // This judge must not change, so it keeps using deprecated API.
 final class FirstClientJudges {
     private static final int COUNT = 600;
     private static final Note<List<String>> RECORDS = Note.words("records to send", " ");

@@ -12,7 +12,7 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Judge;
 
 /** Judges revision 1 of {@code kafka/idempotence}. */
-@SuppressWarnings("deprecation") // A frozen judge keeps the API that it was written with.
+@SuppressWarnings("deprecation") // This judge must not change, so it keeps using deprecated API.
 final class IdempotenceJudges {
     private static final Note<List<String>> VALUES = Note.words("values to publish", " ");
 

@@ -43,7 +43,7 @@ record LockJudges(Evidence trial) {
                 e -> of(e).stopsWhenCutOff());
     }
 
-    /** What the copies report after the end, while they are shut down, does not count. */
+    /** Ignores what the workers report after the trial's end, while they are shut down. */
     static LockJudges of(Evidence evidence) {
         Evidence trial = evidence.lastTrial();
         return new LockJudges(
@@ -116,7 +116,8 @@ record LockJudges(Evidence trial) {
                     .at(LockNotes.LEFT_THE_QUEUE)
                     .actual("{0} when its znode was gone", trial.get(LockNotes.LEFT_THE_QUEUE));
         }
-        // stops-when-cut-off judges the work of the two copies that lose the lock. Each event keeps its index.
+        // The check stops-when-cut-off judges the two workers that lose the lock. Replace their events, so that all
+        // indices stay valid.
         List<String> losers = List.of(role(LockNotes.LOSES_SESSION), withoutZnode());
         return judged(history -> oneHolder()
                 .look(new History(

@@ -6,9 +6,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.history.Note;
 
-/** What the scripted trial of revision 1 has stored. A name that ends in a space takes a copy as its subject. */
+/** The notes of revision 1 of {@code zookeeper/lock}. A note whose name ends in a space takes a worker's name as its subject. */
 final class LockNotes {
-    /** The name of the lock's own znode among those of its queue. */
+    /** Stands for the lock's parent znode in a list of the znodes of its queue. */
     static final String ITSELF = ".";
 
     static final int POLLING_REQUESTS = 50;
@@ -21,7 +21,7 @@ final class LockNotes {
     static final Note<String> LOCK = Note.text("lock");
     static final Note<Long> COPIES = Note.number("copies");
 
-    // Which copy gets which fault.
+    // These notes name the worker that gets each fault.
     static final Note<String> LOSES_REPLY = Note.text("hears no answer");
     static final Note<String> LOSES_REQUEST = Note.text("is not heard");
     static final Note<String> LOSES_SESSION = Note.text("is cut off");
@@ -44,7 +44,7 @@ final class LockNotes {
 
     static final Note<List<String>> WATCHED_BY = znodes("watched by ");
 
-    /** Recorded last in each snapshot of the watches. */
+    /** Recorded last in each observation of the watches. */
     static final Note<Long> CHILD_WATCHES = Note.number("watches on children");
 
     /** The subject is the release or the death that caused the notifications. */
@@ -53,12 +53,12 @@ final class LockNotes {
             text -> new Told(Long.parseLong(text.split(" ")[0]), Long.parseLong(text.split(" ")[1])),
             told -> told.deleted() + " " + told.children());
 
-    /** The copy that polls although it has a watch, or {@link #NOBODY}. */
+    /** The worker that polls although it has a watch, or {@link #NOBODY}. */
     static final Note<String> POLLER = Note.text("asks on and on");
 
     static final Note<String> TIME_TO_NOTICE = Note.text("time to notice the loss of a session");
 
-    // How calls ended.
+    // These notes describe how calls ended.
     static final Note<String> END = Note.text("end of ");
     static final Note<String> END_AFTER_LOST_REPLY = Note.text("ended after the lost reply");
     static final Note<String> END_AFTER_LOST_SESSION = Note.text("ended after the loss of its session");
@@ -69,7 +69,7 @@ final class LockNotes {
 
     record Queued(boolean ephemeral, String name) {}
 
-    /** Why no copy acquired the lock, as the two halves of a message. */
+    /** The reason why no worker acquired the lock, as the expected and the actual text of a failure. */
     record Stuck(String expected, String actual) {}
 
     private static final int DIGITS = 10;

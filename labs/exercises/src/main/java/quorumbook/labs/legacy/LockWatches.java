@@ -12,10 +12,10 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Failure;
 
-/** Judges what the waiting copies watch, and how many are notified when a znode of the queue goes. */
+/** Judges which znodes the waiting workers watch, and how many workers are notified when a znode of the queue is deleted. */
 record LockWatches(LockJudges checks) {
 
-    /** One copy's watches in one snapshot. */
+    /** One worker's watches in one observation. */
     private record Watched(Event.Noted event, String copy, List<String> znodes) {}
 
     private List<List<Watched>> snapshots() {
@@ -81,7 +81,9 @@ record LockWatches(LockJudges checks) {
         }
     }
 
-    /** The last snapshot that shows one counts, because at an earlier one a copy may have been about to list the queue again. */
+    /**
+     * Finds a worker that watches a later znode. The last such observation counts: earlier, it may have been about to list the queue again.
+     */
     Optional<Verdict> waitsForALaterOne() {
         return snapshots().stream()
                 .flatMap(snapshot -> snapshot.stream()

@@ -10,10 +10,10 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Judge;
 
 /**
- * Judges revision 1 of {@code kafka/many-clients}, which recorded only how the broker treated the lab's clients.
+ * Judges revision 1 of {@code kafka/many-clients}, which recorded only how the broker treated the trial's clients.
  *
- * <p>The exercise has copies of these three judges on purpose. Do not share them or keep them in step: the exercise's may change,
- * and these must keep giving the verdicts of stored histories.
+ * <p>The exercise duplicates these three judges on purpose. Do not share or synchronize the code: the exercise's judges may change, but
+ * these must keep giving the same verdicts for stored histories.
  */
 final class ManyClientsJudges {
     private static final int CLIENTS = 2_000;

@@ -6,7 +6,7 @@ import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Polling;
 
 /** Judges revision 1 of {@code zookeeper/missed-events}. */
-@SuppressWarnings("deprecation") // A frozen judge keeps the API that it was written with.
+@SuppressWarnings("deprecation") // This judge must not change, so it keeps using deprecated API.
 final class MissedEventsJudges {
     private MissedEventsJudges() {}
 

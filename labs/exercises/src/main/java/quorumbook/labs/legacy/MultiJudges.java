@@ -27,7 +27,7 @@ final class MultiJudges {
                         "another client pays into the target meanwhile"));
     }
 
-    /** Judges the snapshot after a bank's first transfer. */
+    /** Judges the tree that was observed after a bank's first transfer. */
     private static Verdict isAtomic(Evidence phase) {
         Subtree tree = phase.tree();
         List<Znode> written = tree.descendants().stream()

@@ -15,7 +15,7 @@ import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Prediction;
 import quorumbook.labs.kit.Question;
 
-/** Judges revision 1 of {@code zookeeper/node-kinds}, which compared the last prediction with the tree while the session was open too. */
+/** Judges revision 1 of {@code zookeeper/node-kinds}, which compared the last prediction with the tree even while the session was open. */
 final class NodeKindsJudges {
     private static final List<String> KINDS =
             List.of("persistent", "persistent-sequential", "ephemeral", "ephemeral-sequential");
@@ -61,7 +61,7 @@ final class NodeKindsJudges {
         return prediction.compare(kinds(left), "left: {0}", kinds(left));
     }
 
-    /** Without containers, which are none of the four kinds. */
+    /** The children that existed at the time of the answer. Container znodes are left out, because they are none of the four kinds. */
     private static List<Child> childrenAt(Event.Predicted answer, Evidence evidence) {
         String parent = evidence.given("parent") + "/";
         int base = evidence.given().number("created");

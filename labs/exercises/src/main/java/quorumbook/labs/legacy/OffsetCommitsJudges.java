@@ -35,7 +35,7 @@ final class OffsetCommitsJudges {
         String interrupted = phase.get(INTERRUPTED);
         String committed = phase.get(COMMITTED);
         List<String> finished = new ArrayList<>(WorkerGroup.processed(phase));
-        // Its first report is the call that the crash interrupted.
+        // Remove only the first report of this record, which belongs to the call that the crash interrupted.
         finished.remove(interrupted);
         List<String> lost = new ArrayList<>(phase.get(BATCH));
         lost.removeAll(finished);

@@ -23,7 +23,7 @@ import quorumbook.labs.kit.Typos;
 import quorumbook.labs.kit.Worker;
 
 /** Judges revision 1 of {@code zookeeper/one-shot-watches}. */
-@SuppressWarnings("deprecation") // A frozen judge keeps the API that it was written with.
+@SuppressWarnings("deprecation") // This judge must not change, so it keeps using deprecated API.
 record OneShotWatchesJudges(Evidence trial, List<String> written, List<Event.Noted> reports, List<Sample> samples) {
     static final int GAPS = 5;
     static final int BURSTS = 45;
@@ -41,7 +41,7 @@ record OneShotWatchesJudges(Evidence trial, List<String> written, List<Event.Not
     /** The name of a report that is not "value". */
     private static final Note<String> OTHER_REPORT = Note.text("otherwise-reported");
 
-    /** The state once the program had had time to react to that change; change 0 is the first value. */
+    /** The state after the program had time to react to a change. Change 0 is the initial value. */
     record Sample(Event.Noted event, int change, String written, Optional<String> reported) {
         long watches() {
             return AFTER_BURST.read(event);
@@ -68,7 +68,7 @@ record OneShotWatchesJudges(Evidence trial, List<String> written, List<Event.Not
                 e -> of(e).doesNotPoll());
     }
 
-    /** Reports after the final silence do not count. */
+    /** Ignores the reports after the final idle period, in which the trial counted requests. */
     private static OneShotWatchesJudges of(Evidence evidence) {
         Evidence trial = evidence.lastTrial();
         List<String> written = new ArrayList<>();

@@ -12,7 +12,7 @@ import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Polling;
 
 /** Judges revision 1 of {@code zookeeper/persistent-watches}. */
-@SuppressWarnings("deprecation") // A frozen judge keeps the API that it was written with.
+@SuppressWarnings("deprecation") // This judge must not change, so it keeps using deprecated API.
 final class PersistentWatchesJudges {
     /** The paths in the subtree that the cache's sessions watch. */
     private static final Note<List<String>> WATCHED = Note.words("watched paths", " ");

@@ -39,7 +39,7 @@ record SessionsJudges(Evidence trial, String folder) {
     private static final Note<String> QUIET = Note.text("time-for-a-second-registration");
     private static final Note<Boolean> OWN_SESSION = Note.flag("registered-again-by-itself");
 
-    // Each of these three is followed by a snapshot of the folder.
+    // Each of these three notes is followed by an observation of the folder znode.
     private static final Note<String> AFTER_START = Note.text("registered-after-start");
     private static final Note<String> AFTER_CUT = Note.text("registered-after-cut");
     private static final Note<String> AFTER_EXPIRY = Note.text("registered-after-expiry");
@@ -77,7 +77,8 @@ record SessionsJudges(Evidence trial, String folder) {
                     .withCallEnd()
                     .actual("registered: {0}", names(seen));
         }
-        // These point at the snapshot and not at the wait before it, which a busy machine would make unknown.
+        // These failures point at the observation and not at the wait before it, because on a busy machine a wait gives
+        // unknown.
         if (seen.get(0).ephemeralOwner() == 0) {
             return trial.expected("an ephemeral znode, which goes with its session")
                     .at(Event.TreeSeen.class)
@@ -180,7 +181,7 @@ record SessionsJudges(Evidence trial, String folder) {
         return Optional.empty();
     }
 
-    /** What was registered at each snapshot that follows that note. */
+    /** The znodes that were registered in each observation that follows this note. */
     private List<List<Znode>> snapshots(Note<String> when) {
         List<List<Znode>> snapshots = new ArrayList<>();
         boolean wanted = false;

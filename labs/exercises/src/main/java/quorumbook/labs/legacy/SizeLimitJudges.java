@@ -13,7 +13,7 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Judge;
 
 /** Judges revision 1 of {@code zookeeper/size-limit}. */
-@SuppressWarnings("deprecation") // A frozen judge keeps the API that it was written with.
+@SuppressWarnings("deprecation") // This judge must not change, so it keeps using deprecated API.
 final class SizeLimitJudges {
     private static final int MAX_PACKET_BYTES = 0xfffff;
     private static final String FIRST = "a document of 3 MB was stored";
@@ -47,7 +47,7 @@ final class SizeLimitJudges {
                 SizeLimitJudges::oldChunksAreDeleted);
     }
 
-    /** The size comes first, since a lost connection without a known cause gives unknown. */
+    /** Checks the packet size first, since a lost connection without a known cause would make the verdict unknown. */
     private static Verdict isLoaded(Evidence evidence) {
         long longest = evidence.lastTrial().get(LONGEST_PACKET);
         return longest > MAX_PACKET_BYTES

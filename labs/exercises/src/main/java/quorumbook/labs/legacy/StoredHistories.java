@@ -11,7 +11,7 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Judge;
 
-/** Judges a stored history as the revision of the exercise that wrote it did. */
+/** Judges a stored history with the judges of the exercise revision that recorded it. */
 public final class StoredHistories {
     /** For each exercise, the judges of its earlier revisions, oldest first. */
     private static final Map<String, List<Map<String, Judge>>> EARLIER_JUDGES = Map.ofEntries(
@@ -37,7 +37,7 @@ public final class StoredHistories {
 
     private StoredHistories() {}
 
-    /** Like {@link Report#of}, for a history of any age. A course's exercise brings its own earlier judges. */
+    /** Like {@link Report#of}, for a history of any revision. An exercise that is not built in provides its own earlier judges. */
     public static Report judge(Lab lab, History history) {
         List<Map<String, Judge>> earlier = EARLIER_JUDGES.get(lab.id().toString());
         return Report.of(earlier == null ? lab : new WithEarlierJudges(lab, earlier), history);

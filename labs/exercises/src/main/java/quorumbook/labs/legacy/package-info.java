@@ -1,6 +1,6 @@
 /**
- * Frozen code that judges the histories of earlier revisions of the built-in exercises. Only the replay of a stored history reaches it.
- * It uses no exercise's classes, not even their constants, so that an exercise can change without changing an old verdict.
+ * Judges the stored histories of earlier revisions of the built-in exercises, and must not change its verdicts. Only the replay of a stored
+ * history uses it. It depends on no exercise's classes or constants, so an exercise can change without changing an old verdict.
  */
 @NullMarked
 package quorumbook.labs.legacy;
