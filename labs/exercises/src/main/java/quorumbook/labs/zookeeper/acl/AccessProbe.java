@@ -17,7 +17,7 @@ final class AccessProbe {
 
     private AccessProbe() {}
 
-    /** The letters of "cdrwa" that the server grants on a znode that exists. */
+    /** The permissions that the server grants on an existing znode, as a subset of "cdrwa". */
     static String rights(ZooKeeper client, String path) throws Exception {
         String child = path + "/access-probe";
         return letter("c", () -> createAndRollBack(client, child))
@@ -36,7 +36,7 @@ final class AccessProbe {
         }
     }
 
-    /** The other ids whose entries grant more than {@code allowed}. The lab has no password with which to try those. */
+    /** The other ids whose ACL entries grant more than {@code allowed}. The trial cannot try them, because it lacks their passwords. */
     static List<String> othersWithMore(ZooKeeper owner, String path, List<String> known, int allowed)
             throws KeeperException, InterruptedException {
         try {
@@ -47,7 +47,7 @@ final class AccessProbe {
                     .filter(id -> !known.contains(id))
                     .toList();
         } catch (KeeperException.NoAuthException | KeeperException.NoNodeException e) {
-            // The owner's own rights show this mistake.
+            // The check of the owner's own rights reports this mistake.
             return List.of();
         }
     }

@@ -24,7 +24,7 @@ import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Typos;
 
-/** Access control: an ACL covers one znode, and the right to delete a znode is in its parent's. */
+/** Teaches access control: an ACL covers one znode, and the right to delete a znode comes from its parent's ACL. */
 public final class Acl extends Exercise {
     private static final String OPS = "ops";
     private static final String APP = "app";
@@ -90,12 +90,12 @@ public final class Acl extends Exercise {
         return evidence.find(rightsNote(user, evidence.given().fill(path)));
     }
 
-    /** Absent if the znode is. */
+    /** The note is absent if the znode does not exist. */
     private static Note<String> rightsNote(String user, String path) {
         return Note.text(Message.of("rights of {0} on {1}", user, path));
     }
 
-    /** Absent if that user cannot read the znode. */
+    /** The note is absent if that user cannot read the znode. */
     private static Note<String> valueNote(String user, String path) {
         return Note.text(Message.of("value read by {0} on {1}", user, path));
     }
