@@ -43,7 +43,7 @@ public final class CompareAndSet extends Exercise {
                     "no-lost-request-is-taken-for-done", "a request that never arrived is not treated as done")
             .after(COUNTED);
 
-    /** The first three searches ask more and more of the same situation, so that each check earns its points by itself. */
+    /** The first three searches apply ever stricter expectations to the same situation, so that each check earns its points separately. */
     public CompareAndSet() {
         super(withHeadlines(named("zookeeper/compare-and-set"))
                 .revision(2)
@@ -162,7 +162,7 @@ public final class CompareAndSet extends Exercise {
         run.stopDisturbing();
     }
 
-    /** Finds a value, a version or a flag that is kept from one call to the next. */
+    /** Detects a program that keeps a value, a version or a flag from one call to the next. */
     private static void inTurn(Case run) throws Exception {
         Counter counter = new Counter(run);
         Worker client = run.worker("client");
@@ -203,7 +203,7 @@ public final class CompareAndSet extends Exercise {
         }
     }
 
-    /** A program that finds the counter 1 higher afterwards must not take that for its own write. */
+    /** A program that finds the counter 1 higher afterwards must not mistake that for its own write. */
     private static void lostRequest(Case run) throws Exception {
         Counter counter = new Counter(run);
         Worker client = run.worker("client");
@@ -216,7 +216,7 @@ public final class CompareAndSet extends Exercise {
                 counter.rival().on(RequestKind.WRITE).beforeRequest());
         boolean returned = callAtMostOnce(run, client, counter);
         if (run.hasFailed(COUNTED) && !run.wasDisconnected()) {
-            // Giving up after a conflict has already cost that claim.
+            // A program that gives up after a conflict has already failed that claim, and is not penalized twice.
             return;
         }
         run.expect(

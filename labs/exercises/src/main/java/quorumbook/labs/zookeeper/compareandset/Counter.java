@@ -15,7 +15,7 @@ import quorumbook.labs.kit.Typos;
 import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.workload.TreeWalk;
 
-/** The counter of one case. The lab reads it before each of its own updates, so it knows what the program wrote in between. */
+/** The counter of one case. It is read before each competing update, which shows what the program wrote in between. */
 final class Counter {
     private final Case run;
     private final String path;
@@ -25,7 +25,7 @@ final class Counter {
     private final List<Change> changes = new ArrayList<>();
     private boolean deleted;
 
-    /** What the program did between two reads of the lab's. */
+    /** The program's change to the counter between two reads by the trial. */
     private record Change(Znode before, Znode after) {
         int writes() {
             return after.dataVersion() - before.dataVersion();
@@ -35,7 +35,7 @@ final class Counter {
     Counter(Case run) throws Exception {
         this.run = run;
         this.path = run.freshZnode("root") + "/n";
-        // It ends with 9, so that adding 1 to the last byte gives no number.
+        // The value ends with 9, so that a program that adds 1 to the last byte does not produce a number.
         Znodes.create(run.bench(), path, run.given("start").replaceFirst(".$", "9"), CreateMode.PERSISTENT);
         this.known = TreeWalk.read(run.bench().zooKeeper(), path).orElseThrow();
     }
@@ -48,7 +48,7 @@ final class Counter {
         return Call.of("increment", path);
     }
 
-    /** It adds 2, so that a program that retries with its old value plus 1 overwrites something. */
+    /** A competing update. It adds 2, so that a program that retries with its old value plus 1 visibly overwrites it. */
     Disturbance rival() {
         return Disturbance.change("another client adds 2", () -> add(2));
     }
