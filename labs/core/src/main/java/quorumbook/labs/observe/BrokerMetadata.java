@@ -20,18 +20,18 @@ import quorumbook.labs.observe.wire.BrokerConnection;
 
 /** The leader, replicas and ISR of partitions, in the order of topic and partition. */
 public record BrokerMetadata(List<Partition> partitions) {
-    /** Brokers from 3.0 to 4.x understand it. */
+    /** The version of the metadata request. Brokers from 3.0 to 4.x support it. */
     private static final short VERSION = 11;
 
     private static final int UNKNOWN_EPOCH = -1;
 
-    /** Brokers are given by their {@code node.id}. */
+    /** One partition. Brokers are identified by their {@code node.id}, and the leader epoch is -1 if it is unknown. */
     public record Partition(
             TopicPartition id, OptionalInt leader, int leaderEpoch, List<Integer> replicas, List<Integer> isr) {}
 
     /**
-     * All topics except Kafka's own, as one chosen broker knows them. An admin client picks the broker itself, and waits for its
-     * whole request timeout if it picks a paused one.
+     * Reads all topics except Kafka's internal ones from the given broker. An admin client would pick the broker itself, and wait for its
+     * whole request timeout if it picked a paused one.
      */
     public static BrokerMetadata of(Endpoint broker, Duration timeout) throws IOException {
         try (BrokerConnection connection = new BrokerConnection(broker.host(), broker.port(), timeout)) {
@@ -52,7 +52,7 @@ public record BrokerMetadata(List<Partition> partitions) {
         }
     }
 
-    /** From an admin client's descriptions, which have no leader epochs. */
+    /** Converts an admin client's descriptions, which have no leader epochs. */
     public static BrokerMetadata from(Collection<TopicDescription> topics) {
         return new BrokerMetadata(topics.stream()
                 .sorted(Comparator.comparing(TopicDescription::name))

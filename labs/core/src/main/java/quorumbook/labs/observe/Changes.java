@@ -6,7 +6,7 @@ import java.util.Optional;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.text.Texts;
 
-/** Two observations apart, said in sentences. */
+/** Describes the differences between two observations in sentences, such as "zk3 now leads". */
 final class Changes {
     private Changes() {}
 
@@ -22,7 +22,7 @@ final class Changes {
         if (then.condition() != now.condition() && now.condition() == Condition.DIED) {
             return Optional.of(Texts.of("{0} died", now.node()));
         }
-        // What somebody did to a server they know; only what follows from it by itself is worth a line.
+        // A server that is not running was stopped or paused by the user, who needs no message about that.
         boolean running = now.condition() == Condition.RUNNING || now.condition() == Condition.ISOLATED;
         return then.role() == now.role() || !running
                 ? Optional.empty()

@@ -27,18 +27,18 @@ import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.io.Unexpected;
 
 /**
- * Looks at one cluster about three times a second, from launch to close, on one thread of its own, so that whoever wants
- * to know takes the latest observation and never waits for a server.
+ * Polls one cluster about three times a second on a background thread, until it is closed. Callers get the latest observation, and so never
+ * wait for a server.
  */
 public final class ClusterWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterWatch.class);
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
-    /** While somebody waits for what is seen. */
+    /** The interval while a caller is waiting for a change; see {@link #hurry}. */
     private static final Duration BETWEEN_HURRIED_LOOKS = Duration.ofMillis(25);
 
     private static final Duration PATIENCE = Duration.ofMillis(200);
 
-    /** A busy machine makes any server miss a question now and then: only who misses that many in a row is silent. */
+    /** A server counts as silent only after this many unanswered queries in a row. On a busy machine, any server misses a few. */
     private static final int MISSES = 4;
 
     private final Cluster cluster;
@@ -52,7 +52,7 @@ public final class ClusterWatch implements AutoCloseable {
     private Future<?> next = CompletableFuture.completedFuture(null);
     private volatile Observation latest;
 
-    /** What a server has answered, and since when it can have been true. */
+    /** A server's reply, and the time of the query, which is the earliest moment that the reply can describe. */
     private record Heard(Srvr answer, Instant asked) {}
 
     private ClusterWatch(Cluster cluster, Clock clock) {
@@ -63,7 +63,7 @@ public final class ClusterWatch implements AutoCloseable {
         this.thread = DaemonThreads.scheduler("cluster-watch", 1);
     }
 
-    /** Starts to look. The first observations may well show silent servers: they are still starting. */
+    /** Starts polling. The first observations may show servers as silent, because they are still starting. */
     public static ClusterWatch over(Cluster cluster) {
         ClusterWatch watch = new ClusterWatch(cluster, Clock.systemUTC());
         watch.lookAfter(Duration.ZERO);
@@ -71,8 +71,10 @@ public final class ClusterWatch implements AutoCloseable {
     }
 
     /**
-     * Looks at once, and more often than usual until what it returns is run: somebody waits for what is seen. Not at
-     * brokers: they hear of a new controller a moment later than it is one, and would tell of the one before.
+     * Polls immediately, and then more often than usual until the returned action is run. Use it while waiting for a change.
+     *
+     * <p>It has no effect on a cluster with brokers: they learn of a new controller with a short delay, and would still report the previous
+     * one.
      */
     public Runnable hurry() {
         if (kafka.isPresent()) {
@@ -95,13 +97,13 @@ public final class ClusterWatch implements AutoCloseable {
         lookAfter(waiting.get() > 0 ? BETWEEN_HURRIED_LOOKS : BETWEEN_LOOKS);
     }
 
-    /** The last observation, at once. */
+    /** The most recent observation. Does not block. */
     public Observation latest() {
         return latest;
     }
 
     /**
-     * Hands every observation from now on to {@code subscriber}, on the watch's thread: it must be quick. Returns what
+     * Passes every later observation to {@code subscriber}, which runs on the polling thread and so must be quick. Returns an action that
      * ends the subscription.
      */
     public Runnable subscribe(Consumer<Observation> subscriber) {
@@ -123,12 +125,14 @@ public final class ClusterWatch implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
-            // The next look may succeed; ending the watch for ever would freeze the status line.
+            // Keep polling: the next poll may succeed, and stopping would freeze the status line.
             Unexpected.logFailedPoll("a look at the cluster failed", e);
         }
     }
 
-    /** The answers of now, and for those who missed a question or two their last. Only the watch's thread comes here. */
+    /**
+     * Returns the current replies, and the last reply of each server that has missed only a few queries. Runs only on the polling thread.
+     */
     private Map<NodeId, Heard> bridged(Instant now, Set<NodeId> asked, Map<NodeId, String> answers) {
         heard.keySet().retainAll(asked);
         for (NodeId node : asked) {
@@ -166,7 +170,8 @@ public final class ClusterWatch implements AutoCloseable {
     }
 
     private Observation observation(Instant asked, Map<NodeId, Heard> servers, KafkaSight.Answer brokers) {
-        // Once more: a server may have ended while it was asked. Containers tell that at once only of a verb of ours.
+        // Read the conditions again, because a server may have exited during the query. With containers, this shows at
+        // once only if one of Quorumbook's actions caused it.
         Map<NodeId, Condition> conditions = cluster.conditions();
         return new Observation(
                 servers.values().stream().map(Heard::asked).reduce(asked, ClusterWatch::earlier),
@@ -195,7 +200,7 @@ public final class ClusterWatch implements AutoCloseable {
         return condition == Condition.RUNNING || condition == Condition.ISOLATED;
     }
 
-    /** Stops looking, within a moment; the cluster stays as it is. */
+    /** Stops polling shortly. The cluster is not affected. */
     @Override
     public void close() {
         subscribers.clear();

@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * That a broker or controller became the active controller, as it said itself: elected by its quorum (QuorumController), or
- * first to create {@code /controller} in ZooKeeper mode (KafkaController of Kafka 3.9).
+ * The start of a term as the active controller, from the node's own log. The node was either elected by its quorum (QuorumController), or
+ * was the first to create {@code /controller} in ZooKeeper mode (KafkaController of Kafka 3.9).
  *
  * @param epoch the controller epoch
  */
@@ -16,7 +16,11 @@ public record ControllerReign(Instant at, long epoch) {
     private static final Pattern BEGUN = Pattern.compile("^(\\S+) .*(?:Becoming the active controller at epoch"
             + "|successfully elected as the controller\\. Epoch incremented to) (\\d{1,9})\\b.*");
 
-    /** Reads a server log, as it was at the moment {@code now}, oldest first. */
+    /**
+     * Finds all terms in a server log, oldest first.
+     *
+     * @param now when the log was read; it supplies the date, which log lines lack
+     */
     public static List<ControllerReign> all(List<String> lines, Instant now) {
         List<ControllerReign> reigns = new ArrayList<>();
         for (String line : lines) {

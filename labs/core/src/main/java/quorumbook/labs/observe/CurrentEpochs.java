@@ -11,11 +11,11 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.Together;
 
-/** The file {@code currentEpoch} of ZooKeeper servers: the epoch that each would come to its next election with. */
+/** Reads the file {@code currentEpoch} of ZooKeeper servers. It has the epoch with which a server would enter its next election. */
 public final class CurrentEpochs {
     private CurrentEpochs() {}
 
-    /** As the files say it, in the order of the servers, whether they run or not. One that has no such file yet is left out. */
+    /** The content of each server's file, in the order of the servers, whether they run or not. A server without the file is omitted. */
     public static Map<NodeId, String> on(Cluster cluster) {
         List<NodeId> servers = cluster.spec().nodes().stream()
                 .map(NodeSpec::id)

@@ -14,16 +14,16 @@ import java.util.stream.Stream;
 import quorumbook.labs.observe.LogTime.Line;
 
 /**
- * What a ZooKeeper server says in its server log of its elections since its process was last started. A server notifies
- * itself of its own vote as it notifies the others, so its votes are what stands there under its own number
- * (FastLeaderElection of ZooKeeper 3.9).
+ * The elections that a ZooKeeper server has logged since its process last started. A server sends its vote to itself as well as to the
+ * others, so its own votes are the notifications with its own id (FastLeaderElection of ZooKeeper 3.9).
  *
  * @param ballots its votes, oldest first
- * @param joinings when it had everything that its leader had
- * @param meetings who came to follow it
- * @param earlierReigns the reigns of processes before, as far as the log goes back
- * @param isCut whether the process was started before the oldest line: a server that looks for a leader writes several
- *     lines a second, and only the last ones are kept
+ * @param reigns its terms as the leader
+ * @param joinings the times at which it had caught up with a leader
+ * @param meetings the followers that connected to it
+ * @param earlierReigns the terms of the server's earlier processes, as far as the log goes back
+ * @param isCut whether the start of the process is no longer in the log. A server that is looking for a leader writes several lines a
+ *     second, and only the last lines are retained.
  */
 public record ElectionLog(
         List<Ballot> ballots,
@@ -52,12 +52,12 @@ public record ElectionLog(
     }
 
     /**
-     * A vote that the server gave; the same vote sent again in one election is the same ballot.
+     * A vote that the server cast. The same vote sent again in one election counts as one ballot.
      *
      * @param round the server's count of elections since it was started
-     * @param leader the number of the server that it votes for
-     * @param zxid the last transaction of that server, as far as the voter knows
-     * @param epoch the epoch in which that server was last
+     * @param leader the id of the server that it votes for
+     * @param zxid the last transaction of that candidate, as far as the voter knows
+     * @param epoch the candidate's last epoch
      */
     public record Ballot(Instant at, long round, int leader, Zxid zxid, long epoch) {
         private boolean equalsExceptTime(Ballot other) {
@@ -65,16 +65,21 @@ public record ElectionLog(
         }
     }
 
-    /** The server had a majority behind it, and began to lead in that epoch. */
+    /** The start of a term: the server had the support of a majority, and began to lead in that epoch. */
     public record Reign(Instant at, long epoch) {}
 
-    /** The server had caught up with the leader of that epoch, and told it so. */
+    /** The server had caught up with the leader of that epoch, and acknowledged that to the leader. */
     public record Joining(Instant at, long epoch) {}
 
-    /** A server came to follow this one. Its last transaction was that one, before it was brought up to date. */
+    /**
+     * A follower connected to this server and began to synchronize.
+     *
+     * @param follower the follower's server id
+     * @param zxid the follower's last transaction before it was synchronized
+     */
     public record Meeting(Instant at, int follower, Zxid zxid) {}
 
-    /** Whether it has voted since it last was with a leader, or led: votes before that are of an election that is over. */
+    /** Whether the server has voted since it last led or joined a leader. Earlier votes belong to an election that is over. */
     public boolean hasVotedAnew() {
         Optional<Instant> over = Stream.concat(
                         reigns.stream().map(Reign::at), joinings.stream().map(Joining::at))
@@ -83,7 +88,9 @@ public record ElectionLog(
     }
 
     /**
-     * Reads the server log of server {@code sid}, as it was at the moment {@code now}: its lines bear the time, not the day.
+     * Parses the log of the server with the id {@code sid}.
+     *
+     * @param now when the log was read; it supplies the date, which log lines lack
      */
     public static ElectionLog of(int sid, List<String> lines, Instant now) {
         OptionalInt start = start(lines);
@@ -98,7 +105,7 @@ public record ElectionLog(
                 start.isEmpty() && !lines.isEmpty());
     }
 
-    /** The same of each process that the log goes back to, oldest first; what is before the first of them is left out. */
+    /** Like {@link #of}, for each process whose start is in the log, oldest first. Lines before the first start are ignored. */
     public static List<ElectionLog> ofEach(int sid, List<String> lines, Instant now) {
         List<ElectionLog> logs = new ArrayList<>();
         int begin = -1;
@@ -113,14 +120,17 @@ public record ElectionLog(
         return logs;
     }
 
-    /** When the server began to lead or joined a leader, in all processes that the log goes back to. */
+    /** The times at which the server began to lead or joined a leader, for all processes in the log. */
     public static List<Instant> ends(List<String> lines, Instant now) {
         return LogTime.inOrder(lines.stream().filter(ElectionLog::endsElection).toList(), now).stream()
                 .map(Line::at)
                 .toList();
     }
 
-    /** Its own votes, and the ends of its elections. Other lines come from concurrent threads, so their times are not in order. */
+    /**
+     * The lines with the server's own votes and the ends of its elections. Other lines come from concurrent threads, so their times are not
+     * in order.
+     */
     private static List<Line> steps(int sid, List<String> lines, Instant now) {
         return LogTime.inOrder(
                 lines.stream()
@@ -159,7 +169,7 @@ public record ElectionLog(
                 .toList();
     }
 
-    /** Where the last process begins; empty if no line says so. */
+    /** The index of the line at which the last process started, or empty if the log has no such line. */
     private static OptionalInt start(List<String> lines) {
         return IntStream.iterate(lines.size() - 1, at -> at >= 0, at -> at - 1)
                 .filter(at -> lines.get(at).contains(STARTED))
@@ -167,8 +177,8 @@ public record ElectionLog(
     }
 
     /**
-     * A server that finds the old leader again takes back its round, so that its next election may begin with the very same
-     * vote: it is a new ballot all the same.
+     * Merges repeated votes, but only within one election. A server that rejoins its old leader resets its round, so its next election may
+     * begin with an identical vote, which is still a new ballot.
      */
     private static List<Ballot> ballots(List<Line> steps) {
         List<Ballot> ballots = new ArrayList<>();

@@ -21,15 +21,15 @@ import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.text.Texts;
 
 /**
- * Asks ZooKeeper servers a four-letter word over bare sockets: all of them at once, without a session, and never longer
- * than one patience for all, even if some are paused.
+ * Sends a four-letter command, such as {@code srvr}, to ZooKeeper servers over plain sockets, without a session. All servers are queried in
+ * parallel under one timeout, so paused servers cause no further delay.
  */
 public final class FourLetterWords {
     private static final int MOST_BYTES = 1 << 20;
 
     private FourLetterWords() {}
 
-    /** The whole answers of the servers that answered in time; servers that did not are absent. */
+    /** Returns the complete reply of each server that answered in time. The other servers are not in the map. */
     public static Map<NodeId, String> ask(String word, Map<NodeId, Endpoint> servers, Duration patience) {
         long end = System.nanoTime() + patience.toNanos();
         Map<NodeId, String> answers = new HashMap<>();
@@ -43,7 +43,7 @@ public final class FourLetterWords {
                         advance(ready.next(), answers);
                         ready.remove();
                     }
-                    // A closed channel's key leaves the set only with the next selection.
+                    // A closed channel's key is removed from the key set only by the next selection.
                     selector.selectNow();
                     left = end - System.nanoTime();
                 }
@@ -58,7 +58,7 @@ public final class FourLetterWords {
         return answers;
     }
 
-    /** The whole answers of those ZooKeeper servers of the cluster that answered in time. */
+    /** Like {@link #ask(String, Map, Duration)}, for all ZooKeeper servers of the cluster. */
     public static Map<NodeId, String> ask(String word, Cluster cluster, Duration patience) {
         Map<NodeId, Endpoint> servers = new HashMap<>();
         for (NodeSpec node : cluster.spec().nodes()) {
@@ -70,7 +70,7 @@ public final class FourLetterWords {
     }
 
     /**
-     * The whole answer of one server.
+     * Returns the complete reply of one server.
      *
      * @throws ClusterException if it did not answer in time
      */
@@ -114,7 +114,7 @@ public final class FourLetterWords {
         }
     }
 
-    /** A server that cannot be talked to is silent: that it is absent from the answers says so. */
+    /** Closes the connection. A failed connection is not reported as an error: its server is only missing from the replies. */
     private static void hangUp(@org.jspecify.annotations.Nullable SocketChannel channel) {
         try {
             if (channel != null) {
@@ -136,7 +136,7 @@ public final class FourLetterWords {
             this.question = ByteBuffer.wrap(word.getBytes(StandardCharsets.US_ASCII));
         }
 
-        /** Reads what is there; tells whether more may follow. */
+        /** Reads the available bytes, and returns whether more may follow. */
         boolean read(SocketChannel channel) throws IOException {
             buffer.clear();
             int count = channel.read(buffer);

@@ -31,13 +31,13 @@ import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.io.Unexpected;
 
 /**
- * Asks the brokers who is registered and who is the active controller, through one admin client that outlives its
- * questions. An answer that does not come in time is awaited by the next look; an old one is not passed off as new.
+ * Queries which brokers are registered and which node is the active controller, with one long-lived admin client. If a reply does not
+ * arrive in time, the next poll continues to wait for it. The previous result is reused only for a few seconds.
  */
 final class KafkaSight implements AutoCloseable {
     private static final int QUESTION_MS = 1_500;
     private static final Duration STALE = Duration.ofSeconds(2);
-    // After a broker's death the client may put one question, or two, to the dead one before it learns.
+    // How long a result is reused. After a broker dies, the client may still send it one or two queries.
     private static final Duration REMEMBERED = Duration.ofSeconds(4);
 
     private final Cluster cluster;
@@ -52,7 +52,12 @@ final class KafkaSight implements AutoCloseable {
         this.inZooKeeperMode = cluster.spec() instanceof KafkaOnZooKeeper;
     }
 
-    /** Which brokers are registered and which controllers fetch, by {@code node.id}; nobody if nobody answers. */
+    /**
+     * The registered brokers and the controllers that fetch from the quorum, by {@code node.id}. Both are empty if no node answers.
+     *
+     * @param nanos the {@link System#nanoTime} of the reply about the brokers
+     * @param quorumNanos the same for the reply about the controllers
+     */
     record Answer(
             long nanos,
             long quorumNanos,
@@ -61,7 +66,7 @@ final class KafkaSight implements AutoCloseable {
             OptionalInt activeController) {
         static final Answer NONE = new Answer(0, 0, Set.of(), Set.of(), OptionalInt.empty());
 
-        /** With the controllers of a slightly older answer where this one could not tell them. */
+        /** If this result has no active controller, takes the controllers from the older result, provided that it is recent enough. */
         private Answer orAsOf(Answer older) {
             boolean useful = activeController.isEmpty() && nanos - older.quorumNanos() < REMEMBERED.toNanos();
             return useful
@@ -82,7 +87,7 @@ final class KafkaSight implements AutoCloseable {
         }
     }
 
-    /** The newest answer that can be had within {@code patience}. */
+    /** The newest result that is available within the timeout. */
     synchronized Answer look(Duration patience) throws InterruptedException {
         if (closed) {
             return Answer.NONE;
@@ -105,7 +110,7 @@ final class KafkaSight implements AutoCloseable {
         return System.nanoTime() - last.nanos() > REMEMBERED.toNanos() ? withoutAdminClient() : last;
     }
 
-    /** The admin client may be waiting for a paused broker, while the others work. */
+    /** Queries each running broker directly if a node is paused, because the admin client may be waiting for the paused one. */
     private Answer withoutAdminClient() {
         if (!cluster.conditions().containsValue(Condition.PAUSED)) {
             return Answer.NONE;
@@ -135,7 +140,7 @@ final class KafkaSight implements AutoCloseable {
                     QUESTION_MS,
                     "default.api.timeout.ms",
                     QUESTION_MS,
-                    // Brokers that are down stay down for minutes in some labs: no need to knock every 50 ms.
+                    // In some exercises a broker is down for minutes, so reconnecting every 50 ms would be wasteful.
                     "reconnect.backoff.ms",
                     250,
                     "reconnect.backoff.max.ms",

@@ -10,14 +10,17 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** The time at the beginning of a line of a server log, which bears the zone and not the day. */
+/** Parses the timestamp at the start of a server's log line. It has a time and a zone offset, but no date. */
 final class LogTime {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS[XXX][X]");
     private static final Duration TOLERANCE = Duration.ofMinutes(1);
 
     private LogTime() {}
 
-    /** The last moment at which it was that time of the day; a clock of another machine may be a little ahead. */
+    /**
+     * The latest instant up to {@code now} with that time of day, or {@code now} if the text is not a time. It may be up to a minute later
+     * than {@code now}, because another machine's clock may be ahead.
+     */
     static Instant moment(String time, Instant now) {
         return lastUpTo(now.plus(TOLERANCE), time).orElse(now);
     }

@@ -27,12 +27,15 @@ public record Members(List<NodeId> voters, List<NodeId> observers) {
         observers = observers.stream().sorted().toList();
     }
 
-    /** Before any reconfiguration. */
+    /** The initial members, before any reconfiguration. */
     public static Members atFirst(ClusterSpec spec) {
         return new Members(withDuty(spec, NodeSpec.Duty.VOTER), withDuty(spec, NodeSpec.Duty.OBSERVER));
     }
 
-    /** The newest list that a server has. Without a leader no server answers, so their transaction logs are read. */
+    /**
+     * The members in the newest configuration that any server has. Without a leader no server answers, so the transaction logs are read
+     * then.
+     */
     public static Members of(Cluster cluster) {
         if (!cluster.spec().isReconfigurable()) {
             return atFirst(cluster.spec());

@@ -15,21 +15,21 @@ import org.apache.kafka.common.Node;
 import quorumbook.labs.await.Eventually;
 
 /**
- * What brokers know of topics, partitions and settings. It is one log (KIP-500), which each broker follows for itself: a client
- * that asks one a moment after a change may hear what was before. A broker tells how far it is as the epoch of its features
- * (KIP-584).
+ * Waits until brokers have caught up with the KRaft metadata log, which holds topics, partitions and settings (KIP-500). Each broker
+ * replays that log on its own, so shortly after a change a client may still get the old state. A broker reports its offset in the log as
+ * the epoch of its finalized features (KIP-584).
  */
 public final class MetadataLog {
     private static final int QUESTION_MS = 1_000;
 
     private MetadataLog() {}
 
-    /** Waits until every broker knows all that was decided before the call; tells whether they did in time. */
+    /** Waits until every registered broker has all metadata that was committed before the call. Returns false after a timeout. */
     public static boolean isKnownToAll(Admin admin, Duration patience) throws InterruptedException {
         return isKnown(admin, patience, () -> registered(admin));
     }
 
-    /** The same for the brokers with these ids, also for one that the controller has given up. */
+    /** Like {@link #isKnownToAll}, for the brokers with these ids, even if the controller has fenced one of them. */
     public static boolean isKnownTo(Collection<Integer> brokers, Admin admin, Duration patience)
             throws InterruptedException {
         return isKnown(admin, patience, () -> brokers);
@@ -53,7 +53,7 @@ public final class MetadataLog {
         return admin.describeMetadataQuorum(soon).quorumInfo().get().highWatermark() - 1;
     }
 
-    /** The offset up to which all brokers know the log. */
+    /** The offset up to which all of these brokers have replayed the log. */
     private static long slowest(Admin admin, Collection<Integer> brokers)
             throws ExecutionException, InterruptedException {
         List<KafkaFuture<FeatureMetadata>> asked = brokers.stream()

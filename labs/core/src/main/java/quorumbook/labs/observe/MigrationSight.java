@@ -18,7 +18,7 @@ import quorumbook.labs.cluster.KafkaOnZooKeeper;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.observe.wire.BrokerConnection;
 
-/** Asks the nodes of a cluster that migrates to KRaft one by one. Kafka hides a migration from its admin client. */
+/** Observes a migration to KRaft by querying the nodes directly, because Kafka hides a migration from its admin client. */
 public record MigrationSight(Cluster cluster) {
     private static final Duration TIMEOUT = Duration.ofMillis(1_500);
     private static final short VERSION = 0;
@@ -32,15 +32,15 @@ public record MigrationSight(Cluster cluster) {
                 .anyMatch(log -> log.errorCode() == 0 && log.highWatermark() > 0);
     }
 
-    /** Empty if the broker does not answer. Only a broker in KRaft mode offers to describe the quorum. */
+    /** Whether the broker runs in KRaft mode, or empty if it does not answer. Only such a broker supports the DescribeQuorum request. */
     public Optional<Boolean> isInKRaftMode(NodeId broker) {
         return ask(broker, new ApiVersionsRequest.Builder())
                 .map(response -> ((ApiVersionsResponse) response).apiVersion(ApiKeys.DESCRIBE_QUORUM.id) != null);
     }
 
     /**
-     * A broker's {@code /controller} is ephemeral, and the KRaft controller's is persistent. {@code dump} lists the ephemeral
-     * znodes without opening a session. Throws if a running server does not answer.
+     * Whether a broker is the controller. A broker's {@code /controller} znode is ephemeral, and the KRaft controller's is persistent.
+     * {@code dump} lists the ephemeral znodes without opening a session. Throws if a running server does not answer.
      */
     boolean brokerIsController() {
         return cluster.conditions().entrySet().stream()
@@ -53,7 +53,7 @@ public record MigrationSight(Cluster cluster) {
     private Optional<AbstractResponse> ask(NodeId node, AbstractRequest.Builder<?> request) {
         Endpoint address = cluster.client(node);
         try (BrokerConnection connection = new BrokerConnection(address.host(), address.port(), TIMEOUT)) {
-            // Another program may have the port of a node that does not run.
+            // If the node is not running, another program may be listening on its port.
             return cluster.conditions().get(node) == Condition.RUNNING
                     ? Optional.of(connection.send(request.build(VERSION)))
                     : Optional.empty();

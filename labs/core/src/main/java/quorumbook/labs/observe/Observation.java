@@ -7,9 +7,10 @@ import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 
 /**
- * The whole cluster at one moment, servers in the order of its shape.
+ * The state of the whole cluster at one moment.
  *
- * @param at when those who answered were asked, at the earliest: what was done before that is seen
+ * @param at the time of the oldest query whose reply is used, so the observation reflects everything that was done before it
+ * @param servers in the order of the cluster's specification
  */
 public record Observation(Instant at, List<ServerSight> servers) {
     public Observation {
@@ -20,7 +21,7 @@ public record Observation(Instant at, List<ServerSight> servers) {
         return servers.stream().filter(sight -> sight.node().equals(node)).findFirst();
     }
 
-    /** The ZooKeeper server that leads. One that is isolated does not count: it may not have noticed yet. */
+    /** The ZooKeeper leader, if there is one. An isolated leader does not count, because it may not have noticed its isolation yet. */
     public Optional<NodeId> leader() {
         return servers.stream()
                 .filter(sight -> sight.role() == Role.LEADER && sight.condition() == Condition.RUNNING)
@@ -28,7 +29,7 @@ public record Observation(Instant at, List<ServerSight> servers) {
                 .findFirst();
     }
 
-    /** What became different since {@code before}, a sentence each without full stop: {@code "zk3 now leads"}. */
+    /** Describes each change since {@code before} in a sentence without a full stop, such as {@code "zk3 now leads"}. */
     public List<String> changesSince(Observation before) {
         return Changes.between(before, this);
     }

@@ -17,13 +17,18 @@ import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.NodeId;
 
-/** Looks at the partitions of every topic that a person has made: leader and ISR by the controller, offsets by each broker. */
+/**
+ * Observes the partitions of all topics except Kafka's internal ones. Leaders and ISRs come from the cluster's metadata, and each replica's
+ * offsets from its own broker.
+ */
 public final class PartitionLook {
     private PartitionLook() {}
 
     /**
-     * @param brokers by {@code node.id}, those that may answer
-     * @param patience for the brokers together, and for each broker's offsets
+     * Observes every partition.
+     *
+     * @param brokers the brokers that may answer, by {@code node.id}
+     * @param patience the timeout for each metadata request, and for each broker's offsets
      * @throws TimeoutException if the brokers do not describe their topics in time
      */
     public static List<PartitionSight> all(Admin admin, Map<Integer, Endpoint> brokers, Duration patience)
@@ -65,7 +70,7 @@ public final class PartitionLook {
         return BrokerMetadata.from(topics.values()).withOffsets(brokers, patience, fetchAt);
     }
 
-    /** Isolated brokers come last, because their metadata is outdated. */
+    /** The brokers that can be queried, by {@code node.id}. Isolated brokers come last, because their metadata is outdated. */
     public static Map<Integer, Endpoint> runningBrokers(Cluster cluster, Observation observation) {
         // The observation comes from an admin client. While that waits for a paused broker, all of them look silent.
         boolean anyPaused = observation.servers().stream().anyMatch(sight -> sight.condition() == Condition.PAUSED);

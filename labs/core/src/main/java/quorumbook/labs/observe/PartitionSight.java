@@ -10,7 +10,7 @@ public record PartitionSight(String topic, int partition, OptionalInt leader, Li
         replicas = List.copyOf(replicas);
     }
 
-    /** As in {@code orders-0}. */
+    /** The topic and the partition number, such as {@code orders-0}. */
     public String name() {
         return topic + "-" + partition;
     }

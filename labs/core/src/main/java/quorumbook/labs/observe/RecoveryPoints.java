@@ -13,7 +13,7 @@ public record RecoveryPoints(String checkpoint) {
                 .orElse(""));
     }
 
-    /** The first offset of partition 0 that is not flushed. After two header lines, the file has "topic partition offset". */
+    /** The first offset of the topic's partition 0 that is not flushed. After two header lines, each line is "topic partition offset". */
     public long of(String topic) {
         String prefix = topic + " 0 ";
         return checkpoint

@@ -25,16 +25,16 @@ import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.observe.wire.BrokerConnection;
 
 /**
- * The offsets of one replica, from its own broker. The admin client only asks leaders, and only up to the high watermark; so
- * this asks as Kafka's own tools for debugging do: any replica tells them where its log ends, and any replica that is read
- * by a consumer tells its high watermark (KIP-392).
+ * The offsets of one replica, read from its own broker. The admin client queries only leaders, and only up to the high watermark. So this
+ * class sends the requests of Kafka's debugging tools: any replica reports its log end to them, and any replica reports its high watermark
+ * in reply to a consumer's fetch (KIP-392).
  */
 record ReplicaOffsets(OptionalLong logEnd, OptionalLong highWatermark, OptionalLong logStart) {
     static final ReplicaOffsets UNKNOWN =
             new ReplicaOffsets(OptionalLong.empty(), OptionalLong.empty(), OptionalLong.empty());
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaOffsets.class);
-    // Versions that brokers from 3.0 to 4.x understand, in which topics have names.
+    // Request versions that brokers from 3.0 to 4.x support, and that identify topics by name.
     private static final short LIST_OFFSETS = 7;
     private static final short FETCH = 12;
 

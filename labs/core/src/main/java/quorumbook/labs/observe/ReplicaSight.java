@@ -3,11 +3,11 @@ package quorumbook.labs.observe;
 import java.util.OptionalLong;
 
 /**
- * One copy of a partition, as its own broker says; what that broker did not say is empty.
+ * The observed state of one replica. The offsets come from its own broker, and are empty if that broker did not report them.
  *
- * @param broker its {@code node.id}
- * @param logEnd the offset after its last record
- * @param highWatermark the offset up to which it knows that every in-sync replica has the records
+ * @param broker the broker's {@code node.id}
+ * @param logEnd the offset after the replica's last record
+ * @param highWatermark the offset up to which this replica knows that every in-sync replica has the records
  * @param logStart the first offset that has not been deleted
  */
 public record ReplicaSight(

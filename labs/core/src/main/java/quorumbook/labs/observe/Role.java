@@ -1,19 +1,19 @@
 package quorumbook.labs.observe;
 
-/** What a server says that it is. */
+/** A node's current role, as the cluster reports it. */
 public enum Role {
     LEADER,
     FOLLOWER,
     OBSERVER,
     STANDALONE,
-    /** A ZooKeeper server that answers but serves nobody: it looks for a leader. */
+    /** A ZooKeeper server that answers but has no leader, so that it is not part of a quorum. */
     LOOKING,
     BROKER,
     /** The leader of the KRaft quorum, or the broker that holds {@code /controller} in ZooKeeper mode. */
     ACTIVE_CONTROLLER,
     CONTROLLER,
-    /** It runs, as far as we know, and does not answer (yet). */
+    /** The node is running as far as Quorumbook knows, but does not answer, or not yet. */
     SILENT,
-    /** It does not run. */
+    /** The node is not running. */
     DOWN
 }

@@ -3,14 +3,14 @@ package quorumbook.labs.observe;
 import java.time.Instant;
 import java.util.List;
 
-/** The part of a server log that belongs to one attempt: the server may have served others before. */
+/** Selects the part of a server log that belongs to one attempt. The server may have been used by earlier attempts. */
 public final class ServerLog {
     private ServerLog() {}
 
     /**
-     * The lines behind the last one that is older than that moment.
+     * The lines after the last line that is older than that moment.
      *
-     * @param lines the end of the log as it is now, oldest first; they bear the time, not the day
+     * @param lines the current end of the log, oldest first; each has a time but no date
      */
     public static List<String> since(Instant moment, List<String> lines) {
         Instant now = Instant.now();
@@ -21,7 +21,7 @@ public final class ServerLog {
         return lines.subList(from, lines.size());
     }
 
-    /** A line that bears no time, such as one of a stack trace, is not. */
+    /** False for a line without a timestamp, such as a line of a stack trace. */
     private static boolean isOlder(String line, Instant moment, Instant now) {
         return LogTime.moment(line.split(" ", 2)[0], now).isBefore(moment);
     }

@@ -5,10 +5,10 @@ import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 
 /**
- * One server at one moment.
+ * The observed state of one server.
  *
- * @param condition as seen from outside
- * @param role as it says itself
+ * @param condition the state of its process, as seen from outside
+ * @param role the role that it reports
  * @param lastZxid the last transaction that a ZooKeeper server has seen, if it answers
  */
 public record ServerSight(NodeId node, Condition condition, Role role, Optional<Zxid> lastZxid) {}

@@ -3,9 +3,9 @@ package quorumbook.labs.observe;
 import java.time.Instant;
 
 /**
- * The end of a ZooKeeper session, as the transaction log has it.
+ * The end of a ZooKeeper session, as recorded in the transaction log.
  *
- * @param at when the leader made the transaction
- * @param expired whether the ensemble ended it, having heard nothing of its client for too long; else its client did
+ * @param at when the leader created the transaction
+ * @param expired true if the ensemble ended the session because its client was silent for too long, false if the client closed it
  */
 public record SessionEnd(Instant at, long session, Zxid zxid, boolean expired) {}

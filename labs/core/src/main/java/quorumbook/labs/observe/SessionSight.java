@@ -11,9 +11,9 @@ import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.NodeId;
 
 /**
- * A ZooKeeper session with the server that it is connected to now.
+ * An observed ZooKeeper session, with the server to which it is connected.
  *
- * @param watches the paths that it watches, as that server says
+ * @param watches the paths that the session watches, according to that server
  */
 public record SessionSight(long session, NodeId server, List<String> watches) {
     private static final Pattern SID = Pattern.compile("\\bsid=0x(\\p{XDigit}{1,16})\\b");
@@ -23,9 +23,9 @@ public record SessionSight(long session, NodeId server, List<String> watches) {
     }
 
     /**
-     * Every session that is connected to one of the servers; a server that does not answer in time has none to show.
+     * Every session that is connected to one of the servers. Sessions on a server that does not answer in time are omitted.
      *
-     * @param watchers what the servers answer to {@code wchp}
+     * @param watchers each server's reply to {@code wchp}
      */
     public static List<SessionSight> all(
             Map<NodeId, Endpoint> servers, Map<NodeId, String> watchers, Duration patience) {
@@ -36,7 +36,7 @@ public record SessionSight(long session, NodeId server, List<String> watches) {
         return sights;
     }
 
-    /** What one server says: {@code cons} lists its connections, {@code wchp} under each path the sessions that watch it. */
+    /** Parses one server's replies: {@code cons} lists its connections, and {@code wchp} lists the sessions that watch each path. */
     static List<SessionSight> of(NodeId server, String cons, String wchp) {
         Watches watches = Watches.of(wchp);
         List<SessionSight> sights = new ArrayList<>();

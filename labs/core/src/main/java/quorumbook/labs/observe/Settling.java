@@ -10,24 +10,24 @@ import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 
 /**
- * Whether the nodes that run have come to rest: with a majority one leads and the others follow; without one nobody serves.
- * Nodes that are paused, isolated or down are left out: nothing is to be expected of them.
+ * Determines whether a cluster has settled, which means that no election is in progress. If a majority runs, one server leads and the
+ * others follow; otherwise no server serves clients. Nodes that are paused, isolated or down are ignored.
  */
 public final class Settling {
     private Settling() {}
 
-    /** Whether nothing is under way in a cluster of that shape. */
+    /** Whether a cluster with that specification has settled in this observation. */
     public static boolean isOver(ClusterSpec spec, Observation seen) {
         return isOver(Members.atFirst(spec), seen);
     }
 
-    /** The same for an ensemble whose members may have changed. */
+    /** Like {@link #isOver(ClusterSpec, Observation)}, for an ensemble whose members may have changed. */
     public static boolean isOver(Members members, Observation seen) {
         return isOver(members, running(seen, NodeId.Kind.ZK)) && brokersServe(seen);
     }
 
     private static boolean isOver(Members configured, List<ServerSight> running) {
-        // Who stands alone waits for nobody, even if somebody has installed it so by mistake.
+        // Ignore standalone servers, even if they are misconfigured members: they take part in no election.
         List<ServerSight> members = running.stream()
                 .filter(sight -> sight.role() != Role.STANDALONE)
                 .toList();
@@ -55,7 +55,7 @@ public final class Settling {
         return servers.stream().filter(sight -> sight.role() == role).count();
     }
 
-    /** Watches a cluster until it has settled or the patience is over; returns the last observation either way. */
+    /** Polls the cluster until it has settled or the timeout has passed. The result has the last observation in both cases. */
     public static Eventually.Sight<Observation> await(Cluster cluster, Duration patience) throws InterruptedException {
         try (ClusterWatch watch = ClusterWatch.over(cluster)) {
             Runnable unused = watch.hurry();
@@ -64,7 +64,7 @@ public final class Settling {
         }
     }
 
-    /** Whether every follower has the transaction that the leader had when it was last asked. */
+    /** Whether, in {@code seen}, every follower and observer has the last transaction that the leader had in {@code leaderAsked}. */
     public static boolean haveCaughtUp(Observation leaderAsked, Observation seen) {
         if (count(running(leaderAsked, NodeId.Kind.ZK), Role.LEADER) > 1) {
             // In a split brain, the zxids of one side say nothing about the other.
@@ -74,7 +74,7 @@ public final class Settling {
                 .filter(sight -> sight.role() == Role.LEADER)
                 .findFirst()
                 .flatMap(ServerSight::lastZxid)
-                // A leader without a transaction of its own has none that a follower could lack.
+                // A counter of 0 means that the epoch has no transaction yet, so a follower cannot lack one.
                 .filter(zxid -> zxid.counter() != 0);
         return goal.isEmpty()
                 || seen.servers().stream()

@@ -24,7 +24,7 @@ final class SnapshotFile {
 
     private SnapshotFile() {}
 
-    /** Empty if the file is no snapshot, or is still being written. */
+    /** Returns the znodes by path, or empty if the file is not a snapshot or is still being written. */
     static Optional<SortedMap<String, StoredTree.Entry>> znodes(byte[] file) {
         BinaryInputArchive in = BinaryInputArchive.getArchive(new ByteArrayInputStream(file));
         try {
@@ -70,7 +70,7 @@ final class SnapshotFile {
         return byId;
     }
 
-    /** The owner's field also marks containers and holds TTLs, as negative values (ZooKeeper's {@code EphemeralType}). */
+    /** Negative values in the ephemeral owner field mark containers and hold TTLs (see ZooKeeper's {@code EphemeralType}). */
     private static StoredTree.Entry entry(byte @Nullable [] data, StatPersisted stat, List<ACL> acl) {
         long owner = stat.getEphemeralOwner();
         String kind = owner == Long.MIN_VALUE

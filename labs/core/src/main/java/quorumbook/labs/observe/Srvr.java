@@ -7,9 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a ZooKeeper server's answer to {@code srvr} says.
+ * A ZooKeeper server's parsed reply to the four-letter command {@code srvr}.
  *
- * @param nodeCount how many znodes its tree has, if it serves
+ * @param nodeCount the number of znodes in its tree; empty if it is not serving
  */
 public record Srvr(Role role, Optional<Zxid> lastZxid, Optional<Integer> nodeCount) {
     private static final Pattern LINE = Pattern.compile("^(Zxid|Mode|Node count): (\\S+)\\s*$", Pattern.MULTILINE);
@@ -21,7 +21,7 @@ public record Srvr(Role role, Optional<Zxid> lastZxid, Optional<Integer> nodeCou
             "standalone", Role.STANDALONE,
             "read-only", Role.LOOKING);
 
-    /** Reads the answer as the server wrote it; an answer that says nothing of a role makes the server silent. */
+    /** Parses the reply. If it names no known mode, the role is {@link Role#SILENT}. */
     public static Srvr parse(String answer) {
         if (answer.contains(NOT_SERVING)) {
             return new Srvr(Role.LOOKING, Optional.empty(), Optional.empty());

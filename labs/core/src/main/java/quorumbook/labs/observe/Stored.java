@@ -14,9 +14,9 @@ import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.NodeId;
 
 /**
- * The transactions that a ZooKeeper server has on its disk, whether it runs or not; what has been done is there before anybody
- * hears of it. The server log names the files, unless it has become too long to read. Each is read once: a container takes some 60 ms to give
- * one out.
+ * The transactions on a ZooKeeper server's disk, whether the server runs or not. A transaction is stored before any client learns of it.
+ * The file names come from the server log, unless that has become too long to read. Each file is read only once, because copying one out of
+ * a container takes about 60 ms.
  */
 public final class Stored {
     private static final String FOLDER = "version-2/";
@@ -32,7 +32,7 @@ public final class Stored {
         this.lastZxid = lastZxid;
     }
 
-    /** As the files are now. */
+    /** Reads the server's files as they are now. */
     public static Stored on(Cluster cluster, NodeId server) {
         List<String> serverLog = cluster.serverLog(server);
         return namesAllFiles(serverLog)
@@ -40,12 +40,12 @@ public final class Stored {
                 : inFolder(cluster, server);
     }
 
-    /** Only the end of a long server log can be read. A server's first file is the empty snapshot. */
+    /** Whether the server log goes back to the server's first file, the empty snapshot. Only the end of a long log can be read. */
     static boolean namesAllFiles(List<String> serverLog) {
         return serverLog.isEmpty() || names(serverLog, SNAPSHOT).anyMatch("snapshot.0"::equals);
     }
 
-    /** Lists the data folder instead, which is slower, but also finds files that are older than the server log's first line. */
+    /** Like {@link #on}, but always lists the data folder. That is slower, but also finds files that the server log no longer mentions. */
     public static Stored inFolder(Cluster cluster, NodeId server) {
         Set<String> files = cluster.dataFiles(server, "version-2").keySet();
         Function<String, Stream<String>> oldestFirst = kind -> files.stream()
@@ -57,7 +57,7 @@ public final class Stored {
                 file -> cluster.dataFile(server, FOLDER + file));
     }
 
-    /** @param disk the content of a file by its name; empty if it is gone */
+    /** @param disk returns the content of a file by its name, or empty if the file no longer exists */
     static Stored of(List<String> serverLog, Function<String, Optional<byte[]>> disk) {
         return read(names(serverLog, LOG_FILE), names(serverLog, SNAPSHOT), disk);
     }
@@ -75,14 +75,14 @@ public final class Stored {
         return new Stored(logs, snapshot.or(() -> logged));
     }
 
-    /** With that one the server would come to its next election. Empty if it has stored nothing yet. */
+    /** The zxid with which the server would enter its next election. Empty if it has stored nothing yet. */
     public Optional<Zxid> lastZxid() {
         return lastZxid;
     }
 
     /**
-     * Which transaction ended each session, oldest first. What clients see does not tell a closed session from znodes that were
-     * deleted together.
+     * The transaction that ended each session, oldest first. A client cannot distinguish a session's end from a deletion of its znodes in
+     * one transaction.
      */
     public List<SessionEnd> sessionEnds() {
         return logs.stream().flatMap(log -> TxnLog.sessionEnds(log).stream()).toList();
@@ -130,7 +130,7 @@ public final class Stored {
                 .distinct();
     }
 
-    /** The name of a snapshot is the last transaction that is in it for certain. */
+    /** The zxid in a file's name. For a snapshot, it is the last transaction that the snapshot certainly includes. */
     private static Zxid named(String snapshot) {
         return Zxid.parse(snapshot.substring(snapshot.indexOf('.') + 1));
     }

@@ -24,10 +24,10 @@ import quorumbook.labs.observe.Write.Kind;
 public final class TopicWrites {
     private static final String FIRST_SEGMENT = "/00000000000000000000.log";
 
-    /** The other types of key in the offsets topic describe groups and their members (OffsetCommitKey.json). */
+    /** The highest key type for offset commits. The other types in the offsets topic describe groups and members (OffsetCommitKey.json). */
     private static final int LAST_OFFSET_KEY_TYPE = 1;
 
-    /** A compressed batch may hold any number. */
+    /** Limits the records that are read, because a compressed batch may hold any number of them. */
     private static final int MAX_WRITES = 10_000;
 
     private final Function<String, Optional<byte[]>> disk;
@@ -38,9 +38,9 @@ public final class TopicWrites {
     }
 
     /**
-     * Each partition's changes in their order. The time of a record is the broker's only if its topic uses {@code LogAppendTime}.
+     * Returns the changes of each partition in order. A record's time comes from the broker only if its topic uses {@code LogAppendTime}.
      *
-     * @param disk the content of a file in the broker's data folder
+     * @param disk returns the content of a file in the broker's data folder
      */
     public static List<Write> read(Set<String> topics, Function<String, Optional<byte[]>> disk) {
         TopicWrites reader = new TopicWrites(disk);
@@ -90,7 +90,7 @@ public final class TopicWrites {
         pending.clear();
     }
 
-    /** An offset in a transaction has no effect unless that is committed. */
+    /** Drops offset commits, which have no effect unless their transaction is committed. */
     private static Stream<Write> records(Stream<Write> writes) {
         return writes.filter(each -> each.kind() == Kind.RECORD);
     }

@@ -1,7 +1,7 @@
 package quorumbook.labs.observe;
 
 /**
- * A creation or a deletion, as a server's transaction log has it. Clients see neither a znode's type nor who deleted it.
+ * A znode's creation or deletion from a server's transaction log. A client could see neither the znode's type nor who deleted it.
  *
  * @param ttlMillis 0 unless a TTL znode was created
  */
@@ -12,7 +12,7 @@ public record TreeChange(Zxid zxid, String path, Kind kind, long ttlMillis) {
         CREATED_CONTAINER,
         CREATED_WITH_TTL,
         DELETED_BY_A_CLIENT,
-        /** An empty container, or a TTL znode whose time is up. */
+        /** The server deleted an empty container or an expired TTL znode. */
         DELETED_BY_THE_SERVER
     }
 
