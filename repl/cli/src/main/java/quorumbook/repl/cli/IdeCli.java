@@ -17,7 +17,7 @@ import quorumbook.repl.ide.IdeProject;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Writes the project for a learner's IDE. */
+/** The command {@code ide}: writes a Maven project for a learner's IDE. */
 @Command(
         name = "ide",
         description = "Write a Maven project with a class for each programming exercise.",

@@ -27,7 +27,7 @@ import quorumbook.repl.page.Span;
 import quorumbook.repl.runtime.Clusters;
 import quorumbook.repl.runtime.Program;
 
-/** Lists the labs, or runs the cluster of one for tools outside the workbook. */
+/** The command {@code lab}: lists the exercises, or runs the cluster of one exercise for tools outside the workbook. */
 @Command(
         name = "lab",
         description = "List the exercises, or run the servers of one until Enter or Ctrl-C.",

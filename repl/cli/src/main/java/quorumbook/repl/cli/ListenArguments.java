@@ -9,7 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.net.ListenOptions;
 
-/** {@code --listen}, {@code --port} and {@code --advertise}, which the classroom and the embedded broker both take. */
+/** Parses {@code --listen}, {@code --port} and {@code --advertise}, which the classroom and the embedded broker both take. */
 final class ListenArguments {
     static final String LOOPBACK = "127.0.0.1";
 
@@ -35,7 +35,7 @@ final class ListenArguments {
         }
     }
 
-    /** Whole lines of advice if the printed address may be the wrong one; otherwise empty. */
+    /** Returns complete lines of advice if clients may not reach the printed address, and otherwise an empty string. */
     static String otherAddresses(ListenOptions options, String clients) throws IOException {
         return otherAddresses(options, clients, System.getProperty("os.version", ""));
     }

@@ -28,7 +28,7 @@ import quorumbook.labs.machine.Resources;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.file.Places;
 
-/** What doctor finds of the machine itself: the JDK, the memory, the folders, the terminal. */
+/** The checks of {@code doctor} on the machine itself: the JDK, memory, folders, resource limits, ports and the terminal. */
 final class Machine {
     static final String LIMITS = Texts.of("limits");
 
@@ -50,7 +50,7 @@ final class Machine {
         return findings;
     }
 
-    /** Without the IPv6 line, macOS still asks the network for a name that ends in {@code .local}. */
+    /** The advice includes the IPv6 line, because without it macOS still queries the network for a name that ends in {@code .local}. */
     static Finding slowHostName() {
         return new Finding(
                 Level.NOTE,
@@ -59,7 +59,7 @@ final class Machine {
                 "Add the lines '127.0.0.1 NAME' and '::1 NAME' to /etc/hosts, with the name that the command hostname prints.");
     }
 
-    /** None of them stops every lab. */
+    /** A shortage is only a note, because none of them prevents all exercises from running. */
     private static List<Finding> limits(Path state) {
         Resources resources = Resources.of(state);
         List<Finding> findings = Stream.concat(
@@ -106,9 +106,11 @@ final class Machine {
     }
 
     /**
-     * @param without how grave it is if nothing can be written there
-     * @param why what is missing then
-     * @param variable names another folder
+     * Checks that the folder is writable and supports file locks.
+     *
+     * @param without the level of the finding if the check fails
+     * @param why the consequence of a folder that cannot be written
+     * @param variable the environment variable that selects another folder
      */
     private static Finding folder(String subject, Path folder, Level without, String why, String variable) {
         try {
@@ -149,7 +151,7 @@ final class Machine {
         }
     }
 
-    /** If a closed port does not refuse, every client waits for its timeout on each stopped server. */
+    /** Checks that a closed port refuses connections. If it does not, every client waits for its timeout on each stopped server. */
     static Finding closedPort(InetSocketAddress address) {
         try (Socket client = new Socket()) {
             client.connect(address, REFUSAL_MILLIS);

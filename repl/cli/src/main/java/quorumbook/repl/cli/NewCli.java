@@ -15,7 +15,7 @@ import quorumbook.repl.course.CourseTemplate;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Starts a teacher's own course. */
+/** The command {@code new}: writes a small course that a teacher can extend. */
 @Command(
         name = "new",
         description = "Write a small working course of your own, to edit and extend.",

@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Lets Ctrl-C or SIGTERM ask some work to stop, and gives it a moment to clean up before the JVM ends. */
+/** Stops some work on Ctrl-C or SIGTERM, and gives it a few seconds to clean up before the JVM exits. */
 final class OnSignal implements AutoCloseable {
     private static final Duration GRACE = Duration.ofSeconds(5);
 
     private final CountDownLatch finished = new CountDownLatch(1);
 
-    /** @param stop is not run if this was closed before the signal */
+    /** Installs a shutdown hook that runs {@code stop}, unless this object was closed before the signal. */
     OnSignal(Runnable stop) {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stopAndWait(stop), "quorumbook-stopping"));
     }

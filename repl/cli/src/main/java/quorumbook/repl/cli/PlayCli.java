@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.repl.workbook.command.PlayOptions;
 
-/** Opens the prompt in the playground. */
+/** The command {@code play}: opens the prompt in the playground. */
 @Command(
         name = "play",
         description = "Open the prompt on a cluster without an exercise.",
@@ -70,7 +70,7 @@ final class PlayCli implements Callable<Integer> {
         }
     }
 
-    /** For completion. */
+    /** The candidates for shell completion. */
     static final class Kinds extends ArrayList<String> {
         private static final long serialVersionUID = 1L;
 

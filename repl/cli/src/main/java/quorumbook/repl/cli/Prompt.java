@@ -11,10 +11,12 @@ public interface Prompt {
     int open(RuntimeChoice runtime, Start start);
 
     /**
-     * @param course the folder of a course of one's own
-     * @param playground the cluster to begin on instead of a lesson
+     * The options with which the prompt starts.
+     *
+     * @param course the folder of a custom course
+     * @param playground the cluster to start on instead of a lesson
      * @param language the value of {@code --lang}
-     * @param opensPage whether it begins with {@code /web}
+     * @param opensPage whether the prompt starts by running {@code /web}
      * @param port the value of {@code --port}
      */
     record Start(

@@ -39,7 +39,7 @@ import quorumbook.repl.runtime.Program;
 import quorumbook.repl.workbook.quiz.QuestionProof;
 import quorumbook.repl.workbook.quiz.RecordedAnswers;
 
-/** Tells an exercise's author whether its right answers pass and its wrong answers are caught. */
+/** The command {@code prove}: tests whether an exercise's right answers pass and its wrong answers are caught. */
 @Command(
         name = "prove",
         description = "Test exercises against their right and wrong answers.",
@@ -57,7 +57,7 @@ import quorumbook.repl.workbook.quiz.RecordedAnswers;
 final class ProveCli implements Callable<Integer> {
     private static final int STOPPED = 130;
 
-    /** The proxies of all cases stay open until the trial ends. */
+    /** The number of walks is limited, because the proxies of all cases stay open until the trial ends. */
     private static final int MAX_WALKS = 500;
 
     @Parameters(
@@ -201,7 +201,7 @@ final class ProveCli implements Callable<Integer> {
                 .toList();
     }
 
-    /** A course's built-in exercises are proved already, so they run only if they are named. */
+    /** The built-in exercises that a custom course lists are tested already, so they run only if they are named. */
     private boolean isSelected(LessonId id, Book book) {
         return !exercises.isEmpty()
                 || book.course().map(own -> own.lab(id).isPresent()).orElse(true);
@@ -239,7 +239,7 @@ final class ProveCli implements Callable<Integer> {
         }
     }
 
-    /** Replays the new recording at once, so that a page that has changed shows now and not in the next build. */
+    /** Replays the new recording at once, so that a changed page is reported now and not only in the next build. */
     private ProofResult recorded(ProofResult live, Recordings recordings, Places places) {
         ProofResult stored = recordings.store(live, MachineNames.ofThisMachine(places));
         return stored.isAsDeclared() ? replayed(live.answer(), recordings) : stored;

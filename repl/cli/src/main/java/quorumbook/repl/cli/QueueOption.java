@@ -47,7 +47,7 @@ final class QueueOption {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec = CommandSpec.create();
 
-    /** Where the jobs go. */
+    /** The Kafka cluster to which the jobs are sent. */
     sealed interface Target {
         record Existing(QueueConnection connection) implements Target {}
 

@@ -13,7 +13,7 @@ import quorumbook.repl.grading.run.Course;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Shows how a distributed run goes: a block that is repainted where somebody watches, else some lines now and then. */
+/** Shows the progress of a distributed run: a block that is redrawn in a terminal, and otherwise new lines every ten seconds. */
 final class QueueProgress implements CoordinatorListener {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
@@ -43,7 +43,7 @@ final class QueueProgress implements CoordinatorListener {
         }
     }
 
-    /** The workers, then the total. */
+    /** Returns the lines for the workers, followed by a line for the total. */
     static List<String> lines(Course course, List<WorkerTable.Row> workers) {
         List<WorkerTable.Row> present =
                 workers.stream().filter(WorkerTable.Row::present).toList();
@@ -83,7 +83,7 @@ final class QueueProgress implements CoordinatorListener {
         return lines;
     }
 
-    /** For the end of the run: who judged how much, and who did so without a sandbox. */
+    /** The table for the end of the run: how many jobs each worker judged, and how many of them without a sandbox. */
     static Page summary(List<WorkerTable.Row> workers) {
         List<List<Span>> rows = workers.stream()
                 .map(worker -> List.of(

@@ -28,7 +28,7 @@ import quorumbook.repl.page.Screen;
 import quorumbook.repl.proof.ProofException;
 import quorumbook.repl.workbook.web.LivePage;
 
-/** The command line: without a sub-command it opens the prompt. */
+/** The root command of the command line. Without a sub-command it opens the prompt. */
 @Command(
         name = "quorumbook",
         description = "Learn ZooKeeper and Kafka on real clusters, at one prompt.",
@@ -125,7 +125,7 @@ public final class Quorumbook implements Callable<Integer> {
         return ((Quorumbook) spec.root().userObject()).prompt;
     }
 
-    /** The course that the command line asks for. */
+    /** Loads the course that the command line selects, in the requested language. */
     static Book book(CommandLine.Model.CommandSpec spec) {
         Book book = Book.of(Places.ofThisUser(), course(spec));
         return LanguageSetting.requested(language(spec), System.getenv())
@@ -133,7 +133,7 @@ public final class Quorumbook implements Callable<Integer> {
                 .orElse(book);
     }
 
-    /** For a failure that comes before any command runs. Mistakes in the arguments are ignored. */
+    /** Selects the language for reporting a failure that occurs before any command runs. Mistakes in the arguments are ignored. */
     public static void selectLanguage(String[] arguments, Prompt prompt) {
         CommandLine line = line(prompt);
         line.getCommandSpec().parser().collectErrors(true);
@@ -143,7 +143,7 @@ public final class Quorumbook implements Callable<Integer> {
         selectLanguage(line.parseArgs(arguments).commandSpec());
     }
 
-    /** For all threads, by the prompt's rule: only a terminal gets a language that was not asked for. */
+    /** Selects the language for all threads. As at the prompt, a language that was not requested is used only in a terminal. */
     static void selectLanguage(CommandLine.Model.CommandSpec spec) {
         Places places = Places.ofThisUser();
         Languages languages =
@@ -167,7 +167,7 @@ public final class Quorumbook implements Callable<Integer> {
         line.setOut(new PrintWriter(new ScreenWriter(screen, Screen.Stream.OUT), true));
         line.setErr(new PrintWriter(new ScreenWriter(screen, Screen.Stream.ERR), true));
         line.setParameterExceptionHandler((wrong, given) -> {
-            // The whole usage would push the sentence off the screen.
+            // Do not print the full usage, which would push the error message off the screen.
             PrintWriter err = wrong.getCommandLine().getErr();
             err.println(Usage.explain(wrong));
             err.println(wrong.getCommandLine().getCommandSpec().qualifiedName() + " --help says what it takes.");
@@ -177,7 +177,7 @@ public final class Quorumbook implements Callable<Integer> {
             command.getErr().println(Translator.current().text(sentence(failure)));
             return failure instanceof CourseException || failure instanceof TranslationException ? USAGE : TROUBLE;
         });
-        // For a failure that neither handler gets; picocli's own code for it is 1.
+        // This handles a failure that reaches neither handler above. Picocli's own exit code for it would be 1.
         line.setExitCodeExceptionMapper(failure -> {
             line.getErr().println(sentence(failure));
             return TROUBLE;
@@ -187,7 +187,7 @@ public final class Quorumbook implements Callable<Integer> {
 
     static CommandLine line(Prompt prompt) {
         CommandLine line = new CommandLine(new Quorumbook(prompt)).registerConverter(Path.class, SavedText::path);
-        // Their --help offers --version as well.
+        // The --help of each sub-command lists --version too, so each needs a version provider.
         line.getSubcommands().values().forEach(each -> each.getCommandSpec().versionProvider(new Version()));
         HelpPages.install(line);
         return line;

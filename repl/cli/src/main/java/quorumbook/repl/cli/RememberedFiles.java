@@ -14,7 +14,7 @@ import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.StateFile;
 
-/** The roster, the term's file and the rubric that a grades folder was last given. It keeps their paths, so it follows their edits. */
+/** Remembers the roster, term's file and rubric that a grades folder was last given. It stores paths, so edits to the files apply. */
 final class RememberedFiles {
     private static final StateFile<Content> FILE = new StateFile<>("options.json", Content.class);
 
@@ -32,7 +32,7 @@ final class RememberedFiles {
     record Content(Map<String, StoredPath> files, String command) {}
 
     /**
-     * @param relative to the grades folder, which finds the file after both were moved
+     * @param relative the path relative to the grades folder, which still finds the file after both were moved together
      * @param given whether the last command had the option
      */
     record StoredPath(String relative, String absolute, boolean given) {}
@@ -41,7 +41,7 @@ final class RememberedFiles {
     RememberedFiles(Path out, boolean acceptsChanges, List<Path> submissions, List<String> named) {
         this.out = out.toAbsolutePath().normalize();
         this.acceptsChanges = acceptsChanges;
-        // Canvas gives each download the same name.
+        // The file's size is part of the hash, because Canvas gives each download the same name.
         command = Sha256.of(named
                 + submissions.stream()
                         .map(each -> each.toAbsolutePath().normalize()
@@ -57,9 +57,9 @@ final class RememberedFiles {
     }
 
     /**
-     * The given file, or else the remembered one.
+     * Returns the given file, or else the remembered one.
      *
-     * @throws IllegalArgumentException if that is gone
+     * @throws IllegalArgumentException if the remembered file no longer exists
      */
     Optional<Path> file(String option, Optional<Path> given) {
         Optional<Path> file = given.or(() -> remembered(option));
@@ -72,7 +72,8 @@ final class RememberedFiles {
 
     private Optional<Path> remembered(String option) {
         StoredPath stored = before.get(option);
-        // Up to 1.11.0, an option was dropped by repeating the command without it, and accepting that change.
+        // Releases up to 1.11.0 dropped an option when the command was repeated without it and with --accept-changes.
+        // That still works.
         if (stored == null || (acceptsChanges && repeatsLastCommand && stored.given())) {
             return Optional.empty();
         }

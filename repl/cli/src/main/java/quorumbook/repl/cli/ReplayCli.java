@@ -34,7 +34,7 @@ import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.runtime.Program;
 
-/** Judges an attempt again that was graded before: for an appeal, or after a check was corrected. */
+/** The command {@code replay}: judges a graded attempt again, for an appeal or after a check was corrected. */
 @Command(
         name = "replay",
         description = "Judge a graded attempt again, from its receipt.",

@@ -11,7 +11,7 @@ import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.rubric.CourseChecks;
 import quorumbook.repl.grading.rubric.Rubric;
 
-/** {@code --rubric} of {@code grade} and {@code export}. It falls back on the term's rubric. */
+/** The option {@code --rubric} of {@code grade} and {@code export}. Its default is the rubric that the term's file names. */
 final class RubricOption {
 
     @Option(
@@ -29,7 +29,7 @@ final class RubricOption {
         return file.map(checks::rubric).orElseGet(() -> Rubric.plain(checks.exercises()));
     }
 
-    /** Present if the points may not be the intended ones. */
+    /** Returns a warning if {@code --rubric} overrides a different rubric of the term. */
     Optional<String> remark(GradeRun run) throws IOException {
         Optional<Path> ofTerm = run.request().term().rubric();
         if (given.isPresent() && ofTerm.isPresent() && !Files.isSameFile(given.get(), ofTerm.get())) {

@@ -12,10 +12,7 @@ import picocli.CommandLine.TypeConversionException;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.RuntimeChoice;
 
-/**
- * {@code --runtime}, before the sub-command or behind it, or {@code QUORUMBOOK_RUNTIME}, or auto; another word is wrong
- * usage.
- */
+/** The option {@code --runtime}, before or after the sub-command. Its default is {@code QUORUMBOOK_RUNTIME}, or else auto. */
 final class RuntimeOption {
     private static final String NAME = "--runtime";
 
@@ -32,7 +29,7 @@ final class RuntimeOption {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec = CommandSpec.create();
 
-    /** @throws ParameterException if the environment says none of the words */
+    /** @throws ParameterException if the environment variable is needed and has an invalid value */
     RuntimeChoice choice() {
         Optional<RuntimeChoice> beforeTheSubcommand =
                 spec.root().findOption(NAME).getValue();
@@ -48,7 +45,7 @@ final class RuntimeOption {
         }
     }
 
-    /** While the command line is read: before anything is waited for. */
+    /** Converts the value while the command line is parsed, so that a mistake is reported before any slow work begins. */
     static final class Reading implements ITypeConverter<RuntimeChoice> {
         @Override
         public RuntimeChoice convert(String word) {
@@ -60,7 +57,7 @@ final class RuntimeOption {
         }
     }
 
-    /** For completion. */
+    /** The candidates for shell completion. */
     static final class Words extends ArrayList<String> {
         private static final long serialVersionUID = 1L;
 

@@ -22,7 +22,7 @@ import quorumbook.repl.page.Span;
 import quorumbook.repl.runtime.Program;
 import quorumbook.repl.runtime.Station;
 
-/** {@code --sandbox} and {@code --trust}: in what a learner's code is locked. */
+/** The options {@code --sandbox} and {@code --trust}, which choose the sandbox that confines a learner's code. */
 final class SandboxOption {
     private static final String CONTAINER = Engine.CONTAINER;
     private static final String NONE = Engine.NO_SANDBOX;
@@ -43,7 +43,7 @@ final class SandboxOption {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec = CommandSpec.create();
 
-    /** {@code container} or {@code none}, or wrong usage. */
+    /** Returns {@code container} or {@code none}. Throws a usage error for another value, and for none without {@code --trust}. */
     String word() {
         String wanted = word.orElse(trusts ? NONE : CONTAINER);
         if (!wanted.equals(NONE) && !wanted.equals(CONTAINER)) {
@@ -62,7 +62,7 @@ final class SandboxOption {
         return word().equals(CONTAINER);
     }
 
-    /** Sees to it that there is a sandbox if one is wanted; says what is given up if none is. */
+    /** Pulls the sandbox's image and tests it. If no sandbox is requested, warns of the risk instead. */
     void require(Program program, Screen screen) {
         if (isContainer()) {
             try {
@@ -79,7 +79,7 @@ final class SandboxOption {
         }
     }
 
-    /** Whoever grades their own answers needs no sandbox, and should not install one for that. */
+    /** Adds a hint about {@code --trust}: users who grade their own answers need no sandbox, and should not install one for that. */
     static ClusterException orTrust(ClusterException noSandbox) {
         return new ClusterException(
                 noSandbox.getMessage() + " For submissions that are your own, --trust goes without a sandbox: "
@@ -87,14 +87,14 @@ final class SandboxOption {
                 noSandbox);
     }
 
-    /** The three languages of one submission. */
+    /** Returns the factory for a submission's interpreters: ZooKeeper's shell, Kafka's tools and Java. */
     BiFunction<Station, Screen, Interpreters> interpreters(Program program) {
         return isContainer()
                 ? (station, screen) -> Interpreters.sandboxed(program, screen)
                 : (station, screen) -> Interpreters.of(program, station, screen);
     }
 
-    /** A runner with servers of its own, for one of these jobs. */
+    /** Creates a runner with its own servers, for one of the parallel jobs. */
     Runner runner(Program program, Book book, Limits limits, Jobs jobs) {
         return new SubmissionRunner(program, book, interpreters(program), limits)
                 .withSparesFor(jobs)
@@ -105,7 +105,7 @@ final class SandboxOption {
         return trusts || word.isPresent();
     }
 
-    /** For completion. */
+    /** The candidates for shell completion. */
     static final class Kinds extends ArrayList<String> {
         private static final long serialVersionUID = 1;
 

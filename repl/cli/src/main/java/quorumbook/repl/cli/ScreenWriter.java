@@ -3,7 +3,7 @@ package quorumbook.repl.cli;
 import java.io.Writer;
 import quorumbook.repl.page.Screen;
 
-/** Gives what picocli writes to a screen. */
+/** A {@link Writer} that forwards picocli's output to a {@link Screen}. */
 final class ScreenWriter extends Writer {
     private final Screen screen;
     private final Screen.Stream stream;

@@ -3,7 +3,7 @@ package quorumbook.repl.cli;
 import java.nio.file.Path;
 import quorumbook.labs.machine.Platform;
 
-/** A path or name as part of a command that is printed for a user to copy. */
+/** Quotes a path or name for a shell command that is printed for the user to copy. */
 final class ShellWord {
     private ShellWord() {}
 

@@ -28,7 +28,7 @@ import quorumbook.repl.site.SiteRenderer;
 import quorumbook.repl.site.data.ExampleRecorder;
 import quorumbook.repl.site.data.LessonData;
 
-/** Writes the course as a static site, or records the output that the site shows. */
+/** The command {@code site}: writes the course as a static site, or records the output that the site shows. */
 @Command(
         name = "site",
         description = "Write the course as a static web site, in all its languages.",
@@ -100,7 +100,7 @@ final class SiteCli implements Callable<Integer> {
         return 0;
     }
 
-    /** A course does not change the built-in lessons that it lists. */
+    /** For a custom course, leaves out the built-in lessons that it lists, because a course must not change their files. */
     private static List<Lesson> ownLessons(Book book) {
         return book.syllabus().lessons().stream()
                 .map(book::lesson)

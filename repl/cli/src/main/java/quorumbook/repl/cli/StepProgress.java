@@ -13,8 +13,8 @@ import quorumbook.repl.cli.terminal.ProgressScreen;
 import quorumbook.repl.grading.store.Progress;
 
 /**
- * Shows a step of {@code grade} once it has taken more than a second, with its count if it has one, and its time. A log gets a line every
- * ten seconds after the first. Guarded by itself.
+ * Shows a step of {@code grade} once it has taken more than a second, with its elapsed time and its count, if any. If the output is not a
+ * terminal, it prints a line every ten seconds after the first. Thread-safe.
  */
 final class StepProgress implements GradeListener.Step, AutoCloseable {
     private static final Duration TICK = Duration.ofSeconds(1);

@@ -21,7 +21,7 @@ import quorumbook.repl.grading.term.Term;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** {@code --term} of {@code grade}, and the options that refer to its assignments. */
+/** The option {@code --term} of {@code grade}, and the options that refer to its assignments. */
 final class TermOption {
     @Option(
             names = "--term",
@@ -68,19 +68,19 @@ final class TermOption {
         return used.map(each -> Term.read(each, book.exerciseIds())).orElse(Term.NONE);
     }
 
-    /** What to grade, together with the names given with {@code --exercise}. None means the whole course. */
+    /** The exercises to grade: those given with {@code --exercise}, and those of the chosen assignments. Empty means the whole course. */
     List<String> exercises(Term term, List<String> given) {
         List<Assignment> assignments = asOf(given).map(term::begun).orElseGet(() -> named(term));
         return Stream.concat(given.stream(), assignments.stream().flatMap(each -> each.exercises().stream()))
                 .toList();
     }
 
-    /** Present if the assignments are chosen by the date. */
+    /** The current time if the assignments are chosen by date, and empty if the command names assignments or exercises. */
     Optional<Instant> asOf(List<String> given) {
         return names.isEmpty() && given.isEmpty() ? Optional.of(Instant.now()) : Optional.empty();
     }
 
-    /** The message with the commands to use, which keep the other options of this one. */
+    /** Returns the exception's message with the commands to run instead, which repeat the other options of this command. */
     static String explain(GradeRequest.UnclearException unclear, ParseResult parsed, List<Path> submissions) {
         List<String> options = new ArrayList<>(parsed.originalArgs());
         options.remove("grade");
@@ -119,7 +119,7 @@ final class TermOption {
                 .toList();
     }
 
-    /** Stops {@code --release} before it publishes grades that rest on such a due time. */
+    /** Stops {@code --release} before it publishes grades that depend on a due time which {@link #monthsLate} reports. */
     void requireLikelyDueTimes(Term term, GradeClass group) {
         List<String> doubts = monthsLate(toRelease(term), group);
         if (!doubts.isEmpty()) {
@@ -128,7 +128,7 @@ final class TermOption {
         }
     }
 
-    /** Each due time as it was understood, with the extensions of the assignments that have these exercises. */
+    /** A table of each due time as it was parsed, with the extensions of the assignments that have these exercises. */
     static Page dueTimes(Term term, List<String> graded) {
         List<List<Span>> rows = new ArrayList<>();
         for (Assignment each : term.assignments()) {
@@ -154,7 +154,7 @@ final class TermOption {
         return names.stream().map(name -> named(name, term, used.orElseThrow())).toList();
     }
 
-    /** @param file from which the term was read */
+    /** Finds the assignment by name. {@code file} is the term's file, for the error message. */
     static Assignment named(String name, Term term, Path file) {
         return term.assignments().stream()
                 .filter(each -> each.name().equalsIgnoreCase(name))

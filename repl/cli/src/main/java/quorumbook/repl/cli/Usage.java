@@ -10,7 +10,7 @@ import quorumbook.labs.machine.Platform;
 import quorumbook.lessons.Nearest;
 import quorumbook.repl.i18n.Translator;
 
-/** How a command says that it was called wrongly: a sentence, how it is called, and the exit code for that. */
+/** Creates and explains usage errors, which are mistakes in a command's arguments. */
 final class Usage {
     private Usage() {}
 
@@ -40,7 +40,7 @@ final class Usage {
         return near.isEmpty() ? problem : "%s Did you mean %s?".formatted(problem, byBareName.get(near.get(0)));
     }
 
-    /** Reads what the user has given. An {@link IllegalArgumentException} from it is wrong usage. */
+    /** Runs code that reads the user's input, and turns its {@link IllegalArgumentException} into a usage error. */
     static <T> T checked(CommandSpec spec, Supplier<T> reading) {
         try {
             return reading.get();

@@ -4,7 +4,7 @@ import java.util.Optional;
 import picocli.CommandLine.IVersionProvider;
 import quorumbook.labs.cluster.config.Versions;
 
-/** What {@code --version} says: ours, and those of the servers. */
+/** Provides the output of {@code --version}: the versions of Quorumbook and of its servers. */
 final class Version implements IVersionProvider {
     @Override
     public String[] getVersion() {

@@ -30,7 +30,7 @@ import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.runtime.Program;
 
-/** Judges the jobs of {@code grade --queue} until the process is ended. */
+/** The command {@code worker}: judges the jobs of {@code grade --queue} until the process is stopped. */
 @Command(
         name = "worker",
         description = "Judge submissions for 'grade --queue' on another machine.",
@@ -107,7 +107,7 @@ final class WorkerCli implements Callable<Integer> {
         }
     }
 
-    /** Prints one line for each event, since nobody watches a worker. */
+    /** Prints one line for each event instead of a status line, since a worker runs unattended. */
     private record Log(Program program, Screen screen) implements WorkerListener {
         @Override
         public void joined(long unfinished) {
@@ -117,7 +117,7 @@ final class WorkerCli implements Callable<Integer> {
             }
         }
 
-        /** Without the verdict: learners may see this screen. */
+        /** The verdict is left out, because learners may see this screen. */
         @Override
         public void judged(Job job, AttemptResult result) {
             info(String.format(

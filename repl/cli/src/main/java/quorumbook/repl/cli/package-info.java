@@ -1,6 +1,6 @@
 /**
- * The sub-commands, one class each, with picocli; loaded only when one is asked for, since picocli would slow the way to
- * the first prompt. Knows what to call, not how anything is done.
+ * The command line, with one picocli class for each sub-command. It is loaded only when needed, because picocli would delay the first
+ * prompt. The classes read their options and delegate the work to other packages.
  */
 @NullMarked
 package quorumbook.repl.cli;
