@@ -18,7 +18,9 @@ final class OnlineText {
         return file.equals("onlinetext.html") || file.equals("text.html");
     }
 
-    /** By exercise. Each begins with the first line that {@code /submit} writes. A text without one may be a message to the teacher. */
+    /**
+     * The answers by exercise. Each begins with the header line that {@code /submit} writes. Other text may be a message to the teacher.
+     */
     static Map<String, String> answers(String html, Collection<String> known) {
         List<String> exercises = List.copyOf(known);
         Map<String, String> answers = new LinkedHashMap<>();
@@ -34,7 +36,8 @@ final class OnlineText {
                 preamble += line + "\n";
             }
         }
-        // A program whose first lines were changed has that line at its end.
+        // If the learner changed the program's first lines, the header line is at its end. The text before it then
+        // belongs to that answer.
         String program = preamble;
         answers.keySet().stream()
                 .findFirst()
@@ -45,7 +48,7 @@ final class OnlineText {
 
     private static String text(String html) {
         Element body = Jsoup.parse(html).body();
-        // Canvas puts the assignment's title and the learner's name there.
+        // Canvas puts the assignment's title and the learner's name into the h1 element.
         body.select("h1").remove();
         StringBuilder text = new StringBuilder();
         body.traverse((node, depth) -> {

@@ -2,7 +2,7 @@ package quorumbook.repl.grading.intake;
 
 import java.io.IOException;
 
-/** Something in a submission is not taken, for a reason that only the learner can put right: the sentence says which. */
+/** A part of a submission is rejected, for a reason that only the learner can correct. The message gives that reason. */
 final class Refusal extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /** One version of an answer, which a later one may have replaced. */
 public record Revision(String exercise, Handed.Text text, Arrival arrival) {
 
-    /** Reads a classroom's file as any submission is read, so that the same file gives the same text. Empty if it is no answer. */
+    /** Reads a classroom's file like any submission, so that the same file gives the same text. Empty if it is not an answer. */
     public static Optional<Revision> of(String exercise, byte[] file, Arrival arrival) {
         List<Item> items = new ArrayList<>();
         Tar.visit(exercise + ".jsh", Item.Kind.FILE, new ByteArrayInputStream(file), (path, item) -> items.add(item));

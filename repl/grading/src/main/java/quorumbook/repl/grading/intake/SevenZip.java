@@ -18,7 +18,7 @@ final class SevenZip {
 
     private SevenZip() {}
 
-    /** @throws Refusal if it is damaged, locked or too large */
+    /** @throws Refusal if the archive is damaged, password-protected or too large */
     static void read(byte[] bytes, Tar.Visitor visitor) throws Refusal {
         try (SevenZFile archive = SevenZFile.builder()
                 .setSeekableByteChannel(new SeekableInMemoryByteChannel(bytes))

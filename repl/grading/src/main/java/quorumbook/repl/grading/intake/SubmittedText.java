@@ -13,9 +13,9 @@ final class SubmittedText {
     private SubmittedText() {}
 
     /**
-     * @param shown what the sentences call the file
-     * @param remarks gets a sentence for each assumption, such as a guessed encoding; nothing if the file is refused
-     * @throws Refusal that names the file's format, or the line that is not text
+     * @param shown the file's name in messages
+     * @param remarks receives a sentence for each assumption, such as a guessed encoding; nothing if the file is refused
+     * @throws Refusal whose message names the file's format, or the line that is not text
      */
     static String of(byte[] bytes, String shown, Consumer<String> remarks) throws Refusal {
         try {

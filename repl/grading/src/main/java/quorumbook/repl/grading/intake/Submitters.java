@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.repl.file.Sha256;
 
-/** Finds the learners in what {@code grade} was given, and opens each one's submission. */
+/** Finds the learners in the paths that {@code grade} was given, and reads each learner's submission. */
 final class Submitters {
     private final Collection<String> exercises;
     private final Collection<String> known;
@@ -33,7 +33,7 @@ final class Submitters {
     private final OneOrMany oneOrMany;
     private final List<String> remarks = new ArrayList<>();
 
-    /** Sorted, so that a name does not depend on the order in which the submissions were given. */
+    /** Sorted by path, so that a learner's key does not depend on the order of the command's arguments. */
     private final Map<Path, Intake> opened = new TreeMap<>();
 
     /** Learners in a folder that was one of several paths and has answers of at most one learner. */
@@ -107,13 +107,12 @@ final class Submitters {
                                     isZip ? Zip.open(given.bytes(Zip.LARGEST)).root() : given)))
                             .isPresent();
         } catch (IOException e) {
-            return false; // opened as a submission, it says why it cannot be read
+            return false; // the error is reported when the path is opened as a submission
         }
     }
 
     /**
-     * An archive that cannot be opened may hold any exercise. Without --exercise that would be the whole course, so it counts only for
-     * those that somebody has handed in.
+     * Without --exercise, an unreadable archive would count for the whole course. This limits it to exercises that a learner has handed in.
      */
     private List<Intake> narrowed(List<Intake> all) {
         Set<String> inUse = all.stream()
@@ -140,7 +139,7 @@ final class Submitters {
         }
     }
 
-    /** Returns false if it is one learner's. */
+    /** Opens the path as a class's submissions. Returns false if it is a single learner's submission. */
     private boolean openAsClass(DiskItem given, boolean besideOthers) {
         try {
             if (given.kind() == Item.Kind.FOLDER) {
@@ -157,8 +156,8 @@ final class Submitters {
             if (given.kind() != Item.Kind.FILE || !Archives.isZip(given.name())) {
                 return false;
             }
-            // A zip in memory holds nothing that has to be closed, and its uploads are read after all paths were
-            // searched.
+            // The zip stays open, because its uploads are read after all paths were searched. It is in memory, so it
+            // needs no closing.
             Zip zip = Zip.open(given.bytes(Zip.LARGEST));
             zip.names().remark(Names.shown(given.name())).ifPresent(remarks::add);
             List<Item> inside = unwrapped(zip.root());
@@ -173,11 +172,11 @@ final class Submitters {
             openEach(given.path(), inside);
             return true;
         } catch (IOException e) {
-            return false; // opened as a submission, it says why it cannot be read
+            return false; // the error is reported when the path is opened as a submission
         }
     }
 
-    /** What is inside, without the single folders that packing and unpacking put around it. */
+    /** The folder's entries, without the single wrapper folders that packing and unpacking put around them. */
     private static List<Item> unwrapped(Item folder) throws IOException {
         List<Item> inside = folder.inside();
         for (int depth = 0; depth < 3 && isWrapper(visible(inside)); depth++) {
@@ -209,7 +208,7 @@ final class Submitters {
         return download.isPresent();
     }
 
-    /** A folder, the archive that it was unpacked from, and loose files with that name in theirs, are one learner's. */
+    /** Groups the entries by learner, and opens each group: a folder, its archive and loose files with the same name belong together. */
     private List<Path> openEach(Path group, List<Item> inside) {
         Map<String, List<Item>> byOwner = new LinkedHashMap<>();
         for (Item child : visible(inside)) {
@@ -218,7 +217,8 @@ final class Submitters {
                 remarks.add("%s in %s is what an earlier run wrote, and is not taken."
                         .formatted(Names.shown(child.name()), Names.shown(group.toString())));
             } else if (mayBeSubmission(item)) {
-                // Where this machine has no letters for a name, two names may look the same.
+                // Characters that this JVM cannot decode become U+FFFD, so different names may look equal. Keep such
+                // entries separate.
                 String owner = owner(item) + (child.name().indexOf('\ufffd') < 0 ? "" : "/" + byOwner.size());
                 byOwner.computeIfAbsent(owner, any -> new ArrayList<>()).add(item);
             } else {
@@ -228,8 +228,8 @@ final class Submitters {
         }
         List<Path> places = new ArrayList<>();
         for (List<Item> items : byOwner.values()) {
-            // Two archives of one name may be two people's. Each keeps its ending, except a zip, as in the first
-            // release.
+            // Two archives with the same base name may be two people's. Each key keeps the extension, except .zip, as
+            // in the first release.
             boolean apart = items.size() > 1 && items.stream().allMatch(item -> Archives.isArchive(item.name()));
             for (List<Item> own : apart ? items.stream().map(List::of).toList() : List.of(items)) {
                 Item first = own.get(0);
@@ -261,11 +261,11 @@ final class Submitters {
     private void open(Path place, String owner, List<Item> items) {
         String name = owner;
         Path around = place.getParent();
-        // What /submit writes has no learner's name: that is on the folder around it.
+        // /submit always writes "submission", so the learner's name is that of the parent folder.
         if (name.equalsIgnoreCase("submission") && around != null && around.getFileName() != null) {
             name = around.getFileName().toString();
         }
-        // The first release kept every ending but .zip.
+        // The first release kept every file extension except .zip in the key.
         String released = Names.key(String.valueOf(place.getFileName()));
         String key = earlier.knows(released)
                         && !earlier.knows(Names.key(name))
@@ -301,7 +301,7 @@ final class Submitters {
         }
     }
 
-    /** A zip is opened whatever it is called. */
+    /** Treats a file that begins like a zip as a zip, even without that extension. */
     private Item asSubmission(DiskItem item) {
         if (item.kind() != Item.Kind.FILE
                 || Archives.isArchive(item.name())
@@ -312,11 +312,11 @@ final class Submitters {
         try (InputStream in = Files.newInputStream(item.path(), LinkOption.NOFOLLOW_LINKS)) {
             return Archives.beginsAsZip(in.readNBytes(4)) ? new Renamed(item.name() + ".zip", item) : item;
         } catch (IOException e) {
-            return new Renamed(item.name() + ".zip", item); // opened as an archive, it says why it cannot be read
+            return new Renamed(item.name() + ".zip", item); // the error is reported when the file is opened as an archive
         }
     }
 
-    /** A path that stands for something that is not on the disk. */
+    /** A synthetic path for a submission that is inside an archive or a download, and so has no path of its own. */
     private static Path place(Path group, String name) {
         try {
             return group.resolve(name.replaceAll("[/\\\\]", "_"));
@@ -325,7 +325,9 @@ final class Submitters {
         }
     }
 
-    /** A run that was ended before its first verdict has left no index, and a copy may lack what is hidden. */
+    /**
+     * Recognises an output folder. Either file is enough: a run stopped before its first verdict has no index, and a copy may lack .lock.
+     */
     private static boolean isOutput(Item item) {
         return item instanceof DiskItem folder
                 && Files.isDirectory(folder.path().resolve("receipts"))

@@ -17,13 +17,13 @@ import quorumbook.labs.text.Texts;
 final class Tar {
     private Tar() {}
 
-    /** An archive that is read from its first entry to its last. */
+    /** Reads an archive sequentially, from its first entry to its last. */
     @FunctionalInterface
     interface Reader {
         void read(byte[] bytes, Visitor visitor) throws Refusal;
     }
 
-    /** Gets each entry that is no folder. The item can be read only during the call. */
+    /** Receives each entry that is not a folder. The item can be read only during the call. */
     @FunctionalInterface
     interface Visitor {
         void visit(List<String> path, Item item);
@@ -35,7 +35,7 @@ final class Tar {
                 new TarArchiveInputStream(new ByteArrayInputStream(inflated(bytes)), UTF_8.name())) {
             int entries = 0;
             for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
-                // A sparse file can claim terabytes, all of which would be read to get past it.
+                // A sparse file can declare terabytes, all of which would have to be read in order to skip it.
                 if (++entries > Item.MOST_ENTRIES || entry.isSparse()) {
                     throw new Refusal(
                             Texts.of("The archive holds a sparse file, or more than {0} files.", Item.MOST_ENTRIES));

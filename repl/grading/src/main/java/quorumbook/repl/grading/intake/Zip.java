@@ -15,20 +15,20 @@ import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 import quorumbook.labs.text.Texts;
 
 /**
- * A zip in memory, as a tree; nothing is ever written to a disk, and an entry is inflated only when it is asked for, up to
- * its limit. So it does not matter what an entry claims its size is, how entries overlap, or where their names lead.
+ * An untrusted zip in memory, as a tree of items. Nothing is written to disk, and an entry is inflated only when it is read, up to a size
+ * limit. So false sizes, overlapping entries and names that point outside the archive are harmless.
  */
 final class Zip implements AutoCloseable {
-    /** A zip of texts is far smaller; one with a repository's history in it may be that large. */
+    /** The size limit. A zip of source files is far smaller, but one that includes a Git history may be this large. */
     static final int LARGEST = 32 * 1024 * 1024;
 
-    /** Deeper than that nothing is looked for; and a name may hold thousands of slashes. */
+    /** Deeper entries are ignored, because a malicious name may contain thousands of slashes. */
     private static final int DEEPEST = 16;
 
-    /** Names, dates and owners take some 100 bytes for each file. */
+    /** The limit for all names and extra fields together. Names, dates and owners normally take about 100 bytes for each file. */
     private static final int MOST_SAID = 3 * 1024 * 1024;
 
-    /** The length of a directory's entry without its name and extra fields. */
+    /** The length of a central directory entry without its name and extra fields. */
     private static final int ENTRY = 46;
 
     private final ZipFile file;
@@ -41,18 +41,18 @@ final class Zip implements AutoCloseable {
         this.names = ZipNames.of(Collections.list(file.getEntries()));
     }
 
-    /** @throws Refusal if these bytes are no zip, or one that nobody would make by hand */
+    /** @throws Refusal if these bytes are not a zip, or if it has too many entries or too much metadata */
     static Zip open(byte[] bytes) throws Refusal {
         refuseCrowds(bytes);
         ZipFile file;
         try {
             file = ZipFile.builder()
                     .setSeekableByteChannel(new SeekableInMemoryByteChannel(bytes))
-                    // the central directory says it all; local headers may be as many lies as there are entries
+                    // The central directory has all that is needed, and every local header could be forged.
                     .setIgnoreLocalFileHeader(true)
                     .get();
         } catch (IOException | RuntimeException e) {
-            // a library that meets made-up numbers does not always say so in an exception meant for that
+            // For forged sizes and offsets, the library does not always throw an IOException.
             throw broken();
         }
         Zip zip = new Zip(file);
@@ -63,8 +63,8 @@ final class Zip implements AutoCloseable {
     }
 
     /**
-     * Looks for the mark that each entry of a directory begins with: there are no more entries than that, and they have no
-     * longer names and extra fields, whatever the zip says. A library that believes it would fill the memory.
+     * Rejects a central directory that would fill the memory when the library parses it. The zip's own counts cannot be trusted, so this
+     * scans for the signature that begins each entry. That gives upper bounds for the entries and for their names and extra fields.
      */
     private static void refuseCrowds(byte[] bytes) throws Refusal {
         int marks = 0;
@@ -87,12 +87,12 @@ final class Zip implements AutoCloseable {
         return (bytes[at] & 0xff) + ((bytes[at + 1] & 0xff) << 8);
     }
 
-    /** What the library says is about its own classes, and helps nobody who has a zip to hand in. */
+    /** The library's own message is about its internal classes and would not help a learner, so it is replaced. */
     private static Refusal broken() {
         return new Refusal("The zip cannot be read: it is damaged, or not all of it has arrived. Pack it anew.");
     }
 
-    /** The names that lead out of the zip or nowhere, harmless: nothing of them is taken. */
+    /** The sanitised names of the entries that were ignored because their path is empty, too deep, or points outside the zip. */
     List<String> odd() {
         return odd;
     }
@@ -106,7 +106,7 @@ final class Zip implements AutoCloseable {
     }
 
     private void add(ZipArchiveEntry entry) {
-        // Windows' own packer once wrote backslashes
+        // Some versions of Windows' own zip tool wrote backslashes.
         String path = names.name(entry).replace('\\', '/');
         List<String> steps = new ArrayList<>(List.of(path.split("/", -1)));
         steps.removeIf(step -> step.equals("."));
@@ -139,7 +139,7 @@ final class Zip implements AutoCloseable {
         file.close();
     }
 
-    /** A folder; in a zip it exists because something is in it. */
+    /** A folder. A zip need not have an entry for it: the path of a file inside it is enough. */
     private static final class Branch implements Item {
         private final String name;
         private final String path;

@@ -44,7 +44,8 @@ record ZipNames(Charset encoding) {
         if (entry.getGeneralPurposeBit().usesUTF8ForNames()) {
             return Optional.of(entry.getName());
         }
-        // The library applies this field only when it reads the local headers, which Zip turns off.
+        // Read the Unicode path field here, because the library applies it only when it reads the local headers, which
+        // Zip turns off.
         CRC32 checksum = new CRC32();
         checksum.update(entry.getRawName());
         return entry.getExtraField(UnicodePathExtraField.UPATH_ID) instanceof UnicodePathExtraField field

@@ -1,6 +1,6 @@
 /**
- * What learners have handed in: folders, zips and git checkouts, opened with suspicion, as one text per exercise. Knows
- * nothing of how a text is run or judged, and writes no file.
+ * Reads learners' untrusted folders, archives and Git checkouts into one text per exercise. This package does not run or judge a text, and
+ * writes no file.
  */
 @NullMarked
 package quorumbook.repl.grading.intake;
