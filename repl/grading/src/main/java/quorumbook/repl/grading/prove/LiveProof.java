@@ -42,12 +42,12 @@ import quorumbook.repl.runtime.Program;
  * @param walks see {@link SearchListener#walks}
  */
 public record LiveProof(Program program, Book book, int jobs, int walks) {
-    /** For one answer, including the start of its servers. */
+    /** The time limit for one answer, including the start of its servers. */
     private static final Duration TIMEOUT = Duration.ofMinutes(15);
 
     private static final Duration TIME_PER_WALK = Duration.ofSeconds(5);
 
-    /** From so many answers on, the faster server starts make up for the time that class-data archives take to build. */
+    /** With at least this many answers, the faster server starts make up for the time that it takes to build the CDS archives. */
     private static final int ANSWERS_WORTH_ARCHIVES = 20;
 
     private static final int TRANSCRIPT_LINES = 30;
@@ -62,9 +62,8 @@ public record LiveProof(Program program, Book book, int jobs, int walks) {
         if (answers.size() >= ANSWERS_WORTH_ARCHIVES) {
             buildArchives(answers);
         }
-        // On a busy machine a correct line of a lesson can fail once, such as the first request to a server that is
-        // still
-        // starting. A wrong line fails the second time too.
+        // Retry an answer whose lesson lines failed unexpectedly. On a busy machine a correct line can fail once, such
+        // as the first request to a server that is still starting. A wrong line fails the second time too.
         Queue<Answer> again = new ConcurrentLinkedQueue<>();
         grade(answers, result -> {
             if (result.isAsDeclared() && !result.withLessonLinesCompared().isAsDeclared()) {
@@ -134,7 +133,7 @@ public record LiveProof(Program program, Book book, int jobs, int walks) {
         return runner;
     }
 
-    /** Takes the place of the grades folder: nothing is stored, and every result goes to the listener. */
+    /** Replaces the grades folder: nothing is stored, and every result goes to the listener. */
     private static final class Collector implements Grading.Ledger {
         private final Map<Paper, Answer> answers;
         private final Supplier<String> runtime;
@@ -156,7 +155,8 @@ public record LiveProof(Program program, Book book, int jobs, int walks) {
             try {
                 listener.accept(result(Objects.requireNonNull(answers.get(paper)), graded));
             } catch (RuntimeException e) {
-                // The grader would turn it into "unknown" and go on, but it stops for an IOException.
+                // The grader would turn a RuntimeException into an unknown verdict and continue, but it stops on an
+                // IOException.
                 throw new IOException(e.getMessage(), e);
             }
         }
