@@ -39,7 +39,7 @@ public final class Chunk {
                 .toList();
     }
 
-    /** Joins the chunks of messages that arrive interleaved. For one thread. */
+    /** Joins the chunks of messages that arrive interleaved. Not thread-safe. */
     public static final class Assembler {
         private final Map<Long, SortedMap<Integer, byte[]>> incomplete = new HashMap<>();
 

@@ -15,8 +15,8 @@ import quorumbook.repl.file.SavedText;
 /**
  * The file of {@code --command-config}: Java properties, as Kafka's tools take them.
  *
- * @param settings those that say how to connect
- * @param ignored the names of the others. A share consumer refuses some usual ones, such as {@code session.timeout.ms}.
+ * @param settings the connection and security settings
+ * @param ignored the names of the other settings. A share consumer refuses some usual ones, such as {@code session.timeout.ms}.
  */
 public record CommandConfig(Map<String, String> settings, List<String> ignored) {
     public static final CommandConfig NONE = new CommandConfig(Map.of(), List.of());
@@ -25,7 +25,7 @@ public record CommandConfig(Map<String, String> settings, List<String> ignored) 
     private static final Pattern CONNECTION = Pattern.compile(
             "(security\\.|sasl\\.|ssl\\.|socket\\.connection\\.|config\\.providers|client\\.dns\\.lookup).*");
 
-    /** A line that lost its continuation mark may be part of a secret, which must not be printed. */
+    /** Only such names are reported. After a missing backslash, part of a secret can be parsed as a name, and must not be printed. */
     private static final Pattern PRINTABLE = Pattern.compile("[a-z]+(\\.[a-z0-9]+)+");
 
     public CommandConfig {
@@ -33,7 +33,7 @@ public record CommandConfig(Map<String, String> settings, List<String> ignored) 
         ignored = List.copyOf(ignored);
     }
 
-    /** @throws IOException also if it is no text, or has none of the settings that are used */
+    /** @throws IOException if the file cannot be read, is not text, or has no Kafka setting */
     public static CommandConfig read(Path file) throws IOException {
         Properties all = new Properties();
         try {

@@ -8,7 +8,7 @@ import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.file.Sha256;
 
 /**
- * What a worker and a coordinator must have in common to come to the same verdicts. Both parts fit into a topic's name.
+ * The version that a queue worker and a coordinator must share to reach the same verdicts. Both parts are valid in a topic's name.
  *
  * @param program the version of Quorumbook
  * @param course a digest of the exercises, their checks, the servers' versions, and the sources of a {@code --course}
@@ -32,7 +32,7 @@ public record GraderVersion(String program, String course) {
                 Sha256.of(course.toString()).substring(0, DIGEST_LENGTH));
     }
 
-    /** Why a worker with this version takes no jobs of a run with that one; empty if it takes them. */
+    /** Why a worker with this version refuses the jobs of a run with the given version; empty if it accepts them. */
     public Optional<String> refusal(GraderVersion run) {
         if (!program.equals(run.program)) {
             return Optional.of("the worker has Quorumbook %s, and the run has %s. Install the same version on both."

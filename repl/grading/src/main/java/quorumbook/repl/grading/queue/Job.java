@@ -8,9 +8,9 @@ import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.run.Paper;
 
 /**
- * One submission to be judged. It says nothing about the sandbox, which is each worker's own choice.
+ * One submission to be judged. It does not specify the sandbox, which each worker chooses itself.
  *
- * @param id the same for the same work, so that a result counts whichever start of the coordinator published the job
+ * @param id derived from the content, so that a result is still valid after the coordinator has restarted
  * @param limit how long the submission may run
  */
 public record Job(
@@ -35,7 +35,7 @@ public record Job(
         return MessageCodec.decode(bytes, Job.class);
     }
 
-    /** A submission of the largest size fits into one record. */
+    /** A job needs no chunks, because even the largest allowed submission fits into one record. */
     public ProducerRecord<String, byte[]> toRecord(RunTopics run) {
         return new ProducerRecord<>(run.jobs().topic(), id, MessageCodec.encode(this));
     }

@@ -13,9 +13,9 @@ import quorumbook.repl.grading.result.ResultJson;
 import quorumbook.repl.grading.run.Spent;
 import quorumbook.repl.grading.store.RunRecord;
 
-/** What a worker sends back for one job. */
+/** The result that a worker sends back for one job. */
 public record JobResult(String job, String worker, RunRecord record, Spent spent) {
-    /** Results and histories travel as the text that a receipt holds. */
+    /** One run in its serialised form. The result and the history have the same text as in a receipt. */
     private record Try(String result, Optional<String> history, Map<String, String> serverLogs) {
         static Try of(RunRecord run) {
             return new Try(
@@ -41,7 +41,7 @@ public record JobResult(String job, String worker, RunRecord record, Spent spent
 
     private record Message(String job, String worker, Try counted, Optional<Try> other, Spent spent) {}
 
-    /** As many records as its size needs. */
+    /** Encodes the result, split into as many records as its size requires. */
     public List<ProducerRecord<String, byte[]>> toRecords(RunTopics run) {
         Message message =
                 new Message(job, worker, Try.of(record), record.discarded().map(Try::of), spent);

@@ -14,7 +14,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Every message of the queue is a record as gzip-compressed JSON. */
+/** Encodes each message of the queue, which is a Java record, as gzip-compressed JSON. */
 final class MessageCodec {
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -26,7 +26,8 @@ final class MessageCodec {
     static byte[] encode(Record message) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (OutputStream out = new GZIPOutputStream(bytes)) {
-            // By way of a string, as in a receipt: output that was cut off may end in half a surrogate pair.
+            // Serialise to a string first, as for a receipt. Truncated output may end in half a surrogate pair, which
+            // getBytes replaces.
             out.write(JSON.writeValueAsString(message).getBytes(UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

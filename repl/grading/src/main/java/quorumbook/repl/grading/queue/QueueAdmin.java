@@ -45,11 +45,10 @@ public final class QueueAdmin implements AutoCloseable {
     private final String bootstrap;
 
     /**
-     * How far the share group has come, as the broker last stored it. A job is finished when it is accepted, rejected or out
-     * of deliveries.
+     * The share group's progress, as the broker last stored it. A job is finished when it is accepted, rejected or out of deliveries.
      *
      * @param finishedBelow all jobs with a lower offset are finished. It lags behind by one acknowledgement.
-     * @param unfinished the number of the others that are not
+     * @param unfinished the number of unfinished jobs at or above that offset
      */
     public record Backlog(long finishedBelow, long unfinished) {}
 
@@ -58,7 +57,7 @@ public final class QueueAdmin implements AutoCloseable {
         bootstrap = connection.bootstrap();
     }
 
-    /** @throws QueueException if the cluster has none */
+    /** @throws QueueException if the cluster does not support share groups */
     public void requireShareGroups() throws InterruptedException {
         FinalizedVersionRange level = await(admin.describeFeatures().featureMetadata())
                 .finalizedFeatures()
@@ -73,10 +72,7 @@ public final class QueueAdmin implements AutoCloseable {
         return parse(await(admin.listTopics().names()), RunTopics.JOBS_PREFIX);
     }
 
-    /**
-     * The runs that have a topic of results. On a cluster that creates topics on demand, a late worker can bring back that
-     * of a run that is over.
-     */
+    /** The runs that have a results topic. If the cluster creates topics on demand, a late worker can recreate that of a finished run. */
     public List<RunTopics> runsWithResults() throws InterruptedException {
         return parse(await(admin.listTopics().names()), RunTopics.RESULTS_PREFIX);
     }
@@ -89,7 +85,8 @@ public final class QueueAdmin implements AutoCloseable {
     }
 
     public void create(RunTopics run) throws InterruptedException {
-        // First, because a group that joins with the default would skip the jobs that are there.
+        // Configure the group first, because with the default setting a joining worker would skip the jobs that are
+        // already published.
         AlterConfigOp fromTheStart =
                 new AlterConfigOp(new ConfigEntry("share.auto.offset.reset", "earliest"), AlterConfigOp.OpType.SET);
         await(admin.incrementalAlterConfigs(
@@ -101,7 +98,7 @@ public final class QueueAdmin implements AutoCloseable {
                 .all());
     }
 
-    /** A topic that is gone already is no failure. */
+    /** Deletes the run's topics, and ignores those that do not exist. */
     public void delete(RunTopics run) throws InterruptedException {
         for (KafkaFuture<Void> deleted :
                 admin.deleteTopics(names(run)).topicNameValues().values()) {
@@ -136,7 +133,7 @@ public final class QueueAdmin implements AutoCloseable {
                         .offset();
     }
 
-    /** Waits for a request of any Kafka client, and throws its failure without the wrapper. */
+    /** Waits for a request of any Kafka client, and throws its failure without the ExecutionException around it. */
     public static <T> T await(Future<T> request) throws InterruptedException {
         try {
             return request.get();

@@ -26,7 +26,7 @@ public final class QueueConnection {
     private final String bootstrap;
     private final Map<String, String> settings;
 
-    /** @param settings those of a {@link CommandConfig} */
+    /** @param settings the connection settings of a {@link CommandConfig} */
     public QueueConnection(String bootstrap, Map<String, String> settings) {
         this.bootstrap = bootstrap;
         this.settings = Map.copyOf(settings);
@@ -36,7 +36,9 @@ public final class QueueConnection {
         return bootstrap;
     }
 
-    /** What to check when nothing answers. A client without TLS gets no better error from a broker with it. */
+    /**
+     * The message for a queue that does not answer. It mentions TLS, because a client without TLS gets no specific error from the broker.
+     */
     public String unreachable() {
         return "The queue at " + bootstrap + " does not answer."
                 + (settings.containsKey(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG)
@@ -67,7 +69,7 @@ public final class QueueConnection {
                 new ByteArraySerializer());
     }
 
-    /** Has no group, and reads from the beginning. */
+    /** A consumer without a group, which reads from the beginning. */
     public Consumer<String, byte[]> resultConsumer() {
         return new KafkaConsumer<>(
                 with(Map.of(
@@ -81,7 +83,7 @@ public final class QueueConnection {
                 new ByteArrayDeserializer());
     }
 
-    /** Holds one job at a time, and fetches none ahead. */
+    /** A share consumer that holds one job at a time, and does not prefetch. */
     public ShareConsumer<String, byte[]> jobConsumer() {
         return new KafkaShareConsumer<>(
                 with(Map.of(

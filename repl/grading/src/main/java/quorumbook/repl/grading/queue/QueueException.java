@@ -11,7 +11,7 @@ import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import quorumbook.labs.cluster.ClusterException;
 
-/** A failure of the queue that waiting does not repair. The message says what to do. */
+/** A permanent failure of the queue, which a retry cannot fix. The message says what to do. */
 public final class QueueException extends ClusterException {
     private static final long serialVersionUID = 1L;
     private static final String COPY_AGAIN = " For an embedded broker, copy its worker.properties again.";
@@ -24,7 +24,7 @@ public final class QueueException extends ClusterException {
         super(message, cause);
     }
 
-    /** Returns normally if the failure may pass, as a timeout does. */
+    /** Returns normally if the failure may be temporary, such as a timeout. */
     public static void throwIfPermanent(KafkaException failure, String bootstrap) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             Optional<String> advice = advice(cause);

@@ -29,7 +29,7 @@ public record RunTopics(GraderVersion version, String folder, long started) {
         return Sha256.of(host + "\n" + out.toRealPath()).substring(0, FOLDER_LENGTH);
     }
 
-    /** Empty if it is not a topic of ours with that prefix. */
+    /** Empty if the name is not that of a Quorumbook topic with that prefix. */
     static Optional<RunTopics> parse(String topic, String prefix) {
         return Optional.of(topic)
                 .filter(name -> name.startsWith(prefix))

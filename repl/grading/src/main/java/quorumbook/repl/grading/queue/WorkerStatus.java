@@ -15,10 +15,10 @@ import org.apache.kafka.clients.producer.ProducerRecord;
  * @param refusal why it takes no jobs of this run
  */
 public record WorkerStatus(String worker, int slots, List<String> jobs, Optional<String> refusal) {
-    /** The record key that tells it from a result. */
+    /** The record key that distinguishes a status from a result. */
     public static final String KEY = "status";
 
-    /** The longest time between two of them. */
+    /** The longest time between two heartbeats. */
     public static final Duration INTERVAL = Duration.ofSeconds(5);
 
     public WorkerStatus {
