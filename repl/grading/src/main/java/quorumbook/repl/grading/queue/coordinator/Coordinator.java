@@ -14,13 +14,13 @@ import quorumbook.repl.grading.queue.QueueConnection;
 import quorumbook.repl.grading.queue.QueueException;
 import quorumbook.repl.grading.queue.RunTopics;
 
-/** Has the pending jobs judged by the workers of a queue. Only the receipts are state: the topics may be lost at any time. */
+/** Distributes the pending jobs to a queue's workers. The receipts are the only durable state, so the topics may be lost at any time. */
 public final class Coordinator {
     private final Parts parts;
     private final GraderVersion version;
     private final String folder;
 
-    /** What the coordinator and its rounds share. */
+    /** The objects that the coordinator shares with each {@link Round}. */
     record Parts(
             QueueConnection connection,
             PendingJobs pending,
@@ -64,7 +64,7 @@ public final class Coordinator {
     }
 
     /**
-     * Returns when no job is pending, or after {@link #stop}. It waits for workers, and for a broker that goes away.
+     * Returns when no job is pending, or after {@link #stop}. It waits for workers to appear, and for an unreachable broker to return.
      *
      * @throws QueueException if the queue cannot be reached at the start, or refuses a request
      * @throws IOException if a receipt cannot be written
@@ -82,7 +82,8 @@ public final class Coordinator {
                 parts.tick();
             }
         }
-        // Not after a failure: the next start can then use the results that have no receipt yet.
+        // This is deliberately skipped after an exception, so that the next start can read the results that have no
+        // receipt yet.
         endRun();
     }
 
@@ -91,7 +92,7 @@ public final class Coordinator {
         parts.stopping().countDown();
     }
 
-    /** All that were heard from, by name. */
+    /** All workers that have sent a message, sorted by name. */
     public List<WorkerTable.Row> workers() {
         return parts.rows();
     }
@@ -107,7 +108,7 @@ public final class Coordinator {
         }
     }
 
-    /** Workers go on while their coordinator is dead, so its topics may hold hours of results. */
+    /** Reads and deletes the topics of earlier starts. Workers continue without their coordinator, so these may hold hours of results. */
     private void takeOverEarlierTopics(QueueAdmin admin) throws IOException, InterruptedException {
         for (RunTopics run : ours(admin.runsWithResults())) {
             try (ResultReader reader = new ResultReader(
@@ -130,7 +131,7 @@ public final class Coordinator {
         return runs.stream().filter(run -> run.folder().equals(folder)).toList();
     }
 
-    /** Ends the run for the workers, and leaves no submission on the cluster. */
+    /** Deletes the topics, which ends the run for the workers and leaves no submission on the cluster. */
     private void endRun() throws InterruptedException {
         try (QueueAdmin admin = new QueueAdmin(parts.connection())) {
             deleteTopics(admin);

@@ -4,17 +4,17 @@ import java.util.List;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.run.Course;
 
-/** Told how a distributed run goes, on the coordinator's thread. */
+/** Receives the progress of a distributed run, on the coordinator's thread. */
 public interface CoordinatorListener {
-    /** About once a second. The course's time is that during which there were workers. */
+    /** Called about once a second. The elapsed time counts only the periods in which at least one worker was present. */
     void progress(Course course, List<WorkerTable.Row> workers);
 
-    /** The receipt of this result is on the disk. */
+    /** Called when the receipt of this result has been written to disk. */
     void recorded(AttemptResult result);
 
-    /** Something ordinary, as a sentence. */
+    /** Reports a normal event. */
     void info(String sentence);
 
-    /** Something that may need a person, as a sentence. */
+    /** Reports a problem that may need the teacher's attention. */
     void warn(String sentence);
 }

@@ -8,8 +8,8 @@ import quorumbook.repl.grading.queue.Job;
 import quorumbook.repl.grading.queue.QueueAdmin;
 
 /**
- * Finds the jobs that have used up their deliveries, which Kafka tells nobody. A worker stores its result before it accepts
- * a job, so a job that the share group has finished and that has no result will never get one. For one thread.
+ * Finds the jobs that have reached their delivery limit, which Kafka does not report. A worker stores its result before it accepts a job,
+ * so a job that the share group has finished and that has no result will never get one. Not thread-safe.
  */
 final class Exhaustion {
     private final Map<String, Long> offsets;
@@ -23,11 +23,11 @@ final class Exhaustion {
     /**
      * The pending jobs that the group has finished. Their results may still be unread.
      *
-     * @param held the ids of the jobs that workers say they hold
+     * @param held the ids of the jobs that the workers report they are judging
      */
     List<Job> candidates(List<Job> pending, Optional<QueueAdmin.Backlog> backlog, Set<String> held) {
-        // The broker computes the count from two stored numbers that concurrent acknowledgements change, so one reading
-        // is not trusted.
+        // Require two readings of zero, because the broker computes the count from two numbers that concurrent
+        // acknowledgements change.
         boolean isDrained = backlog.filter(known -> known.unfinished() <= 0).isPresent();
         boolean allFinished = isDrained && wasDrained;
         wasDrained = isDrained;

@@ -5,14 +5,14 @@ import quorumbook.repl.grading.queue.JobResult;
 import quorumbook.repl.grading.queue.WorkerStatus;
 import quorumbook.repl.grading.result.AttemptResult;
 
-/** Applies what workers send to the pending jobs and the table of workers. */
+/** Applies the workers' messages to the pending jobs and to the table of workers. */
 final class Inbox implements ResultReader.Handler {
     private final PendingJobs pending;
     private final WorkerTable workers;
     private final CoordinatorListener listener;
     private final boolean live;
 
-    /** @param live false for the topic of an earlier start: its statuses are old, and its faults are to be tried again */
+    /** @param live false for the topic of an earlier start, whose statuses are outdated and whose inconclusive results are retried */
     Inbox(PendingJobs pending, WorkerTable workers, CoordinatorListener listener, boolean live) {
         this.pending = pending;
         this.workers = workers;
@@ -30,7 +30,8 @@ final class Inbox implements ResultReader.Handler {
     @Override
     public void result(JobResult result) throws IOException {
         AttemptResult judged = result.record().result();
-        // What an earlier run could not tell is judged again.
+        // Drop an earlier start's result that is undecided or an infrastructure failure, so that the job is judged
+        // again.
         if (!live && (judged.blame() == AttemptResult.Blame.INFRASTRUCTURE || judged.hasUndecidedCheck())) {
             return;
         }

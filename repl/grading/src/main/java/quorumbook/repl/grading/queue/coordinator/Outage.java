@@ -8,7 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import quorumbook.repl.grading.queue.QueueException;
 
-/** Reports a broker that is away once, and its return. For one thread. */
+/** Reports once that the broker is unreachable, and once that it has returned. Not thread-safe. */
 final class Outage {
     private static final Logger LOG = LoggerFactory.getLogger(Outage.class);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
@@ -25,9 +25,9 @@ final class Outage {
     }
 
     /**
-     * Returns after a short delay, when the request may be tried again.
+     * Notes a failed request, and returns after a short delay, when the request may be retried.
      *
-     * @throws QueueException if trying again is of no use
+     * @throws QueueException if the failure is permanent
      */
     void began(KafkaException failure) throws InterruptedException {
         QueueException.throwIfPermanent(failure, bootstrap);

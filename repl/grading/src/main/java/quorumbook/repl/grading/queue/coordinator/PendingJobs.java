@@ -22,7 +22,7 @@ import quorumbook.repl.grading.run.Spent;
 import quorumbook.repl.grading.run.StoreLedger;
 import quorumbook.repl.grading.store.RunRecord;
 
-/** The jobs that have no receipt yet. The first result of a job is recorded, and later ones are dropped. For one thread. */
+/** The jobs that have no receipt yet. The first result of a job is recorded, and later ones are dropped. Not thread-safe. */
 public final class PendingJobs {
     private static final String EXHAUSTED =
             "No worker returned a result, and the queue delivers the job no more. Its workers were ended or lost their connection while they judged it. The next run of grade tries again.";
@@ -35,13 +35,13 @@ public final class PendingJobs {
     private final int earlier;
     private Spent spent = Spent.nothing();
 
-    /** @param results describes the coordinator, for the results that it has to write itself */
+    /** @param results creates the results that the coordinator has to write itself, for jobs that it gives up */
     public PendingJobs(
             List<Paper> papers, StoreLedger ledger, Results results, GraderVersion version, InstantSource clock) {
         this.ledger = ledger;
         this.results = results;
         this.clock = clock;
-        // By shape, so that a worker can keep its servers from one job to the next.
+        // Sort by cluster spec, so that a worker can reuse its servers from one job to the next.
         Map<LessonId, String> shapes = new HashMap<>();
         Comparator<Paper> order = Comparator.comparing((Paper paper) -> shapes.computeIfAbsent(
                         paper.exercise(),
@@ -88,13 +88,14 @@ public final class PendingJobs {
                 || !claimed.submitted().equals(paper.sha256())) {
             throw new IllegalArgumentException("it is not about the submission of " + job.label());
         }
-        // The newest receipt counts when a run is resumed, so all of them must have the time of one clock.
+        // Use the coordinator's clock. The newest receipt counts when a run is resumed, so all receipts must have times
+        // from one clock.
         AttemptResult kept = keep(job, result.record().at(clock.instant()));
         spent = spent.and(result.spent());
         return Optional.of(kept);
     }
 
-    /** Records the job as unknown, through no fault of the learner's. */
+    /** Records an unknown verdict for the job, which does not count against the learner. */
     AttemptResult giveUp(Job job) throws IOException {
         return keep(job, RunRecord.withoutEvidence(results.troubled(job.paper(), EXHAUSTED, false)));
     }
@@ -110,7 +111,7 @@ public final class PendingJobs {
         return new Course(finished.size() + pending.size(), earlier, finished.size() - earlier, List.of(), took);
     }
 
-    /** Those of earlier runs too. */
+    /** The results of all finished jobs, including those of earlier runs. */
     public List<AttemptResult> results() {
         return List.copyOf(finished);
     }

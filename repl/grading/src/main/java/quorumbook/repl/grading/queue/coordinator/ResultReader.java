@@ -16,7 +16,7 @@ import quorumbook.repl.grading.queue.QueueConnection;
 import quorumbook.repl.grading.queue.RunTopics;
 import quorumbook.repl.grading.queue.WorkerStatus;
 
-/** Reads a run's topic of results from its beginning. For one thread. */
+/** Reads a run's results topic from its beginning. Not thread-safe. */
 final class ResultReader implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(200);
 

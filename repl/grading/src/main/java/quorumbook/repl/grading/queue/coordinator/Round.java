@@ -13,17 +13,14 @@ import quorumbook.repl.grading.queue.Job;
 import quorumbook.repl.grading.queue.QueueAdmin;
 import quorumbook.repl.grading.queue.RunTopics;
 
-/**
- * One pair of topics: publishes the pending jobs, and collects results until none is pending or the topics are of no more
- * use.
- */
+/** Works with one pair of topics: publishes the pending jobs, and collects results until none is pending or the topics are unusable. */
 final class Round {
     private static final Duration TICK = Duration.ofSeconds(1);
 
-    /** A broker of a large cluster may list a new topic a little late. */
+    /** How long the topics may be missing before they count as deleted. A broker of a large cluster may list a new topic a little late. */
     private static final Duration MISSING = Duration.ofSeconds(10);
 
-    /** Longer than the longest lock that a broker allows by default. */
+    /** How long workers may be idle while jobs are pending. It exceeds the longest record lock that a broker allows by default. */
     private static final Duration STALLED = Duration.ofMinutes(3);
 
     private final Coordinator.Parts parts;
@@ -39,7 +36,7 @@ final class Round {
         this.topics = topics;
     }
 
-    /** @throws KafkaException if the jobs cannot be published; later outages are waited for */
+    /** @throws KafkaException if the jobs cannot be published; after that, an outage is retried until it ends */
     void run() throws IOException, InterruptedException {
         admin.create(topics);
         Exhaustion exhaustion = new Exhaustion(publish());
@@ -67,7 +64,8 @@ final class Round {
             for (Job job : parts.pending().jobs()) {
                 Future<RecordMetadata> stored = producer.send(job.toRecord(topics));
                 if (stored.isDone()) {
-                    // Without a broker, each further send would block for its whole timeout.
+                    // Throw at once if the send has already failed. Without a broker, each further send would block for
+                    // its whole timeout.
                     QueueAdmin.await(stored);
                 }
                 sent.put(job.id(), stored);
