@@ -51,7 +51,7 @@ final class JavaNormalizer {
         return out.toString();
     }
 
-    /** Each of these methods writes some characters, and returns the offset after them. */
+    /** Writes the next characters, and returns the offset after them. The methods below follow the same convention. */
     private int next(String line, int at) {
         if (scanner.isOpen()
                 || JavaScanner.beginsComment(line, at)
@@ -67,7 +67,8 @@ final class JavaNormalizer {
             return at + 1;
         }
         lastCode = Character.isWhitespace(next) ? lastCode : next;
-        // Unlike three quotes in a row, as in "“", the start of a text block is the last thing on its line.
+        // A text block's opening quotes end their line. Three quotes in the middle of a line, as in "“", are an
+        // ordinary literal.
         if (next != '"'
                 && hasThreeQuotes(line, at)
                 && Typography.withPlainSpaces(line.substring(at + TEXT_BLOCK_QUOTES))

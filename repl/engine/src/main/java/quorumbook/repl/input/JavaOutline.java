@@ -4,8 +4,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Follows Java that may be unfinished line by line, just far enough to know whether a brace, a comment or a text block is open.
- * Questions about structure go to javac's parser; see {@link JavaFile}.
+ * Scans possibly unfinished Java line by line, only to track whether a brace, a comment or a text block is open. For the structure of the
+ * code, use javac's parser; see {@link JavaFile}.
  */
 final class JavaOutline {
 
@@ -29,7 +29,9 @@ final class JavaOutline {
         return outline;
     }
 
-    /** Replaces the Unicode escapes, as javac does before it reads anything else. Only those of printable ASCII and line ends can change the structure, so the others stay. */
+    /**
+     * Replaces Unicode escapes, as javac does first. Only those of printable ASCII and line ends affect the structure, so others are kept.
+     */
     static String unescaped(String text) {
         return !text.contains("\\u")
                 ? text
@@ -86,7 +88,9 @@ final class JavaOutline {
         }
     }
 
-    /** Never after a string without its closing quote, since that hides the braces behind it. */
+    /**
+     * Whether a comment, text block or brace is open. After an unterminated string, braces do not count, since it may hide some of them.
+     */
     boolean isOpen() {
         return scanner.isOpen() || (braces > 0 && !hasUnclosedLiteral);
     }
@@ -111,7 +115,7 @@ final class JavaOutline {
         return hasCode;
     }
 
-    /** Without comments, and without the contents of literals. */
+    /** The text without comments, and without the contents of literals. */
     String code() {
         return code.toString().stripTrailing();
     }

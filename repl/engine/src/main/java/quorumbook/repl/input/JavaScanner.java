@@ -3,7 +3,7 @@ package quorumbook.repl.input;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tells code from comments and literals, in Java that may be unfinished or wrong. It can take a text line by line. */
+/** Splits Java into code, comments and literals. The Java may be unfinished or invalid, and may be scanned line by line. */
 public final class JavaScanner {
     static final String TEXT_BLOCK_QUOTES = "\"\"\"";
 
@@ -27,7 +27,7 @@ public final class JavaScanner {
 
     JavaScanner() {}
 
-    /** Together they are the whole text. */
+    /** The regions in their order. Together they cover the whole text. */
     public static List<Region> regions(String text) {
         JavaScanner scanner = new JavaScanner();
         List<Region> regions = new ArrayList<>();

@@ -22,7 +22,7 @@ public record JavaSources(List<JavaFile> files, boolean isMarked) {
         files = List.copyOf(files);
     }
 
-    /** Empty if the input is anything else. */
+    /** Empty if the input does not consist of source files. */
     public static Optional<JavaSources> of(String input) {
         List<String> lines =
                 input.lines().takeWhile(line -> !line.startsWith(END)).toList();

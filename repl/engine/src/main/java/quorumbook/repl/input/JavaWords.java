@@ -4,11 +4,11 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The names in a piece of Java, which may be unfinished, without what stands in its literals and comments. */
+/** Finds the words in a piece of Java, outside its literals and comments. The Java may be unfinished. */
 public record JavaWords(String source) {
     private static final Pattern NAME = Pattern.compile("[\\w$]+", Pattern.UNICODE_CHARACTER_CLASS);
 
-    /** Whether one of them is that name. */
+    /** Whether the code contains that name as a whole word. */
     public boolean contain(String name) {
         return (source.contains(name) || source.contains("\\u")) && names().anyMatch(name::equals);
     }
@@ -17,7 +17,7 @@ public record JavaWords(String source) {
         return NAME.matcher(code()).results().map(MatchResult::group);
     }
 
-    /** If so, {@link #code} lacks some of what was meant as code. */
+    /** If this is true, {@link #code} lacks some text that was meant as code. */
     public boolean hasUnclosedLiteralOrComment() {
         return JavaOutline.of(source).hasUnclosedLiteralOrComment();
     }

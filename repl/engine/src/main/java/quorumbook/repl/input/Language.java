@@ -2,7 +2,7 @@ package quorumbook.repl.input;
 
 import java.util.regex.Pattern;
 
-/** What an input is written in. Its first line decides. */
+/** The language of an input, as determined by its first line. */
 public enum Language {
     COMMAND,
     ZK,
@@ -13,7 +13,7 @@ public enum Language {
     SHELL,
     JAVA;
 
-    /** The folders before a script's name, on Unix or Windows. A Java comment is no folder. */
+    /** Matches the folders before a script's name, on Unix or Windows, but not the start of a Java comment. */
     static final String FOLDERS = "(?!/[/*])(?:[^\\s\"'(=;]*[/\\\\])?";
 
     static final String KAFKA_TOOL =

@@ -12,9 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import quorumbook.repl.input.Transcript.Prompt;
 
-/** One pass over a text: removes prompts and output, and gives each other line to the normalizer of its language. */
+/** Normalizes a text in one pass: removes pasted prompts and output, and passes each other line to the normalizer of its language. */
 final class LineNormalizer {
-    /** Each further line of a command normalizes all of it again. */
+    /** A limit is needed because the whole command is normalized again for each continuation line. */
     private static final int MOST_CONTINUED_LINES = 100;
 
     private static final Pattern CONTINUES_JAVA =
@@ -28,12 +28,12 @@ final class LineNormalizer {
     private static final Pattern FENCE = Pattern.compile("\\h*+(?:`{3,}+[^`]*+|~{3,}+\\h*+[\\w-]*+\\h*+)");
     private static final Pattern INLINE_CODE = Pattern.compile("\\h*+(`++)([^`]++)\\1\\h*+");
 
-    /** What a line without a prompt may be the output of. */
+    /** The kind of the last pasted input. A following line without a prompt may be its output. */
     private enum Output {
         NONE,
         TOOL,
         JAVA,
-        /** Lessons, hints and checks print indented commands that nobody has typed. */
+        /** Lessons, hints and checks print indented commands, which are output and must not run. */
         WORKBOOK
     }
 
@@ -220,7 +220,7 @@ final class LineNormalizer {
         String command = withWrappedLines(firstLine, language);
         int last = Math.min(lines.size(), taken + MOST_CONTINUED_LINES);
         while (taken < last && ShellCommand.goesOn(command, command.length())) {
-            // As a whole, because a quotation may span lines.
+            // Normalize the whole command again, because a quoted string may span lines.
             command = withWrappedLines(command + "\n" + continuation(), language);
         }
         Optional<String> end = ShellCommand.end(command);
@@ -232,7 +232,8 @@ final class LineNormalizer {
 
     private String withWrappedLines(String typed, Language language) {
         String command = CommandNormalizer.normalize(typed, language, this::note);
-        // In a transcript, an error message may follow a command that lacks a value.
+        // In a transcript, only an option continues a command. Any other line may be an error message about a missing
+        // value.
         while (taken < lines.size()
                 && !ShellCommand.goesOn(command, command.length())
                 && (output == Output.NONE || lines.get(taken).stripLeading().startsWith("-"))) {

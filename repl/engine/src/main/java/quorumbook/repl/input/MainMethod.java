@@ -16,21 +16,23 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 
-/** A file that only declares types does nothing by itself: it counts on whoever runs it to call {@code main}. */
+/** Finds the {@code main} method of a file that only declares types, and writes a call to it. Without that call, nothing would run. */
 public final class MainMethod {
     private static final String NO_ARGUMENTS = "[0]";
     private static final Pattern CALL = Pattern.compile(
             "(?:new )?([\\p{javaJavaIdentifierPart}.]+)(?:\\(\\))?\\.main\\((?:new String(?:\\[0]|(\\[] \\{.*})))?\\);");
 
-    /** Added to the rank, so that a file whose static {@code main(String[])} ran in an earlier release still runs that one. */
+    /**
+     * A rank penalty for Java 25's new forms of {@code main}, so that a static {@code main(String[])} still wins, as in earlier releases.
+     */
     private static final int NEWER_FORM = 100;
 
     private MainMethod() {}
 
     /**
-     * A call as this class writes it.
+     * A call of {@code main} in the form that this class generates.
      *
-     * @param type a dotted name for a nested class
+     * @param type the class; a dotted name for a nested class
      */
     public record Call(String type, boolean hasArguments) {
         public static Optional<Call> of(String input) {
@@ -43,7 +45,7 @@ public final class MainMethod {
             return type.replaceFirst("\\..*", "");
         }
 
-        /** Whether the method that it calls uses its parameter, according to the latest of these inputs that declares it. */
+        /** Whether the called {@code main} uses its parameter, according to the latest of these inputs that declares it. */
         public boolean readsArguments(List<String> inputs) {
             return inputs.stream()
                     .flatMap(input -> mains(file(input)))
@@ -54,7 +56,7 @@ public final class MainMethod {
         }
     }
 
-    /** @param rank the lowest is run */
+    /** @param rank the candidate with the lowest rank is run */
     private record Main(String type, MethodTree method, int rank) {
         boolean readsArguments() {
             JavaWords body = new JavaWords(String.valueOf(method.getBody()));
@@ -83,7 +85,7 @@ public final class MainMethod {
                         && !method.getModifiers().getFlags().contains(Modifier.PRIVATE));
     }
 
-    /** The inputs with the call after the last Java, if that only declares types and one of them has a {@code main}. */
+    /** Inserts a call of {@code main} after the last Java input. Empty unless the Java only declares types and one has a {@code main}. */
     public static Optional<List<String>> withCall(List<String> inputs, List<String> arguments) {
         List<JavaFile> files = files(inputs);
         Optional<Main> main = files.stream().flatMap(MainMethod::mains).min(Comparator.comparingInt(Main::order));
@@ -99,7 +101,9 @@ public final class MainMethod {
         return Optional.of(all);
     }
 
-    /** A type of this input that has a method named {@code main}, if it has none that can be run. */
+    /**
+     * The name of a type whose method {@code main} has the wrong signature. Empty if the input has a {@code main} that can run, or none.
+     */
     public static Optional<String> typeWithWrongSignature(String input) {
         JavaFile file = file(input);
         return !input.contains("main") || mains(file).findAny().isPresent()
@@ -111,7 +115,7 @@ public final class MainMethod {
                         .findFirst();
     }
 
-    /** JShell takes an import without its semicolon. A source file with errors has been reported by javac. */
+    /** JShell accepts an import without its semicolon. A named source file always counts, because javac has reported its errors. */
     private static boolean onlyDeclares(JavaFile file) {
         return !file.name().isEmpty()
                 || file.structure().hasOnlyDeclarations()
@@ -171,7 +175,7 @@ public final class MainMethod {
         return method.getModifiers().getFlags().contains(Modifier.STATIC);
     }
 
-    /** The forms that Java 25 runs. They run on every JDK here, so that a verdict does not depend on the grader's. */
+    /** Accepts every form of {@code main} that Java 25 runs, on any JDK, so that a verdict does not depend on the grader's JDK. */
     static boolean isMain(MethodTree method) {
         return method.getName().contentEquals("main")
                 && String.valueOf(method.getReturnType()).equals("void")

@@ -6,11 +6,11 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Text without what a word processor or a copy from a terminal has added to it. Quoted values, Java literals and comments, text
- * blocks and here-documents keep their contents.
+ * Text from which the artifacts of a word processor or of copying from a terminal have been removed. Quoted values, Java literals and
+ * comments, text blocks and here-documents keep their contents.
  *
- * @param firstLines each kind of change that deserves a remark, with the first line in which it was, counted from 1
- * @param commandEnds for the index of the first line of each command whose lines were joined, the index after its last
+ * @param firstLines each kind of change that is worth a remark, with the first line in which it was made, counted from 1
+ * @param commandEnds for each command whose lines were joined, maps the index of its first line to the index after its last
  */
 public record NormalizedText(String text, Map<Correction, Integer> firstLines, Map<Integer, Integer> commandEnds) {
     public NormalizedText {

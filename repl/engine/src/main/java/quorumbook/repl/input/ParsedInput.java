@@ -17,14 +17,15 @@ import java.util.stream.Collectors;
  * @param uses see {@link UsedNames#in}
  */
 public record ParsedInput(String text, List<Declaration> declarations, Set<String> uses) {
-    /** Packages whose classes this JVM has too. */
+    /** The packages that are also on this JVM's class path, so that their classes can be looked up. */
     private static final Pattern KNOWN_PACKAGE = Pattern.compile(
             "(?:java|javax\\.sql|org\\.apache\\.(?:zookeeper|kafka\\.clients|kafka\\.common))[a-z.]*\\*");
 
     private static final Pattern BLOCK_START = Pattern.compile("\\s*+(?:static\\s*+)?\\{");
 
     public static ParsedInput of(String input) {
-        // A class with a package comes with the comments above it, which may be the task.
+        // Remove leading comments. A class with a package includes the comments above it, which may be the exercise's
+        // task.
         String text = input.replaceFirst("\\A(?:\\s*+//(?!// file ).*+)++", "").strip();
         return Language.of(text) == Language.JAVA
                 ? new ParsedInput(text, Declaration.in(text), UsedNames.in(text))
@@ -58,7 +59,7 @@ public record ParsedInput(String text, List<Declaration> declarations, Set<Strin
         return declarations.stream().anyMatch(each -> each.kind() == Declaration.Kind.METHOD);
     }
 
-    /** What it declares, by the names that {@code /drop} takes. */
+    /** The names that the input declares, in the form that {@code /drop} accepts. */
     public Set<String> names() {
         return declarations.stream().map(Declaration::name).collect(Collectors.toSet());
     }
@@ -112,7 +113,7 @@ public record ParsedInput(String text, List<Declaration> declarations, Set<Strin
                 .toList();
     }
 
-    /** It compares names, so all overloads count.  */
+    /** Whether this input uses something that the other declares. It only compares names, so all overloads count. */
     public boolean needs(ParsedInput other) {
         return other.declarations.stream().anyMatch(each -> switch (each.kind()) {
             case METHOD -> uses.contains(each.name() + "(");
@@ -124,7 +125,7 @@ public record ParsedInput(String text, List<Declaration> declarations, Set<Strin
         });
     }
 
-    /** Any other import of a package or a module counts as used. */
+    /** Whether the input may use a wildcard import. An import of an unknown package or of a module always counts as used. */
     private boolean mayUse(String starImport) {
         return !KNOWN_PACKAGE.matcher(starImport).matches()
                 || uses.stream()
@@ -149,7 +150,7 @@ public record ParsedInput(String text, List<Declaration> declarations, Set<Strin
         return inputs.stream().map(ParsedInput::text).toList();
     }
 
-    /** With the semicolon that the prompt does not insist on. */
+    /** The text with its final semicolon, which is optional at the prompt. */
     public String terminated() {
         String code = JavaOutline.of(text).code();
         boolean isPlainStatement = !isDeclaration() && Language.of(text) == Language.JAVA && !code.endsWith("}");
@@ -189,7 +190,7 @@ public record ParsedInput(String text, List<Declaration> declarations, Set<Strin
                 + text.substring(comma + 1).stripLeading();
     }
 
-    /** What remains without those declarations. */
+    /** The text without the selected declarations. */
     public String without(Predicate<Declaration> removed) {
         Optional<String> rest =
                 declarations.stream().filter(removed).findFirst().map(first -> replacing(first, ""));

@@ -18,7 +18,7 @@ public final class ParsedMembers {
     private static final String WRAPPER = "class W {";
     private static final Pattern HEADER = Pattern.compile("\\b(?:package|import)\\s[\\w\\s.*$]+;");
 
-    /** The type name that stands for {@code var}. */
+    /** The type name that replaces {@code var} before parsing. It has the same length. */
     static final String VAR = "Var";
 
     private static final Pattern VAR_KEYWORD = Pattern.compile("\\bvar(?=\\s+\\p{javaJavaIdentifierStart})");
@@ -33,12 +33,12 @@ public final class ParsedMembers {
         return new ParsedMembers(FileStructure.parse(WRAPPER + source + "\n}"));
     }
 
-    /** As the prompt takes a variable: without its semicolon, and with {@code var}, which a field cannot have. */
+    /** Parses as the prompt does, where a variable may lack its semicolon and may use {@code var}, which a field cannot. */
     public static ParsedMembers ofSnippets(String source) {
         return of(withVarAsAType(source) + "\n;");
     }
 
-    /** Offsets stay. */
+    /** Replaces {@code var} with a type name. Offsets do not change. */
     static String withVarAsAType(String source) {
         return VAR_KEYWORD.matcher(source).replaceAll(VAR);
     }
@@ -47,14 +47,15 @@ public final class ParsedMembers {
         return !file.isValid();
     }
 
-    /** For a source that may be a whole file. Offsets stay. */
+    /** Parses a source that may be a whole file, ignoring its package declaration and imports. Offsets do not change. */
     public static ParsedMembers withoutHeader(String source) {
         return of(blankHeader(source));
     }
 
     /** The source with spaces in place of its package declaration and imports. */
     public static String blankHeader(String source) {
-        // The outline has no comments and literals, but other offsets if the source has Unicode escapes.
+        // Prefer the outline, which hides comments and literals. With Unicode escapes its offsets differ, so then use
+        // the source.
         String code = JavaOutline.unescaped(source).equals(source)
                 ? JavaOutline.of(source).code()
                 : source;
@@ -101,8 +102,8 @@ public final class ParsedMembers {
     }
 
     /**
-     * If the text is imports and the body of a class, the lines of its members: for each first line, the line after the last. Members
-     * that share a line count as one, and the first line is 0. Otherwise it is empty.
+     * Maps the first line of each member, counted from 0, to the line after its last. Members that share a line count as one. The map is
+     * empty unless the text consists of imports and the body of a class.
      */
     static Map<Integer, Integer> linesOfMembers(String text) {
         String body = blankHeader(text);

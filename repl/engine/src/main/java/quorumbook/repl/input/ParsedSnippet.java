@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** Java without imports, parsed as the first of these that fits: members of a class, statements, an expression, a source file. */
 final class ParsedSnippet {
-    /** The name of the class around it. */
+    /** The name of the class that wraps the snippet. */
     static final String WRAPPER = "$W";
 
     private static final List<String> TEMPLATES =

@@ -32,7 +32,7 @@ public record Pipeline(
 
     public record OutputFile(String name, boolean append) {}
 
-    /** The line without its final {@code &}, if it has one. In {@code key.separator=&} that is data. */
+    /** The line without its final {@code &}, or empty if it has none. The {@code &} in {@code key.separator=&} is data. */
     public static Optional<String> inBackground(String typed) {
         return typed.matches("(?s).*[^=&\\\\]&")
                         && ShellCommand.of(typed).input().isEmpty()
@@ -69,8 +69,8 @@ public record Pipeline(
     }
 
     /**
-     * Reads a tool's JSON, CSV or settings file here and passes it on as input. So a saved submission contains the file, and a tool in the sandbox
-     * can read what '>' has written.
+     * Turns a tool's JSON, CSV or settings file into its standard input, so that the workbook reads the file. A saved submission then
+     * contains the file's content, and a tool in the sandbox can read a file that '>' has written.
      */
     private Pipeline withFileAsInput() {
         Matcher option = FILE_OPTION.matcher(command);

@@ -8,10 +8,10 @@ import quorumbook.labs.text.Texts;
 public final class Placeholders {
     public static final String PATTERN = "<\\p{L}[\\p{L}\\d_ :/-]{0,60}+(?<! )>";
 
-    /** In the place of the path. A znode's value may be any word. */
+    /** In a zk command, only the path is tested, because a znode's value may be any word. */
     private static final Pattern IN_ZK = Pattern.compile("^zk\\s[^/$<\"']*+(" + PATTERN + ")");
 
-    /** As a word, an option's value or a port. It skips quoted text, and {@code key.separator=<x>} is data too. */
+    /** Matches a placeholder as a word, an option's value or a port. Quoted text and {@code key.separator=<x>} are data. */
     private static final Pattern IN_SHELL =
             Pattern.compile("\\s(?:--[a-z-]++=|--(?:topic|group|bootstrap-server)\\s++[\"']?[\\w.:-]*+)?(" + PATTERN
                     + ")|\"[^\"]*+\"|'[^']*+'");

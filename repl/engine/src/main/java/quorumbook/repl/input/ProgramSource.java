@@ -77,7 +77,7 @@ public final class ProgramSource {
                 .findFirst();
     }
 
-    /** With that text in place of the input. The comments above it stay. */
+    /** Returns the program with that text in place of the input. The comments above the input are kept. */
     public ProgramSource replace(Placed old, String replacement) {
         List<String> result = new ArrayList<>(lines);
         result.subList(old.start, endOf(old)).clear();
@@ -89,7 +89,7 @@ public final class ProgramSource {
         return of(result);
     }
 
-    /** With these lines before the one of that index, and a blank line on each side. Imports stay together. */
+    /** Returns the program with these lines inserted at that index, and a blank line on each side. Imports stay together. */
     public ProgramSource insert(int index, List<String> added) {
         List<String> result = new ArrayList<>(lines.subList(0, index));
         boolean joinsImports = index > 0
@@ -106,7 +106,7 @@ public final class ProgramSource {
         return of(result);
     }
 
-    /** With these lines directly below that input. */
+    /** Returns the program with these lines inserted directly below that input. */
     public ProgramSource insertBelow(Placed upper, List<String> added) {
         List<String> result = new ArrayList<>(lines);
         result.addAll(upper.end, added);
@@ -171,7 +171,10 @@ public final class ProgramSource {
         return start;
     }
 
-    /** With a brace too few, a declaration runs on into the next ones. With one too many, it ends early. Its indentation then decides. */
+    /**
+     * The end of an input. A missing brace would extend it over later declarations, and an extra one cut it short, so then indentation
+     * decides.
+     */
     private int endOf(Placed each) {
         String margin = lines.get(each.start).replaceFirst("\\S.*", "");
         boolean isUnclosed =

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The Java of a script as the members of one class, for tools that read only source files. It parses, but need not compile. */
 public final class ScriptClass {
-    /** A stranger's text is parsed here without a time limit. */
+    /** A limit is needed because untrusted text is parsed here without a timeout. */
     private static final int MAX_LINES = 3000;
 
     private static final int MAX_LINES_WITHOUT_END = 20;
@@ -84,7 +84,7 @@ public final class ScriptClass {
         }
     }
 
-    /** Code with a syntax error becomes a comment, and may declare any of its words. */
+    /** Code with a syntax error is turned into a comment, and each of its words is assumed to be declared. */
     private void addFile(JavaFile file) {
         if (file.isValid()) {
             sources.add(file);

@@ -24,7 +24,9 @@ public final class SealedOrder {
         return ordered;
     }
 
-    /** A second declaration in one text stays where it is, because the inputs between the two use the first. */
+    /**
+     * The index at which to insert the parent. A redeclared parent is not moved, because the inputs before it use the first declaration.
+     */
     private static int placeOf(String parent, List<String> earlier) {
         String name = Pattern.quote(parent) + "\\b";
         Pattern declaration = Pattern.compile("\\b(?:class|interface)\\s+" + name);

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A line such as {@code TOPIC=pears}. It may also be Java, which depends on the variables that there are.
+ * A line such as {@code TOPIC=pears}. It may also be a Java assignment, depending on which variables exist.
  *
  * @param value as it was typed, with its quotes
  */
@@ -24,12 +24,12 @@ public record ShellAssignment(String name, String value) {
                 .map(line -> new ShellAssignment(line.group(1), line.group(2)));
     }
 
-    /** The shell's convention. Any other name is more likely a mistake in Java. */
+    /** Whether the name is in upper case, as is usual in a shell. With any other name, the line is more likely a mistake in Java. */
     public boolean hasCapitalName() {
         return name.equals(name.toUpperCase(Locale.ROOT));
     }
 
-    /** @param types those of the learner's variables, by name */
+    /** @param types the types of the learner's variables, by name */
     public boolean isJava(Map<String, String> types) {
         boolean isJavaValue =
                 value.matches("null|\".*|[A-Z]\\w*\\..*|\\$\\d+") || types.containsKey(value.replaceFirst("\\..*", ""));

@@ -7,20 +7,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A command as one types it to a shell, with the lines that it is to read: {@code command <<END}, those lines, and
- * {@code END} (POSIX, Shell Command Language, 2.7.4 Here-Document).
+ * A shell command with an optional here-document: {@code command <<END}, the input lines, and {@code END} (POSIX, Shell Command Language,
+ * 2.7.4 Here-Document).
  *
- * @param words the command itself; it may go on below after a backslash
- * @param input what it reads; empty if whoever sits there is to type it
+ * @param words the command itself, which may continue on the next line after a backslash
+ * @param input the lines of the here-document; empty if there is none, so that the user types the input
  */
 public record ShellCommand(String words, Optional<List<String>> input) {
     private static final String HERE = "<<";
     private static final int LONGEST = 64 << 10;
 
-    /** What follows {@link #HERE}: the end mark, and perhaps a pipe or a redirection. */
+    /** Matches the text after {@link #HERE}: the delimiter, and an optional pipe or redirection. */
     private static final Pattern END = Pattern.compile("-?\\s*+(['\"]?)(\\w++)\\1\\s*+([>|].*|)", Pattern.DOTALL);
 
-    /** As it was typed. Where the last line is missing, all lines are input. */
+    /** Parses a typed command. If the here-document's closing delimiter is missing, all remaining lines are input. */
     public static ShellCommand of(String typed) {
         String command = command(typed);
         Optional<String> end = end(command);
@@ -48,7 +48,7 @@ public record ShellCommand(String words, Optional<List<String>> input) {
         return input.isEmpty() && words.matches("cat\\s++[^-<>|][^<>]*");
     }
 
-    /** Whether a shell would wait for more. Nobody waits for ever: who asks after each line may have been sent a million. */
+    /** Whether a shell would wait for more lines. False for a very long text, since callers test after each line, and may get a million. */
     public static boolean isUnfinished(String typed) {
         if (typed.length() > LONGEST) {
             return false;
@@ -64,7 +64,7 @@ public record ShellCommand(String words, Optional<List<String>> input) {
         return typed(words, input).length() <= LONGEST;
     }
 
-    /** The same with these lines to read, as one types it. */
+    /** Formats a command with these lines as its here-document. */
     public static String typed(String words, List<String> input) {
         String end = "END";
         while (input.contains(end)) {
@@ -74,7 +74,7 @@ public record ShellCommand(String words, Optional<List<String>> input) {
                 + input.stream().map(line -> line + "\n").collect(Collectors.joining()) + end;
     }
 
-    /** The first line, and those below as long as a backslash says that it goes on. */
+    /** The first line, with the continuation lines that follow a backslash. */
     private static String command(String typed) {
         int end = typed.indexOf('\n');
         while (end >= 0 && goesOn(typed, end)) {
@@ -87,7 +87,7 @@ public record ShellCommand(String words, Optional<List<String>> input) {
         return typed.startsWith("\\", end - 1) && !typed.startsWith("\\", end - 2);
     }
 
-    /** The line after which there is no more to read, if the command says that it reads what is below. */
+    /** The delimiter of the command's here-document, if it has one. */
     static Optional<String> end(String command) {
         int here = command.lastIndexOf(HERE);
         Matcher end = END.matcher(command.substring(here + HERE.length()).strip());

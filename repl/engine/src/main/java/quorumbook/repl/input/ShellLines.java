@@ -25,7 +25,9 @@ public final class ShellLines {
     static final String SCRIPT = "(?:sudo\\s+)?(?:(?:ba)?sh\\s+)?" + Language.FOLDERS;
     static final String EXTENSION = "(?:\\.sh|\\.cmd|\\.bat)";
 
-    /** After a word such as {@code cat} or {@code set}, these show that the word is a Java variable or type. */
+    /**
+     * Follows a word such as {@code cat} or {@code set}, and rejects the line if the rest shows that the word is a Java variable or type.
+     */
     private static final String NOT_JAVA =
             "(?!.*[;{]$)(?:$|\\s+(?![=+*%&^?:(\\[,]|\\.\\w|\\|\\||[-/<]\\s|[-/!<>|]=|--$|instanceof\\b))";
 
@@ -58,7 +60,7 @@ public final class ShellLines {
     private static final String EXEC_OPTIONS =
             "(?:" + GAP + "(?:(?:-[uewncfp]|--(?:user|env|workdir|namespace|container))\\s++|(?=-))\\S++){0,12}+";
 
-    /** The groups are what feeds the command, and the command in the container. */
+    /** Matches {@code docker exec} and similar. Group 1 is the command that pipes into it, and group 2 is the command in the container. */
     private static final String CONTAINER_EXEC = "((?:echo|cat|seq|printf)\\s[^|]*+\\|\\s*+|)(?:sudo\\s+)?"
             + "(?:(?:docker|podman)(?:[- ]compose| container)?|kubectl)" + EXEC_OPTIONS + GAP + "exec" + EXEC_OPTIONS
             + GAP + "\\S++" + EXEC_OPTIONS + GAP + "(.+)";
@@ -207,12 +209,12 @@ public final class ShellLines {
                             + "[\\w-]+\\.sh(?:\\s.*)?",
                     line -> explain(Message.of("{0}Use another terminal; /help lists what works here.", NO_SHELL))));
 
-    /** No such line is longer, and the patterns backtrack. */
+    /** Longer lines are not matched, because the patterns backtrack, and no real shell line is that long. */
     static final int LONGEST = 4096;
 
     private ShellLines() {}
 
-    /** Empty if the input is no such line. */
+    /** Empty if the input is not a known shell or zkCli line. */
     public static Optional<Translation> translate(String input) {
         String text = input.strip();
         if (text.length() > LONGEST) {
@@ -227,7 +229,7 @@ public final class ShellLines {
         return Optional.empty();
     }
 
-    /** For a line that {@link Language#of} calls {@code SHELL}, with the lines that continue it. */
+    /** Translates a line that {@link Language#of} classifies as {@code SHELL}, with its continuation lines. */
     public static Translation of(String input) {
         String first = input.strip().lines().findFirst().orElse("");
         return translate(input)
@@ -242,7 +244,7 @@ public final class ShellLines {
                 firstLine.equivalent().map(line -> Language.of(line) == Language.KAFKA ? line + below : line));
     }
 
-    /** For a line such as {@code whoami}, which is Java if its first word names a variable. */
+    /** Translates a line such as {@code whoami}. The caller must treat the line as Java instead if its first word names a variable. */
     public static Optional<Translation> unlessVariable(String input) {
         String text = input.strip();
         if (text.equals("jobs")) {
@@ -254,7 +256,7 @@ public final class ShellLines {
         return ZK_COMMAND_OR_JAVA.matcher(text).matches() ? Optional.of(run("zk " + text)) : Optional.empty();
     }
 
-    /** The Java declaration in place of a shell's assignment. */
+    /** Translates a shell assignment to a Java declaration. */
     public static Translation of(ShellAssignment assignment, UnaryOperator<String> expand) {
         String declaration = assignment.asDeclaration(expand);
         return assignment.hasCapitalName()
@@ -267,7 +269,7 @@ public final class ShellLines {
         Matcher shell = SHELL_WITH_COMMAND.matcher(line.group(2));
         String command = line.group(1) + (shell.matches() ? shell.group(2) : line.group(2));
         Translation noTool = explain("The tools run here without a container: type zk ls / or kafka-topics --list.");
-        // Each level of nesting would double the work.
+        // Refuse a nested exec, because each level of nesting would double the work.
         if (command.matches("(?s).*\\sexec\\s.*") && !command.matches("(?s)" + Language.KAFKA_TOOL + ".*")) {
             return noTool;
         }
@@ -333,7 +335,7 @@ public final class ShellLines {
         return explain(Message.of("Type /{0} and the server's name, for example: /{1} {2}", action, action, node));
     }
 
-    /** Only the status is shown at once: the other lines do not say which of the servers they mean. */
+    /** Only "status" is run directly. The other actions are explained, because the line does not say which server it means. */
     private static Translation service(@Nullable String action, String node) {
         if ("status".equals(action)) {
             return run("/cluster");

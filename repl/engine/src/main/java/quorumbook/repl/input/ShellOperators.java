@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import quorumbook.labs.text.Texts;
 
 /**
- * Cuts a command line at its unquoted pipes and redirections. Unlike a shell, it leaves such a character alone where it is
- * plainly data, as in {@code key.separator=|} or {@code zk create /a <none>}: stored submissions contain such lines.
+ * Splits a command line at its unquoted pipes and redirections. Unlike a shell, it ignores such a character where it is clearly data, as in
+ * {@code key.separator=|} or {@code zk create /a <none>}, because stored submissions contain such lines.
  */
 final class ShellOperators {
     /**

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Reads one line as a shell does, character by character; without variables and wildcards. */
+/** Splits one line into words as a shell does, with quotes and escapes, but without expanding variables or wildcards. */
 public final class ShellWords {
     private static final char NONE = 0;
 
-    /** The backslashes of a Windows path separate its folders. */
+    /** The start of a Windows path, whose backslashes separate folders and are not escapes. */
     private static final Pattern DRIVE = Pattern.compile("[A-Z]:(?:$|\\\\)");
 
     private final String line;
@@ -55,7 +55,7 @@ public final class ShellWords {
     }
 
     private void escaped(char c) {
-        // A line that goes on below is one line.
+        // A backslash before a line break only continues the line, so both are dropped.
         if (c != '\n') {
             word.append(c);
             inWord = true;

@@ -32,7 +32,7 @@ public final class SolutionFiles {
     private final List<JavaFile> files = new ArrayList<>();
     private final Set<String> tried = new HashSet<>(Set.of(JavaFile.WORKBOOK));
 
-    /** The files around the solution, on a disk or in an archive. */
+    /** Reads the files near the solution's file, on a disk or in an archive. */
     @FunctionalInterface
     public interface Neighbours {
         /** @param path from the solution's folder; it may begin with {@code ..} */

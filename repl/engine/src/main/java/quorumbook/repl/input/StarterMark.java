@@ -23,7 +23,7 @@ public final class StarterMark {
         boolean hasTextBlock = source.contains("\"\"\"");
         StringBuilder code = new StringBuilder();
         for (int at = 0; at < outline.length(); at++) {
-            // The outline has blanks for comments and for the contents of text blocks.
+            // The outline has spaces in place of comments and of the contents of text blocks.
             code.append(outline.charAt(at) == ' ' && !hasTextBlock ? ' ' : source.charAt(at));
         }
         String withoutImports = code.toString().replaceAll("(?m)^import [\\w .*]++;", "");

@@ -7,10 +7,10 @@ import quorumbook.lessons.text.DecodedText;
 import quorumbook.lessons.text.NotTextException;
 
 /**
- * A submitted file, as both {@code check} and {@code grade} take it.
+ * A submitted file, decoded in the same way for {@code check} and {@code grade}.
  *
  * @param text as the learner wrote it, with {@code \n} as line end
- * @param remarks a sentence for each assumption that reading it takes; none of them quotes the file
+ * @param remarks a sentence for each assumption that was made in reading the file; none of them quotes the file
  */
 public record SubmissionText(String text, List<String> remarks) {
     public SubmissionText {
@@ -18,8 +18,8 @@ public record SubmissionText(String text, List<String> remarks) {
     }
 
     /**
-     * @param name what the remarks call the file
-     * @throws NotTextException also for control characters, which a terminal would execute when the text is shown
+     * @param name the file's name in the remarks
+     * @throws NotTextException if it is not text, or has control characters, which a terminal would execute when the text is shown
      */
     public static SubmissionText of(byte[] bytes, String name) throws NotTextException {
         DecodedText decoded = DecodedText.of(bytes);

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Tells prompts, input and output apart in text that was copied from a terminal. Lines must have plain spaces. */
+/** Distinguishes prompts, input and output in text that was copied from a terminal. Lines must have only plain spaces. */
 final class Transcript {
     /**
      * A prompt at the start of a line.
@@ -80,7 +80,7 @@ final class Transcript {
                         && !RESULT.matcher(start).lookingAt());
     }
 
-    /** Whether the line is a command that can be run, and that is no Java expression as well. */
+    /** Whether the line is a command that can be run, and could not also be a Java expression. */
     static boolean isCommand(String line) {
         String text = line.strip();
         return switch (Language.of(text)) {
@@ -92,7 +92,7 @@ final class Transcript {
         };
     }
 
-    /** The patterns backtrack, so they get a limited length. */
+    /** The start of the line, limited in length because the patterns backtrack. */
     private static String start(String line) {
         return line.substring(0, Math.min(line.length(), ShellLines.LONGEST)).strip();
     }

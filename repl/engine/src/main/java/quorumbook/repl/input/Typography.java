@@ -15,7 +15,7 @@ final class Typography {
 
     private Typography() {}
 
-    /** The ASCII punctuation that the character stands for, or else the character itself. Quotes stay. */
+    /** The ASCII punctuation that the character stands for, or else the character itself. Quotes are not changed. */
     static char plainPunctuation(char c) {
         if (c >= '！' && c <= '～' && !Character.isJavaIdentifierPart(c) && !isQuote(c)) {
             return (char) (c - '！' + '!');
@@ -24,7 +24,7 @@ final class Typography {
         return key >= 0 ? KEYS.charAt(key) : DASHES.indexOf(c) >= 0 ? '-' : c;
     }
 
-    /** Also in quotes. The length stays the same. */
+    /** Replaces all typographic dashes, even inside quotes. The length does not change. */
     static String withPlainDashes(String text) {
         String plain = text;
         for (int at = 0; at < DASHES.length(); at++) {

@@ -31,7 +31,7 @@ final class UsedNames extends TreeScanner<@Nullable Void, Set<String>> {
             Tree.Kind.CASE,
             Tree.Kind.INSTANCE_OF);
 
-    /** What every object has. A class within the text has its own. */
+    /** The names that refer to the enclosing instance, except inside a class that the text declares. */
     static final Set<String> OF_THE_INSTANCE = Set.of("this", "super", "getClass(", "wait(", "notify(", "notifyAll(");
 
     private final Set<String> used = new HashSet<>();

@@ -23,7 +23,7 @@ final class WrappedCommand {
 
     private WrappedCommand() {}
 
-    /** Both as one line; empty if the next line is an input of its own. */
+    /** Joins the command and the next line. Empty if the next line is a separate input. */
     static Optional<String> join(String command, Language language, String nextLine) {
         if (command.length() + nextLine.length() > ShellLines.LONGEST) {
             return Optional.empty();
