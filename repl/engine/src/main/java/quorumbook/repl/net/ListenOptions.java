@@ -13,17 +13,17 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Where a server for other machines listens.
+ * The address and port of a server that other machines connect to.
  *
- * @param port 0 for any free one; without it, the server's own default
- * @param advertise the host that clients are told, if it is not the address
+ * @param port 0 for any free port; empty for the server's default
+ * @param advertise the host name that clients are given, if it differs from the address
  */
 public record ListenOptions(InetAddress address, Optional<Integer> port, Optional<String> advertise) {
     /** Bridges of containers and virtual machines, and VPNs, which a classroom's network seldom reaches. */
     private static final Pattern VIRTUAL =
             Pattern.compile("(docker|br-|bridge|veth|virbr|vmnet|vbox|u?tun|wg|tailscale).*");
 
-    /** The host that clients are told; {@code previous} stays if it is still one of the addresses that are listened on. */
+    /** The host that clients are given. {@code previous} is kept if the server still listens on it. */
     public String host(Optional<String> previous) throws IOException {
         if (advertise.isPresent()) {
             return advertise.get();

@@ -1,4 +1,4 @@
-/** Where the servers that other machines connect to listen. */
+/** Chooses the address and port of the servers that other machines connect to. */
 @NullMarked
 package quorumbook.repl.net;
 
