@@ -21,7 +21,7 @@ public record PageGuard(String token) {
                     + " style-src-attr 'unsafe-inline'; connect-src 'self'; img-src 'self' data:; base-uri 'none';"
                     + " form-action 'self'; frame-ancestors 'none'";
 
-    /** What an inline script or style element needs in the response to that request. */
+    /** The nonce that an inline script or style element needs in the response to that request. */
     public static String nonce(Context request) {
         return Objects.requireNonNull(request.attribute(NONCE));
     }
@@ -53,13 +53,13 @@ public record PageGuard(String token) {
     }
 
     private Optional<String> refusal(Context request) {
-        // Any port is allowed, for SSH tunnels. A foreign name means DNS rebinding.
+        // Any port is allowed, for SSH tunnels. Any other host name indicates a DNS rebinding attack.
         String host = Objects.requireNonNullElse(request.header("Host"), "");
         if (!LOOPBACK.matcher(host).matches()) {
             return Optional.of("It is served only as 127.0.0.1 or localhost.");
         }
         String origin = request.header("Origin");
-        // The port forwarding of Codespaces ends TLS, and sends the origin with https.
+        // The port forwarding of GitHub Codespaces terminates TLS, so the origin may use https.
         if (origin != null && !origin.equals("http://" + host) && !origin.equals("https://" + host)) {
             return Optional.of("The request came from another site.");
         }

@@ -7,11 +7,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Sends a page's current content as server-sent events. Each browser is served on its own request thread and gets only the latest
- * content, so a slow one delays nobody and needs no queue.
+ * Sends a page's current content as server-sent events. Each browser is served on its own request thread and gets only the latest content,
+ * so a slow browser delays no other and needs no queue.
  */
 public final class PageUpdates implements AutoCloseable {
-    /** Also without a signal, content is rendered this often: ages change, and a closed connection shows only on a write. */
+    /** Content is rendered this often even without a signal, because elapsed times change, and only a write detects a closed connection. */
     private static final Duration REFRESH = Duration.ofSeconds(1);
 
     private static final int CHARACTERS_PER_MILLI = 250;
@@ -26,13 +26,15 @@ public final class PageUpdates implements AutoCloseable {
         this(minimumGap, REFRESH);
     }
 
-    /** A page that skips to the latest event by itself needs no longer gap after a large one. */
+    /**
+     * @param maximumGap limits the longer pause after a large event; it can be short for a page that skips to the latest event by itself
+     */
     public PageUpdates(Duration minimumGap, Duration maximumGap) {
         this.minimumGap = minimumGap;
         this.maximumGap = maximumGap;
     }
 
-    /** Says that the content may have changed. Never blocks on a browser. */
+    /** Signals that the content may have changed. Never blocks on a browser. */
     public synchronized void signal() {
         version++;
         notifyAll();

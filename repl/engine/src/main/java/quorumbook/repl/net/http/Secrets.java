@@ -14,14 +14,14 @@ public final class Secrets {
 
     private Secrets() {}
 
-    /** 128 random bits that can stand in a URL. */
+    /** Creates a URL-safe token of 128 random bits. */
     public static String create() {
         byte[] bytes = new byte[BYTES];
         RANDOM.nextBytes(bytes);
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
-    /** Takes the same time wherever the two differ. */
+    /** Compares in constant time, so that the timing does not reveal where the two differ. */
     public static boolean matches(String secret, @Nullable String given) {
         return given != null && MessageDigest.isEqual(secret.getBytes(UTF_8), given.getBytes(UTF_8));
     }

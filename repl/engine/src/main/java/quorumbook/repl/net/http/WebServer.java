@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import quorumbook.labs.io.Unexpected;
 
-/** A running Javalin server with the settings that all of ours share. */
+/** A running Javalin server, with the settings that all of Quorumbook's servers share. */
 public final class WebServer implements AutoCloseable {
     private static final int MAX_THREADS = 64;
     private static final int MIN_THREADS = 2;
