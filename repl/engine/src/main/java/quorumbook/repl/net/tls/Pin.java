@@ -5,8 +5,8 @@ import java.security.cert.CertificateEncodingException;
 import quorumbook.repl.file.Sha256;
 
 /**
- * The first bytes of a certificate's SHA-256 hash. It may be shortened, because a forger needs a second preimage: collisions
- * between two certificates of their own are of no use.
+ * The first bytes of a certificate's SHA-256 hash. A shortened hash is safe, because an attacker needs a second preimage, and a collision
+ * between two certificates that the attacker has made is useless.
  *
  * @param hex from {@link #MIN_BYTES} to 32 bytes, in lower case
  */
