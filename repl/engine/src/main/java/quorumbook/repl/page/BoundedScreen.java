@@ -6,8 +6,8 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.i18n.Translator;
 
 /**
- * A screen for programs that nobody watches: keeps the beginning and the end of what could have been read, whatever comes
- * between, and tells once when it was too much. Guarded by itself.
+ * A screen for programs that no user watches. It stores the beginning and the end of the output and drops the middle. It calls a callback
+ * once if the output exceeds a limit. Thread-safe.
  */
 public final class BoundedScreen implements Screen {
     private final int kept;
@@ -21,9 +21,9 @@ public final class BoundedScreen implements Screen {
     private boolean told;
 
     /**
-     * @param kept characters kept of the beginning, and as many of the end
-     * @param most characters after which {@code flooded} is called, on the thread that brings the next
-     * @param translator for the text that is kept; the limit counts the English, so it is the same in every language
+     * @param kept the number of characters to store from the beginning, and again from the end
+     * @param most the output limit in characters; {@code flooded} is called on the thread that exceeds it
+     * @param translator translates the stored text; the limit counts the English text, so it is the same in every language
      */
     public BoundedScreen(int kept, long most, Translator translator, Runnable flooded) {
         this.translator = translator;
@@ -70,7 +70,7 @@ public final class BoundedScreen implements Screen {
             return;
         }
         tail.append(rest);
-        // Not at each character: moving the rest forward is dear.
+        // Trim only when the tail has doubled, because deleting from the front copies all remaining characters.
         if (tail.length() > 2 * kept) {
             dropped += tail.length() - kept;
             tail.delete(0, tail.length() - kept);
@@ -98,13 +98,13 @@ public final class BoundedScreen implements Screen {
     @Override
     public void idle() {}
 
-    /** There is nobody to ask. */
+    /** Always empty, because no user can answer. */
     @Override
     public Optional<String> ask(String prompt) {
         return Optional.empty();
     }
 
-    /** What is kept, with a line that says how much is not. */
+    /** The stored output, with a line that says how many characters were dropped. */
     public synchronized String text() {
         int over = Math.max(0, tail.length() - kept);
         String end = tail.substring(over);

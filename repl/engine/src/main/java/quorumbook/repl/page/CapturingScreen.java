@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.stream.Collectors;
 
-/** A screen that keeps what it was given as plain text, in the order it came: for graders and tests. Guarded by itself. */
+/** A screen that records everything as plain text, in order, for graders and tests. Thread-safe. */
 public final class CapturingScreen implements Screen {
     private final StringBuilder text = new StringBuilder();
     private final StringBuilder out = new StringBuilder();
@@ -18,7 +18,7 @@ public final class CapturingScreen implements Screen {
     private final Queue<String> answers;
     private final boolean attended;
 
-    /** @param answers what somebody who sits at it answers; nobody does if there are none */
+    /** @param answers the user's answers to {@link #ask}, in order; without any, the screen is unattended */
     public CapturingScreen(String... answers) {
         this.answers = new ArrayDeque<>(List.of(answers));
         this.attended = answers.length > 0;
@@ -50,7 +50,7 @@ public final class CapturingScreen implements Screen {
     @Override
     public void idle() {}
 
-    /** The next of the answers that the screen was made with; nothing once they are used up. */
+    /** The next of the constructor's answers, or empty once they are used up. */
     @Override
     public synchronized Optional<String> ask(String prompt) {
         return Optional.ofNullable(answers.poll());
@@ -61,7 +61,7 @@ public final class CapturingScreen implements Screen {
         return attended;
     }
 
-    /** Everything that could have been read, pages and streams, in order. */
+    /** All recorded text, from pages and streams, in order. */
     public synchronized String text() {
         return text.toString();
     }

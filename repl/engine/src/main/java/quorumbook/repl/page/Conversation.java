@@ -3,12 +3,12 @@ package quorumbook.repl.page;
 import java.util.List;
 import java.util.Optional;
 
-/** What a terminal needs of the workbook: it runs input, and supplies completions and the status line. */
+/** The workbook as a terminal sees it: it runs input, and supplies the prompt, completions and the status line. */
 public interface Conversation extends InputRunner {
     /** The prompt to the left of the cursor, such as {@code "tree> "}. */
     String prompt();
 
-    /** Text offered in the edit line, to be run as it is or changed (a lesson's next {@code run} block); mostly empty. */
+    /** Text to put into the edit line, such as a lesson's next {@code run} block, which the learner may run or change. Usually empty. */
     Optional<String> offered();
 
     /** Whether an offer is only the beginning of a line, which the learner completes. */
@@ -22,13 +22,13 @@ public interface Conversation extends InputRunner {
     /** Runs each input of a text that was typed or pasted. */
     Turn submitAll(String text);
 
-    /** Ways to go on from the cursor; quick (an answer from the cluster comes within half a second or not at all). */
+    /** The completions at the cursor. It returns quickly: it waits at most half a second for the cluster. */
     List<Suggestion> complete(String input, int cursor);
 
-    /** What is known of the thing under the cursor, for a second Tab. */
+    /** The documentation of the name at the cursor, which a second Tab shows. */
     Optional<Page> explain(String input, int cursor);
 
-    /** What the status line says now; never blocks. */
+    /** The current content of the status line. Never blocks. */
     Status status();
 
     /** Present while commands may come from elsewhere than the keyboard; the prompt then polls it between keys. */
@@ -36,7 +36,7 @@ public interface Conversation extends InputRunner {
         return Optional.empty();
     }
 
-    /** How a turn ended. */
+    /** The result of running an input. {@code LEAVE} asks the terminal to exit. */
     enum Turn {
         DONE,
         FAILED,

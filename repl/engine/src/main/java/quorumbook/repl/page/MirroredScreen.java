@@ -26,7 +26,7 @@ public final class MirroredScreen implements Screen {
 
         void happened(Page page);
 
-        /** The page takes the place of what the running input has shown. */
+        /** The page replaces what the running input has shown so far. */
         void replaced(Page page);
 
         void streamed(Stream stream, String text);

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Passes everything on to another screen, except while it is muted. Then it is unattended, so no tool waits for a Ctrl-C. */
+/** Forwards everything to another screen, except while it is muted. It then counts as unattended, so that no tool waits for Ctrl-C. */
 public final class MutedScreen implements Screen {
     private final Screen screen;
     private volatile boolean muted;

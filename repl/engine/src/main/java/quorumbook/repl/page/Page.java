@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import quorumbook.repl.i18n.Translator;
 
-/** What a command returns: parts to be shown one below the other. An empty page shows nothing. */
+/** The output of a command: parts that are shown one below the other. An empty page shows nothing. */
 public record Page(List<Part> parts) {
     public Page {
         parts = List.copyOf(parts);
@@ -33,14 +33,14 @@ public record Page(List<Part> parts) {
         return parts.isEmpty();
     }
 
-    /** This page, and below it the other. */
+    /** A new page with the parts of this page, followed by those of the other. */
     public Page then(Page other) {
         List<Part> both = new ArrayList<>(parts);
         both.addAll(other.parts);
         return new Page(both);
     }
 
-    /** The words of the page without tones, one line a paragraph: for tests, files and logs. */
+    /** The English text of the page without styling, one line per paragraph, for tests, files and logs. */
     public String plainText() {
         return new PlainText(Translator.ENGLISH).of(this);
     }
@@ -50,7 +50,7 @@ public record Page(List<Part> parts) {
         return new PlainText(Translator.current()).of(this);
     }
 
-    /** Writes a page part by part. */
+    /** Builds a page part by part. */
     public static final class Writing {
         private final List<Part> parts = new ArrayList<>();
 
@@ -64,7 +64,7 @@ public record Page(List<Part> parts) {
             return this;
         }
 
-        /** A paragraph that tells of a file which was written for the learner. */
+        /** A paragraph about a file that was written for the learner. */
         public Writing aboutFile(Path file, int indent, Span... spans) {
             parts.add(new Part.Line(List.of(spans), indent, Optional.of(file)));
             return this;

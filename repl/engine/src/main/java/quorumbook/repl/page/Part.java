@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import quorumbook.lessons.figure.Figure;
 
-/** A part of a page. */
+/** One block of a {@link Page}, such as a paragraph or a table. */
 public sealed interface Part {
     /**
-     * One paragraph, wrapped to the window; its second and later lines begin at column {@code indent}.
+     * One paragraph, wrapped to the window.
      *
-     * @param indent columns that continuation lines are indented by
-     * @param file one that the line is about, which the live page offers for download
+     * @param indent the number of columns by which its second and later lines are indented
+     * @param file the file that the paragraph is about, which the live page offers for download
      */
     record Line(List<Span> spans, int indent, Optional<Path> file) implements Part {
         public Line {
@@ -36,13 +36,13 @@ public sealed interface Part {
     /** The indexes of the chosen and the right option, which the live page marks. A terminal shows an empty line. */
     record Choice(Options options, int chosen, int right) implements Part {}
 
-    /** Text whose line breaks and spaces stay as they are (a program's output, a picture of a cluster). */
+    /** Text whose line breaks and spaces are preserved, such as a program's output or a diagram of a cluster. */
     record Verbatim(Tone tone, String text) implements Part {}
 
     /**
      * A line of code with marks below a part of it. A line that is wider than the window is cut around that part.
      *
-     * @param margin begins both rows
+     * @param margin the prefix of both the code row and the row of marks
      */
     record Excerpt(String margin, String line, int from, int to) implements Part {
         /** As {@code jshell} draws them: {@code ^} for one column, else {@code ^--^}. */
@@ -50,15 +50,15 @@ public sealed interface Part {
             return columns <= 1 ? "^" : "^" + "-".repeat(columns - 2) + "^";
         }
 
-        /** Both rows, uncut. */
+        /** The code row and the row of marks, at their full length. */
         public String text() {
             return margin + line + "\n" + margin + line.substring(0, from).replaceAll("[^\t]", " ") + marks(to - from);
         }
     }
 
     /**
-     * Rows of cells in columns, the widest column wrapped if need be; an empty header shows none. A row of one cell among
-     * longer rows is a heading, and spans all columns.
+     * A table whose widest column is wrapped if necessary. An empty header is not shown. A row with a single cell among longer rows is a
+     * heading, and spans all columns.
      */
     record Table(List<String> header, List<List<Span>> rows) implements Part {
         public Table {
@@ -68,9 +68,9 @@ public sealed interface Part {
     }
 
     /**
-     * Rows beside a picture that runs down the left: drawn where characters can be, else each row in words alone.
+     * Rows of text with a vertical diagram on their left. If the screen cannot draw the diagram, only the text is shown.
      *
-     * @param rows those that only draw have no {@code lead}, and are not there in words
+     * @param rows a row that only continues the diagram has no {@code lead}, and is omitted from plain text
      */
     record Lanes(List<LaneRow> rows) implements Part {
         public Lanes {
@@ -81,10 +81,10 @@ public sealed interface Part {
     /**
      * A row of {@link Lanes}.
      *
-     * @param lead what begins the row, in words too
-     * @param picture what is drawn between
-     * @param below what is drawn instead where the text goes on in another row
-     * @param text what the row says, wrapped to the window
+     * @param lead the start of the row, which plain text shows too
+     * @param picture the row's part of the diagram, between the lead and the text
+     * @param below the diagram for the continuation lines, if the text wraps
+     * @param text the row's text, wrapped to the window
      */
     record LaneRow(List<Span> lead, List<Span> picture, List<Span> below, List<Span> text) {
         public LaneRow {
@@ -96,9 +96,9 @@ public sealed interface Part {
     }
 
     /**
-     * Output that few readers need. The live page opens it with a click on its title.
+     * Collapsed output that few readers need. The live page expands it when its title is clicked.
      *
-     * @param pointer is all that a terminal shows, and names the command that prints the text
+     * @param pointer the only text that a terminal shows; it names the command that prints the full text
      */
     record Folded(String title, String text, String pointer) implements Part {}
 

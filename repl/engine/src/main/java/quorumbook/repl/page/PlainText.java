@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.figure.FigureWords;
 
-/** A page as bare words. */
+/** Renders a page as plain text, without styling. */
 record PlainText(Translator translator) {
 
     String of(Page page) {

@@ -9,8 +9,8 @@ import java.util.function.BooleanSupplier;
 import quorumbook.labs.await.Eventually;
 
 /**
- * Hands a command from another thread to an idle prompt. Nothing is queued: a command that waited for a check or a {@code /next}
- * to end would act on another cluster state than its sender saw.
+ * Hands a command from another thread to an idle prompt. Nothing is queued, because a command that waited for a check or a {@code /next} to
+ * end would act on a different cluster state than its sender saw.
  */
 public final class RemoteCommands {
     /** How often an idle prompt calls {@link #take}. */
@@ -50,7 +50,7 @@ public final class RemoteCommands {
         return Eventually.holds(timeout, () -> running().isEmpty());
     }
 
-    /** A pager waits for a key for ever, and the sender of a command is not looking at it. */
+    /** Closes an open pager, which would wait for a key forever, because the sender of a command is not looking at the terminal. */
     private synchronized boolean closePager() {
         Optional<Runnable> quit = quitPager;
         quitPager = Optional.empty();
@@ -123,7 +123,7 @@ public final class RemoteCommands {
         return line;
     }
 
-    /** Whether the running input was sent and not typed, so that nobody may be looking at the terminal. */
+    /** Whether the running input was sent and not typed, in which case the learner may not be looking at the terminal. */
     public synchronized boolean isRemote() {
         return isRemote;
     }

@@ -6,29 +6,29 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import quorumbook.repl.i18n.Translator;
 
-/** Takes what there is to show. Safe from any thread. */
+/** Shows the workbook's output and asks the user for input. Thread-safe. */
 public interface Screen {
-    /** Shows a page; a long one is paged where there is someone to turn it. */
+    /** Shows a page. A long page opens in a pager if a user is present. */
     void show(Page page);
 
-    /** Shows text of a running program as it comes, unbuffered; control characters are made harmless. */
+    /** Shows a running program's text as it arrives, without buffering. Control characters are made harmless. */
     void stream(Stream stream, String text);
 
-    /** Shows something that happened by itself (a watch fired, a server died), above the line that is being typed. */
+    /** Shows an asynchronous event, such as a watch that fired or a server that died, above the line that is being typed. */
     void happened(Page page);
 
     /**
-     * Shows what {@code pages} gives, again and again, until a key is pressed or the thread is interrupted; where nothing can
-     * be written over, what is new is added below. A screen at which nobody sits shows it once.
+     * Repeatedly shows the page that {@code pages} returns, until a key is pressed or the thread is interrupted. A screen that cannot
+     * redraw appends the changes below. An unattended screen shows the page once.
      */
     default void follow(Callable<Page> pages) throws Exception {
         show(pages.call());
     }
 
-    /** The phase that long work is in, in words; shown until the next phase or {@link #idle()}. */
+    /** Shows the name of the current phase of a long operation, until the next phase or {@link #idle()}. */
     void busy(String phase);
 
-    /** The long work is over. */
+    /** Signals that the long operation has finished. */
     void idle();
 
     /** Asks for one line for the running program, with that prompt; empty at the end of input or on Ctrl-C. */
@@ -47,7 +47,7 @@ public interface Screen {
                 .matches("(?i)y|yes");
     }
 
-    /** Whether the running input came from the live page, so that nobody may be looking at the terminal. */
+    /** Whether the running input came from the live page, in which case the learner may not be looking at the terminal. */
     default boolean isInPage() {
         return false;
     }
@@ -57,13 +57,13 @@ public interface Screen {
         return false;
     }
 
-    /** Whether somebody sits at it, who can press Ctrl-C. */
+    /** Whether a user is present who can press Ctrl-C. */
     default boolean isAttended() {
         return false;
     }
 
     /**
-     * Opens the file in an editor, which saves to that very file.
+     * Opens the file in an editor, which saves directly to that file.
      *
      * @param file must exist
      * @param line where the cursor starts; the first line is 1
@@ -77,19 +77,19 @@ public interface Screen {
     /** An error or a warning about a line of the edited file. */
     record LineNote(int line, String text) {}
 
-    /** What became of {@link #edit}. */
+    /** The result of {@link #edit}. */
     enum EditResult {
-        /** The editor has ended, and wrote the file. */
+        /** The editor saved the file and exited. */
         SAVED,
-        /** The editor has ended without writing the file. */
+        /** The editor exited without saving the file. */
         NOT_SAVED,
-        /** The command returned at once, as {@code code} does, and its window may save the file later. */
+        /** The editor's command returned at once, as VS Code's {@code code} does, and its window may save the file later. */
         STILL_OPEN,
-        /** Nobody is at a terminal that can show an editor. */
+        /** There is no user at a terminal that can show an editor. */
         NO_EDITOR
     }
 
-    /** Whose words are streamed. */
+    /** A program's standard output or standard error. */
     enum Stream {
         OUT,
         ERR

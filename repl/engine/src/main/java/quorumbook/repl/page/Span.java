@@ -1,6 +1,6 @@
 package quorumbook.repl.page;
 
-/** A run of text of one tone, without line breaks. */
+/** A piece of text with one {@link Tone}, and without line breaks. */
 public record Span(Tone tone, String text) {
     public static Span plain(String text) {
         return new Span(Tone.PLAIN, text);

@@ -2,7 +2,9 @@ package quorumbook.repl.page;
 
 import java.util.List;
 
-/** What is always in sight: the lesson, then the number of jobs and each server with its role. Short; the terminal cuts what does not fit. */
+/**
+ * The content of the status line: the lesson, then the number of jobs and each server with its role. The terminal cuts off any overflow.
+ */
 public record Status(String lesson, List<Span> servers) {
     public Status {
         servers = List.copyOf(servers);

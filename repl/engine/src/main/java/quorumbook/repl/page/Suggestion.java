@@ -1,13 +1,13 @@
 package quorumbook.repl.page;
 
 /**
- * One way to go on from where the cursor is.
+ * A completion for the text at the cursor.
  *
- * @param from where in the input the text that it replaces begins
- * @param text what stands there afterwards
+ * @param from the offset in the input of the text that it replaces
+ * @param text the replacement
  * @param finished whether a space may follow: false for {@code /app/} or {@code zk.}
- * @param group the heading it is shown under, or empty
- * @param about a few words on it, or empty
+ * @param group the heading under which it is shown, or empty
+ * @param about a short description, or empty
  */
 public record Suggestion(int from, String text, boolean finished, String group, String about) {
     public static Suggestion of(int from, String text) {

@@ -1,6 +1,6 @@
 package quorumbook.repl.page;
 
-/** What a span means; the terminal decides how meaning looks, with colours or without. */
+/** The semantic style of a {@link Span}. The terminal decides how each tone looks, with or without colours. */
 public enum Tone {
     PLAIN,
     TITLE,
@@ -9,7 +9,7 @@ public enum Tone {
     GOOD,
     BAD,
     WARNING,
-    /** Something one can type or that a program printed: commands, names, paths. */
+    /** Text that the user can type or that a program printed, such as a command, a name or a path. */
     CODE,
     /** A command that we suggest typing. It looks like code, and the live page copies it into its input at a click. */
     COMMAND;

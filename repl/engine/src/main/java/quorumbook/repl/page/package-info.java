@@ -1,6 +1,6 @@
 /**
- * What there is to show, before anyone decides how: pages of parts, spans with a tone, the status of the cluster, and the
- * screen that takes them. Knows nothing of terminals, colours or widths.
+ * The model of the workbook's output: pages made of parts, spans with a tone, the status line, and the screen that shows them. It does not
+ * depend on terminals, colours or widths.
  */
 @NullMarked
 package quorumbook.repl.page;
