@@ -37,8 +37,8 @@ import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the string literals of Java files that can be translated: phrases, and single words that are passed as text. Claims and
- * phase names are plain literals in the authors' API, so no marker could find them.
+ * Finds the translatable string literals of Java files: phrases, and single words that are passed as text. It uses heuristics, because
+ * claims and phase names are unmarked literals in the authors' API.
  */
 final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
     private static final Pattern TAKES_TEXT = Pattern.compile(
@@ -75,7 +75,8 @@ final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
         }
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
-            // javac resolves symbolic links in a path, and the caller looks for the path that it gave.
+            // Remember the original paths, because javac resolves symbolic links and the caller looks up the paths that
+            // it passed.
             Map<JavaFileObject, Path> given = new LinkedHashMap<>();
             sources.forEach(source -> files.getJavaFileObjects(source).forEach(file -> given.put(file, source)));
             JavacTask task =
@@ -129,7 +130,7 @@ final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
         return null;
     }
 
-    /** The parser has already joined literals that are added to each other. */
+    /** The parser has already joined literals that are concatenated with +. */
     @Override
     public @Nullable Void visitLiteral(LiteralTree literal, @Nullable Void unused) {
         if (literal.getValue() instanceof String text) {
@@ -138,7 +139,7 @@ final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
                 value = value.getParentPath();
             }
             if (isText(text, value)) {
-                // Note.of appends a subject to such a name.
+                // Note.of appends a subject to a name that ends with a space, so the text needs a placeholder.
                 boolean takesSubject = text.endsWith(" ")
                         && NAMES_A_NOTE
                                 .matcher(callee(value.getParentPath().getLeaf()))
@@ -205,7 +206,7 @@ final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
         return tree instanceof NewClassTree creation ? creation.getIdentifier().toString() : "";
     }
 
-    /** The call with its arguments. For a span, it is the whole line, since the span may be part of a sentence. */
+    /** The translator's note: the call with its arguments. For a span it is the enclosing call, as a span may be part of a sentence. */
     private String note(LiteralTree literal, TreePath user) {
         Tree shown = (callee(user.getLeaf()).startsWith("Span.") ? user.getParentPath() : user).getLeaf();
         if (!(shown instanceof MethodInvocationTree call)) {

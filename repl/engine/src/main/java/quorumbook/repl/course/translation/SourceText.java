@@ -11,7 +11,7 @@ public record SourceText(String english, boolean isAnswer, String note) {
     private static final Pattern NO_PROSE = Pattern.compile("`[^`]*`|\\$\\{[\\w-]+}");
     private static final Pattern WORD = Pattern.compile("\\p{L}{2}");
 
-    /** A template without words, whose full stop or semicolon differs by language. */
+    /** Matches a template without words. It needs a translation too, because its full stop or semicolon differs by language. */
     private static final Pattern PUNCTUATED = Pattern.compile("(\\{\\d} ?)*[.;]( ?\\{\\d})*");
 
     public SourceText {

@@ -7,7 +7,7 @@ import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
 import quorumbook.repl.i18n.PoFiles;
 
-/** What a translation must keep of its English text. */
+/** Checks that a translation preserves the placeholders, code, links and Markdown structure of its English text. */
 final class TranslationLint {
     private static final Pattern CODE_OR_LINK = Pattern.compile("`[^`\n]+`|]\\([^)]+\\)");
 
@@ -33,7 +33,7 @@ final class TranslationLint {
                 .map("The translation must contain %s."::formatted);
     }
 
-    /** What the learner fills in, as in {@code /predict leader <a server>}, may be translated. */
+    /** Ignores parameter names, as in {@code /predict leader <a server>}, because they may be translated. */
     private static String withoutParameters(String text) {
         return text.replaceAll(" <[\\p{L} ]+>", " <>");
     }

@@ -1,4 +1,4 @@
-/** Extracts the English texts of a course, and keeps its catalogues in step with them. */
+/** Extracts the English texts of a course, and updates its translation catalogues to match them. */
 @NullMarked
 package quorumbook.repl.course.translation;
 
