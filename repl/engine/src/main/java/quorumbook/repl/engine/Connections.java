@@ -10,12 +10,12 @@ import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.NodeId;
 
 /**
- * What the learner's Java is connected to.
+ * The addresses and given values that the learner's Java uses.
  *
- * @param connectString the ensemble's addresses; empty where the cluster has no ZooKeeper
- * @param bootstrapServers the brokers' addresses; empty where it has no Kafka
+ * @param connectString the ensemble's addresses; empty if the cluster has no ZooKeeper
+ * @param bootstrapServers the brokers' addresses; empty if the cluster has no Kafka
  * @param given the values that the exercise gives, by name
- * @param others further addresses that the servers advertise, {@code host:port} each
+ * @param others further addresses that the servers advertise, each as {@code host:port}
  */
 public record Connections(
         String connectString, String bootstrapServers, Map<String, String> given, Set<String> others) {
@@ -29,12 +29,12 @@ public record Connections(
         this(connectString, bootstrapServers, given, Set.of());
     }
 
-    /** The addresses that are ZooKeeper's. */
+    /** The addresses of the ZooKeeper servers. */
     public Set<String> ensemble() {
         return hasZooKeeper() ? Set.copyOf(List.of(connectString.split(","))) : Set.of();
     }
 
-    /** Every address that a client of these needs to reach. */
+    /** Every address that a client of this cluster needs to reach. */
     public Set<String> addresses() {
         return Stream.of(Stream.of(connectString.split(",")), Stream.of(bootstrapServers.split(",")), others.stream())
                 .flatMap(addresses -> addresses)
@@ -46,7 +46,7 @@ public record Connections(
         return new Connections("", "", Map.of());
     }
 
-    /** Decides which imports and predefined names such a cluster has. Nothing can connect to it. */
+    /** Placeholder addresses, which only determine the imports and predefined names for such a cluster. Nothing can connect to them. */
     public static Connections ofShape(ClusterSpec cluster) {
         return new Connections(placeholder(cluster, NodeId.Kind.ZK), placeholder(cluster, NodeId.Kind.KAFKA), Map.of());
     }

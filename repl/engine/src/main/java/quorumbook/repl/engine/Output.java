@@ -8,10 +8,10 @@ import java.util.Optional;
  * waits. {@link #line} may block, and is interrupted when the program is.
  */
 public interface Output {
-    /** Printed on standard output; any piece of text, not whole lines. */
+    /** Receives text from standard output. It may be any fragment, not only whole lines. */
     void out(String text);
 
-    /** Printed on standard error. */
+    /** Receives text from standard error. */
     void err(String text);
 
     /** Whole lines that say why a job has failed. */
@@ -22,7 +22,7 @@ public interface Output {
     /** The stack trace of a tool's error, whose cause has been printed. */
     default void stackTrace(List<String> lines) {}
 
-    /** The line that a program reading its standard input gets; empty ends that input. */
+    /** Supplies the next line of the program's standard input. Empty means the end of input. */
     Optional<String> line(String prompt);
 
     /** Whether a person is present who can stop a program that never ends. */

@@ -58,10 +58,10 @@ public final class Predefined {
     public static final Set<String> NAMES =
             Set.of("zk", "admin", "report", "given", "connectString", "bootstrapServers", "producer", "consumer");
 
-    /** Those of them through which Java reaches ZooKeeper. */
+    /** The predefined names through which Java reaches ZooKeeper. */
     public static final Set<String> ZOOKEEPER_NAMES = Set.of("zk", "connectString");
 
-    /** Begins the ids that JShell gives to our snippets. The learner's have numbers. */
+    /** The prefix of the JShell ids of predefined snippets. The ids of the learner's snippets are plain numbers. */
     public static final String SNIPPET_ID_PREFIX = "s";
 
     /** Each kind of client by its most general type, with the words that name it in a snippet. */
@@ -82,9 +82,9 @@ public final class Predefined {
 
     private Predefined() {}
 
-    /** A variable that is declared early and gets its value when it is first mentioned, since a connection costs time. */
+    /** A variable that is declared early but initialized only when it is first mentioned, since connecting takes time. */
     public record PredefinedVariable(String name, String declaration, String opening) {
-        /** A variant that only opens the client, for a program of source files, which gets it from the agent. */
+        /** A variant that opens the client without assigning it, because a program of source files gets the client from the agent. */
         public PredefinedVariable forSourceFilesOnly() {
             return new PredefinedVariable(name, declaration, "{" + opening.substring(opening.indexOf('=') + 1) + "}");
         }
@@ -94,7 +94,7 @@ public final class Predefined {
         }
     }
 
-    /** All that can be declared for that cluster, in an order that compiles. */
+    /** All predefined declarations for that cluster, in an order that compiles. */
     public static List<String> declarations(Connections connections) {
         List<String> all = new ArrayList<>(IMPORTS);
         all.addAll(connections.hasZooKeeper() ? ZOOKEEPER_IMPORTS : List.of());
@@ -120,7 +120,7 @@ public final class Predefined {
         return names;
     }
 
-    /** For snippets, which JShell compiles without telling their types. In a program, javac's types decide. */
+    /** Detects clients by name, because JShell does not report the types inside a snippet. Programs use javac's types instead. */
     public static boolean namesAClient(String snippet) {
         return new JavaWords(snippet).names().anyMatch(CLIENT_WORDS::contains);
     }
@@ -129,7 +129,7 @@ public final class Predefined {
         return importsFor(BOTH);
     }
 
-    /** The same names as static members, for source files. */
+    /** A class that has the predefined names as static members, for source files. */
     public static JavaFile workbookClass() {
         return new JavaFile(
                 "Workbook.java",
@@ -139,7 +139,7 @@ public final class Predefined {
                         .collect(Collectors.joining("\n", "package quorumbook; public final class Workbook {", "}")));
     }
 
-    /** The variables that a cluster of that shape has. */
+    /** The predefined variables for that cluster. */
     public static List<PredefinedVariable> variables(Connections connections) {
         Optional<PredefinedVariable> zk = connections.hasZooKeeper() ? Optional.of(ZK) : Optional.empty();
         Optional<PredefinedVariable> admin = connections.hasKafka() ? Optional.of(ADMIN) : Optional.empty();
