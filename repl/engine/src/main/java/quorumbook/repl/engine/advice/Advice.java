@@ -15,7 +15,7 @@ import quorumbook.repl.input.MainMethod;
 
 /** Adds advice to the results of one shell. */
 public final class Advice {
-    /** A name that javac cannot find also hides the exceptions that it throws, and the methods that it declares. */
+    /** Error codes that can follow from an unresolved name, because javac then does not know its exceptions and methods. */
     public static final Set<String> AFTER_UNRESOLVED =
             Set.of("except.never.thrown.in.try", "method.does.not.override.superclass");
 
@@ -28,7 +28,7 @@ public final class Advice {
     private final Supplier<List<String>> inputs;
     private final MissingLibraries missingLibraries = new MissingLibraries();
 
-    /** @param inputs the learner's snippets and source files that still hold */
+    /** @param inputs the learner's snippets and source files that are still in effect */
     public Advice(Supplier<List<String>> inputs) {
         this.inputs = inputs;
     }
@@ -54,7 +54,7 @@ public final class Advice {
                         .orElse(""));
     }
 
-    /** If the source has a syntax error, only the first, or the brace that caused it. */
+    /** Drops follow-up errors. After a syntax error, only that error or the unbalanced brace that caused it remains. */
     public static List<CompileProblem> withoutFollowUps(List<CompileProblem> problems, String source) {
         return problems.stream()
                 .filter(CompileProblem::isError)
@@ -86,7 +86,7 @@ public final class Advice {
         return causes.isEmpty() ? direct : causes;
     }
 
-    /** @param missing what a declaration waits for, in JShell's words: {@code class NoNodeException} */
+    /** @param missing the unresolved references of a declaration, as JShell names them: {@code class NoNodeException} */
     public static Optional<String> aboutMissing(List<String> missing) {
         return missing.stream()
                 .flatMap(each ->
@@ -133,7 +133,7 @@ public final class Advice {
                 .map(Result.Note::new);
     }
 
-    /** A program either fails at {@code args[0]}, or prints its usage and exits. */
+    /** Advice for a main that was called without arguments, and so failed at {@code args[0]} or printed its usage and exited. */
     private Optional<String> missingArguments(Result result) {
         boolean failed = result instanceof Result.Thrown
                 || (result instanceof Result.Ended ended && ended.cause() == Result.Cause.EXIT);

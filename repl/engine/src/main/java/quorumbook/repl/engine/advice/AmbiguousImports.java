@@ -15,8 +15,8 @@ final class AmbiguousImports {
     private AmbiguousImports() {}
 
     /**
-     * The single-type import that removes the problem. The learner's own import wins. Between two of ours, which is the case
-     * for {@code Consumer}, Kafka's has two type arguments and the JDK's has one.
+     * The single-type import that resolves the ambiguity. The learner's own import wins. If both imports are predefined, as for
+     * {@code Consumer}, the type arguments decide: Kafka's type has two and the JDK's has one.
      */
     static Optional<String> importFor(CompileProblem problem, List<String> ownImports) {
         Matcher both = BOTH.matcher(problem.message());

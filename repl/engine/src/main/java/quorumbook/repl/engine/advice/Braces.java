@@ -9,7 +9,7 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.input.JavaWords;
 
-/** Finds a missing or extra brace by the indentation. javac ignores that, and so notices the mistake many lines later. */
+/** Finds a missing or extra brace from the indentation. javac ignores indentation, and so notices the mistake many lines later. */
 final class Braces {
     private static final Pattern LINE_OF_CODE = Pattern.compile("(?m)^(\\h*+)(.*\\S)");
     private static final Pattern LABEL = Pattern.compile("(?:case|default)\\b.*|\\w+:");
@@ -33,7 +33,7 @@ final class Braces {
         }
     }
 
-    /** Its closing brace lines up with the first line of its statement, or with the line of its opening brace. */
+    /** An open block. Its closing brace lines up with the first line of its statement, or with the line of its opening brace. */
     private record Block(Line statement, Line opening) {}
 
     private Braces(String source, String code) {
@@ -128,12 +128,12 @@ final class Braces {
                     && line.indent() == 0
                     && source.substring(previous.end(), line.start()).lines().count() > 1;
         }
-        // Without its brace, "} else" may keep its space.
+        // If the brace of "} else" was deleted, the space after it may remain, so ignore one column.
         int indent = line.code().matches("(?:else|catch|finally)\\b.*") ? line.indent() - 1 : line.indent();
         return indent < margin || (indent == margin && !line.closes());
     }
 
-    /** For a closing brace without a partner. An indented body above it shows that the opening one is missing. */
+    /** The error for an unmatched closing brace. An indented body above it shows that the opening brace is missing. */
     private CompileProblem unopened(Line closing, int at) {
         int header = lines.indexOf(closing) - 1;
         while (header >= 0 && lines.get(header).indent() > closing.indent()) {

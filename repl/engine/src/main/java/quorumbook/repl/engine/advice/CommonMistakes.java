@@ -94,7 +94,7 @@ record CommonMistakes(CompileProblem problem, String source) {
         };
     }
 
-    /** The parser's codes only say which token it expected, so the line decides. */
+    /** Inspects the source line, because the parser's error codes only name the token that it expected. */
     private Optional<String> syntax() {
         String line = problem.lineText().strip();
         Optional<String> placeholder = found(new JavaWords(line).code(), "[(,=]\\s*(" + Placeholders.PATTERN + ")");
@@ -259,7 +259,7 @@ record CommonMistakes(CompileProblem problem, String source) {
                 });
     }
 
-    /** The shortest ones, since a client's longer overloads are mostly its asynchronous forms. */
+    /** Lists the overloads with the fewest parameters, since a client's longer overloads are mostly its asynchronous forms. */
     private Optional<String> overloads() {
         if (problem.summary().contains("subscribe(String")) {
             return convert("List.of(topic)");
@@ -282,7 +282,7 @@ record CommonMistakes(CompileProblem problem, String source) {
 
     private List<Tree> around() {
         ParsedMembers members = ParsedMembers.withoutHeader(source + "\n;");
-        // Statements are no members, unless they are in a block.
+        // If the source does not parse as class members, it has statements, which parse only inside a block.
         return members.hasErrors()
                 ? ParsedMembers.of("{" + source + "\n;}").around(problem.from() + 1)
                 : members.around(problem.from());

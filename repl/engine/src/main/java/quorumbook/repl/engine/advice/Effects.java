@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import quorumbook.repl.input.Assignments;
 import quorumbook.repl.input.ParsedMembers;
 
-/** What a piece of Java declares, mentions and changes. It goes by names, because it has no types. */
+/** Collects the names that a piece of Java declares, mentions and changes. It has no type information, so it compares only names. */
 public final class Effects extends TreeScanner<@Nullable Void, @Nullable Void> {
     /** The methods of collections, builders, atomic variables, threads and clients that change their object. */
     public static final Pattern MUTATOR = Pattern.compile(
@@ -33,7 +33,7 @@ public final class Effects extends TreeScanner<@Nullable Void, @Nullable Void> {
         scan(code, null);
     }
 
-    /** The variables from outside that these statements change. */
+    /** The variables that these statements change but do not declare. */
     public static Set<String> changedBy(String statements) {
         return ParsedMembers.of("{" + statements + "\n;}")
                 .first(Tree.class)
@@ -45,7 +45,7 @@ public final class Effects extends TreeScanner<@Nullable Void, @Nullable Void> {
         return mentioned.contains(name);
     }
 
-    /** The variables from outside that it changes, each with the first expression that does. */
+    /** The non-local variables that the code changes, each with the first expression that changes it. */
     Map<String, Tree> changed() {
         return changed;
     }
@@ -92,7 +92,7 @@ public final class Effects extends TreeScanner<@Nullable Void, @Nullable Void> {
         return tree instanceof IdentifierTree && locals.contains(lastName(tree));
     }
 
-    /** Empty for a tree that is no name. */
+    /** The last part of a name. Empty for a tree that is not a name. */
     private static String lastName(Tree tree) {
         if (tree instanceof MemberSelectTree member) {
             return member.getIdentifier().toString();

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.text.Texts;
 import quorumbook.lessons.Nearest;
 
-/** Looks up what the learner may have meant in the JDK and the clients, which this JVM has too. It initializes no class. */
+/** Finds the class or member of the JDK or a client library that the learner may have meant. It loads but never initializes classes. */
 final class LibraryNames {
     /** Imported classes whose nested classes and constants tutorials use by their simple names. */
     private static final List<String> OWNERS = List.of(
@@ -74,7 +74,7 @@ final class LibraryNames {
                 .map(meant -> Texts.of("Did you mean {0}?", meant.equals(written) ? meant + "()" : meant));
     }
 
-    /** The same for {@code value} and {@code getValue}, and for the three usual words for a size. */
+    /** Normalizes a name, so that {@code value} matches {@code getValue}, and {@code length} and {@code count} match {@code size}. */
     private static String property(String member) {
         return member.toLowerCase(Locale.ROOT).replaceFirst("^get", "").replaceFirst("^(?:length|count)$", "size");
     }
@@ -90,12 +90,12 @@ final class LibraryNames {
                     .distinct()
                     .toList();
         } catch (LinkageError e) {
-            // One of them needs an optional library.
+            // A member's signature needs an optional library that is missing.
             return List.of();
         }
     }
 
-    /** @param name as Java source or a class file has it */
+    /** @param name the name as in Java source, or the binary name */
     private static Optional<Class<?>> load(String name) {
         if (!name.matches("(?:javax?|org\\.apache)\\..*")) {
             return Optional.empty();

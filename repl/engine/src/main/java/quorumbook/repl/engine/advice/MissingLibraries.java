@@ -7,11 +7,11 @@ import quorumbook.labs.kit.Message;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.result.Result;
 
-/** Replaces javac's errors for the imports of a library that is not here with one message that lists those that are. */
+/** Replaces javac's errors for the imports of a missing library with one message that lists the available libraries. */
 final class MissingLibraries {
     private static final Pattern NO_PACKAGE = Pattern.compile("package (\\w+(?:\\.\\w+)?)\\S* does not exist");
 
-    /** The start of the package name in the snippet before, if that was such an import. */
+    /** The start of the package name in the previous snippet, if that snippet imported a missing package. */
     private String previous = "";
 
     Result explain(Result result) {
@@ -33,9 +33,9 @@ final class MissingLibraries {
                 rejected.source(), previous.equals(before) ? List.of() : List.of(explained), rejected.lostVariable());
     }
 
-    /** For a source file, whose other errors mostly follow from the missing library. */
+    /** For a source file, returns only the error of a missing library's import, because the other errors mostly follow from it. */
     static List<CompileProblem> explain(List<CompileProblem> errors) {
-        // javac reports an import with * only after the fields and signatures that need it.
+        // Search all errors, because javac reports an import with * only after the fields and signatures that need it.
         return errors.stream()
                 .filter(error -> error.isInAnImport()
                         && NO_PACKAGE.matcher(error.message()).matches())

@@ -5,12 +5,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import quorumbook.labs.text.Texts;
 
-/** Says which version of Java a feature needs, if this JDK is older. Its javac cannot know, so the common ones are listed. */
+/** Explains which Java version a feature needs, if this JDK is older. An older javac cannot know that, so common features are listed. */
 public final class NewerJava {
     /**
-     * @param error is searched for in javac's message
-     * @param line is searched for in the source line
-     * @param older what to write instead; empty if that is not one phrase
+     * @param error a pattern to find in javac's message
+     * @param line a pattern to find in the source line
+     * @param older what to write instead; empty if there is no short replacement
      */
     private record Feature(int version, String error, String line, String older) {}
 

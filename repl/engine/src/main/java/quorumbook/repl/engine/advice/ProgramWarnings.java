@@ -29,9 +29,9 @@ import quorumbook.repl.input.ParsedMembers;
 import quorumbook.repl.input.ProgramSource;
 import quorumbook.repl.input.SubmittedProgram;
 
-/** Finds a method that compiles, but that a check does not run although its author probably expects that. It only parses. */
+/** Finds methods that compile but that a check does not run, although the learner probably expects it to. It only parses the code. */
 public final class ProgramWarnings {
-    /** A grader reads a stranger's text here, and the time grows faster than the text. */
+    /** Limits the input, because a grader passes untrusted text here, and the time grows faster than linearly. */
     private static final int MAX_LINES = 1500;
 
     private static final int MAX_PARTS = 500;
@@ -56,7 +56,7 @@ public final class ProgramWarnings {
             return declaration().map(Declaration::name).orElse("");
         }
 
-        /** Constructors and initializers are none: they run without a call by name. */
+        /** False for constructors and initializers, because they run without being called by name. */
         boolean isMethod() {
             return tree instanceof MethodTree method && method.getReturnType() != null;
         }
@@ -72,12 +72,12 @@ public final class ProgramWarnings {
                         .forEach(this::add);
     }
 
-    /** In the order of the text. None unless the exercise's check calls a program. */
+    /** The warnings, in the order of the text. Empty unless the exercise's check calls a program. */
     public static List<CompileProblem> of(String text, Lab lab) {
         return lab.programs() > 0 ? of(text, RequiredMethods.of(lab)) : List.of();
     }
 
-    /** The first few as sentences, for a grader's feedback. The lines of a source file are its own. */
+    /** The first few warnings as sentences, for a grader's feedback. For a source file, line numbers refer to that file. */
     public static List<String> notes(String submission, Lab lab) {
         return of(firstFile(submission), lab).stream()
                 .limit(MAX_NOTES)
@@ -93,7 +93,7 @@ public final class ProgramWarnings {
                         .isEmpty();
     }
 
-    /** For each variable of the file that has the name of an earlier one, a sentence at its line. */
+    /** A warning for each top-level variable that has the name of an earlier one. */
     public static List<CompileProblem> variablesDeclaredTwice(String submission) {
         return find(SubmittedProgram.of(submission).program(), List.of(), ProgramWarnings::variablesDeclaredTwice);
     }
@@ -121,7 +121,7 @@ public final class ProgramWarnings {
                     .distinct()
                     .toList();
         } catch (StackOverflowError nestedTooDeep) {
-            // The compiler reports that.
+            // The compiler reports code that is nested too deeply.
             return List.of();
         }
     }
@@ -221,7 +221,7 @@ public final class ProgramWarnings {
                         Texts.of("Delete the one that you do not want.")));
     }
 
-    /** A check also looks for its methods in a class, unless other code uses that class. */
+    /** Whether a check could call this method: it is outside classes, or is a required method of a class that no other code uses. */
     private boolean competes(Code method) {
         return method.owner.isEmpty()
                 || (required.contains(method.name())

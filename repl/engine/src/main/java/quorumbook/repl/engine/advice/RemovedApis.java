@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.engine.result.CompileProblem;
 
-/** Adds the successor to javac's error about a client API that older tutorials use. */
+/** Adds the replacement API to javac's error about a removed client API that older tutorials use. */
 final class RemovedApis {
     /** The patterns are searched for in the source line and in javac's message. */
     private record Removed(String line, String error, String successor) {

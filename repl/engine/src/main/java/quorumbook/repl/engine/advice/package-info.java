@@ -1,6 +1,6 @@
 /**
- * Explains the errors that javac's own message does not: a missing library, a removed API, or a difference between the
- * prompt and {@code java}. The entry is {@link quorumbook.repl.engine.advice.Advice}.
+ * Explains errors that javac's own message leaves unclear: a missing library, a removed API, or a difference between the prompt and
+ * {@code java}. The entry point is {@link quorumbook.repl.engine.advice.Advice}.
  *
  * <p>Runs in the workbook or a compiler JVM, on the thread that uses the shell. Nothing needs closing.
  */
