@@ -50,10 +50,7 @@ final class CompilerJvm {
         return !ended && jvm.isAlive();
     }
 
-    /**
-     * Whether it ended through no fault of the source: the machine gave it too little processor time, or killed it for
-     * memory.
-     */
+    /** Whether the JVM died through no fault of the source: it got too little CPU time, or was killed for lack of memory. */
     boolean wasStarved() {
         return timedOut || killed;
     }

@@ -15,7 +15,7 @@ import quorumbook.repl.engine.launch.ProcessJvm;
 import quorumbook.repl.engine.shell.AgentLink;
 import quorumbook.repl.engine.shell.Shell;
 
-/** Keeps compiler JVMs warm from one submission to the next. One that has failed is not reused. */
+/** Keeps compiler JVMs running from one submission to the next. A JVM that has failed is not reused. */
 public final class CompilerPool implements AutoCloseable {
     private static final int HEAP_MEGABYTES = 192;
 

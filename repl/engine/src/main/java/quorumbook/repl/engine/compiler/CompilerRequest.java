@@ -2,7 +2,7 @@ package quorumbook.repl.engine.compiler;
 
 /** The requests to a compiler JVM. Each calls the method of {@code Shell} with that name. */
 enum CompilerRequest {
-    /** A new session: class path, a count, compiler options. */
+    /** Opens a new shell. Operands: the class path, a count, the compiler options. */
     OPEN,
     ANALYZE,
     PRELOAD,
@@ -19,7 +19,7 @@ enum CompilerRequest {
     VARIABLES,
     SNIPPETS,
     SNIPPET_LINE,
-    /** Calls {@code JavaLevel.refusals} instead, and needs no session. */
+    /** Calls {@code JavaLevel.refusals} instead, and needs no open shell. */
     JAVA_LEVEL,
     CLOSE
 }

@@ -10,8 +10,8 @@ enum CompilerResponse {
     REPEAT,
     /** The request's result. */
     DONE,
-    /** The call cannot be run: with the reason. */
+    /** The call cannot be run. The reason follows. */
     REFUSED,
-    /** The compiler has failed: with the stack trace. */
+    /** The compiler has failed. The stack trace follows. */
     BROKEN
 }

@@ -30,11 +30,11 @@ import quorumbook.repl.engine.shell.Variable;
 import quorumbook.repl.engine.source.SnippetLine;
 
 /**
- * A shell in a compiler JVM. After a limit is reached it compiles nothing more: the definitions are lost with the JVM,
- * and a submission gets no second one.
+ * A shell in a compiler JVM. After a limit is reached it compiles nothing more, because the definitions are lost with the JVM, and a
+ * submission gets no second JVM.
  */
 final class RemoteShell implements Shell {
-    /** For a whole submission. */
+    /** The CPU time limit for a whole submission. */
     private static final Duration MAX_CPU = Duration.ofSeconds(40);
 
     private static final int MAX_SOURCE_LENGTH = 128 * 1024;
@@ -67,7 +67,7 @@ final class RemoteShell implements Shell {
                 .orElseGet(() -> new Piece(Completeness.UNKNOWN, Optional.of(source), ""));
     }
 
-    /** After a limit, predefined snippets count as accepted, so that only the learner's own snippets report it. */
+    /** After a limit is reached, predefined snippets count as accepted, so that only the learner's own snippets report the limit. */
     @Override
     public Optional<Result> preload(String source) {
         return text(CompilerRequest.PRELOAD, source, in -> Wire.readOptional(in, ShellCodec::result))
@@ -178,7 +178,7 @@ final class RemoteShell implements Shell {
                 .flatMap(reply -> read(reply, in -> Wire.readOptional(in, ShellCodec::snippetLine)));
     }
 
-    /** This work is ours, so a limit that it reaches is not held against the submission. */
+    /** The grader requests this compilation, so a limit that it reaches does not count against the submission. */
     @Override
     public List<JavaLevel.Refusal> refusals(String submission, int level, List<Path> libraries, Connections cluster) {
         byte[] content = Payload.encode(out -> {
