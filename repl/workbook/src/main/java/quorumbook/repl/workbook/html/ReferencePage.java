@@ -12,11 +12,15 @@ import quorumbook.repl.course.CommonQuestions;
 import quorumbook.repl.course.Glossary;
 import quorumbook.repl.i18n.Translator;
 
-/** A page of entries that lead to lessons, in the current language. An entry is left out if the course has none of its lessons. */
+/**
+ * A page of glossary entries or common questions that link to lessons, in the current language. An entry is left out if the course has none
+ * of its lessons.
+ */
 public record ReferencePage(LessonLinks links, List<Entry> entries) {
     /**
-     * @param group the entries of a group are consecutive
-     * @param titleHtml and {@code html} are already escaped
+     * One entry. {@code titleHtml} and {@code html} are already escaped.
+     *
+     * @param group the entry's section of the page; the entries of a group are consecutive
      */
     public record Entry(String group, String id, String titleHtml, String html, List<LessonId> lessons) {}
 

@@ -17,7 +17,7 @@ import quorumbook.repl.i18n.Translator;
 final class Terms {
     private static final Pattern BOLD = Pattern.compile("\\*\\*([^*]+)\\*\\*");
 
-    /** Up to three words without punctuation, except short sentences and the words that lessons only stress. */
+    /** Up to three words without punctuation, except short sentences and the words that lessons put in bold only for emphasis. */
     private static final Pattern TERM = Pattern.compile(
             "(?!(?:before|once|three|wait|read again|[A-Z]\\w+ \\w+ \\w+)$)[\\w`-]{2,}(?: [\\w-]+){0,2}");
 
@@ -56,7 +56,7 @@ final class Terms {
         List<String> names = bold(translated);
         for (int index = 0; index < english.size(); index++) {
             String term = english.get(index);
-            // ZooKeeper and Kafka mean different things by "leader".
+            // The key includes the track, because ZooKeeper and Kafka mean different things by a term such as "leader".
             String key = lesson.track() + " " + term.toLowerCase(Locale.ROOT).replaceFirst("s$", "");
             if (TERM.matcher(term).matches() && seen.add(key)) {
                 String name = nameOf(term, translated, names.size() == english.size() ? names.get(index) : term);
@@ -66,7 +66,7 @@ final class Terms {
         return paragraph;
     }
 
-    /** A translation may change the order of two terms, but it gives the English one in brackets. */
+    /** The translation of a term. A translation may reorder terms, so this first looks for the one with the English term in parentheses. */
     private static String nameOf(String term, String translated, String atSamePosition) {
         return Pattern.compile(BOLD + " ?[（(]" + Pattern.quote(term) + "[）)，,]", Pattern.CASE_INSENSITIVE)
                 .matcher(translated)

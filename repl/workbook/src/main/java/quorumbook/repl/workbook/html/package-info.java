@@ -1,4 +1,4 @@
-/** The book as HTML: what the static site and the live page both show. */
+/** Renders the parts of a course as HTML that both the static site and the live page show. */
 @NullMarked
 package quorumbook.repl.workbook.html;
 
