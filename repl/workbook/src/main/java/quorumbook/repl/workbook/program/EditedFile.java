@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** A file that the page's editor keeps saving while others may change it too. */
+/** A file that the live page's editor saves repeatedly, while other programs may change it too. */
 public interface EditedFile {
     Path path();
 
@@ -17,6 +17,6 @@ public interface EditedFile {
     /** Empty, and nothing is written, if the file no longer has that version. */
     Optional<ProgramFile.Saved> save(String text, String baseVersion) throws IOException;
 
-    /** Returns the numbered file beside this one that has the text. */
+    /** Writes the text to a new numbered file beside this one, and returns that file. */
     Path keepCopy(String text) throws IOException;
 }

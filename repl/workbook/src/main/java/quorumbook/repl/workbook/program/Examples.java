@@ -6,16 +6,16 @@ import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.ParsedInput;
 
 /**
- * The inputs that a lesson offers. They never change the learner's program.
+ * The example inputs that a lesson offers. They never change the learner's program.
  *
- * @param toTry those among them that try the program, and leave the servers as they were
+ * @param toTry the inputs of the section "Try your program", which leave the servers as they were
  */
 public record Examples(List<String> inputs, List<String> toTry) {
     boolean onlyTriesProgram(String command) {
         return toTry.stream().flatMap(String::lines).anyMatch(command::equals);
     }
 
-    /** Whether the input is an example of this lesson, or some lines of one. Layout and semicolons do not count. */
+    /** Whether the input is an example of this lesson, or some lines of one. Whitespace and semicolons are ignored. */
     boolean contain(String input) {
         String wanted = compact(input);
         return inputs.stream()

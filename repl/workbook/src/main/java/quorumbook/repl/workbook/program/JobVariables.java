@@ -15,8 +15,8 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
 /**
- * What a job takes along from the prompt. The variables of its call get copies of their present values. Those of the program are
- * initialized again, as in a worker, so that two jobs are two instances.
+ * The variables and helpers that a background job gets from the prompt. The variables of its call get copies of their current values. The
+ * program's variables are initialized again, as in a worker, so that two jobs are independent instances.
  */
 public final class JobVariables {
     private final ParsedInput call;
@@ -34,13 +34,14 @@ public final class JobVariables {
         List<ParsedInput> users = new ArrayList<>(source.inputs());
         users.add(call);
         copyVariables(program.helpersOf(users));
-        // A copy may need other imports than its declaration, and needs none of its variables.
+        // Compute the helpers again: a copy may need other imports than the original declaration, and none of the
+        // variables that it used.
         List<ParsedInput> declared =
                 program.helpersOf(Stream.concat(users.stream(), copies.stream()).toList());
         this.helpers = ParsedInput.neededBy(users, withCopies(declared));
     }
 
-    /** Also those of the file's trial lines, and results such as {@code $7}, which are no helpers. */
+    /** Copies the used variables, including those of the file's trial lines and results such as {@code $7}, which are not helpers. */
     private void copyVariables(List<ParsedInput> declared) {
         Set<String> wanted = variablesIn(declared);
         wanted.addAll(call.uses());
@@ -72,7 +73,7 @@ public final class JobVariables {
         return helpers;
     }
 
-    /** The declarations of the copies. Only they make a result such as {@code $7} known outside the prompt. */
+    /** The declarations of the copied variables. Outside the prompt, a result such as {@code $7} exists only through them. */
     public String declarations() {
         return InputReader.write(ParsedInput.texts(copies));
     }
@@ -100,7 +101,7 @@ public final class JobVariables {
                         String.join(", ", names))));
     }
 
-    /** It has not if it was never initialized, or still equals the literal in its declaration. */
+    /** False if the variable was never initialized, or still equals the literal in its declaration. */
     private boolean mayHaveChanged(String name) {
         return java.variables().stream()
                 .filter(variable -> variable.name().equals(name))

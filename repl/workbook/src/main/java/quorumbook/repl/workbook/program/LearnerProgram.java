@@ -38,7 +38,7 @@ import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
 import quorumbook.repl.page.failure.SourceFile;
 
-/** The learner's program for one exercise: what its file says, whether that compiles, and loading it into the Java session. */
+/** The learner's program for one exercise. This class reads its file, compiles it, and loads it into the Java session. */
 public final class LearnerProgram {
     private final Starter starter;
     private final LessonId lesson;
@@ -97,7 +97,7 @@ public final class LearnerProgram {
         }
     }
 
-    /** A missing file reads as the starter, which must not happen silently. */
+    /** Warns if the file was deleted, and saves its last text. Otherwise the program would silently revert to the starter. */
     private void noticeDeletion(String text) throws IOException {
         boolean exists = Files.exists(file.path());
         Optional<String> lost = lastOnDisk.filter(last -> !exists && !last.equals(text));
@@ -145,7 +145,7 @@ public final class LearnerProgram {
                 compiler().setUpLines(program.text(), usable));
     }
 
-    /** A file that cannot be read counts, because Quorumbook has not written it. */
+    /** Whether the learner has changed the starter. An unreadable file counts as changed, because Quorumbook has not written it. */
     public boolean hasOwnCode() {
         try {
             return !file.isUntouched();
@@ -154,7 +154,7 @@ public final class LearnerProgram {
         }
     }
 
-    /** Creates the file, and returns the lines that end the task: what to write, and where. */
+    /** Creates the file, and returns the lines that are shown after the task: the methods to write, and the file's path. */
     public Page summary() {
         Page.Writing page = Page.writing().gap();
         List<ParsedInput> methods = starter.requiredMethods();
@@ -189,12 +189,15 @@ public final class LearnerProgram {
         return requiredNames;
     }
 
-    /** A method of an example or of another lesson must never be checked in place of one that the file lacks. */
+    /**
+     * Whether this defines a method that the task asks for. Such a method from an example or another lesson must not be used as a helper,
+     * or it would be checked in place of one that the file lacks.
+     */
     boolean hasRequiredName(ParsedInput definition) {
         return definition.isMethod() && !Collections.disjoint(definition.names(), requiredNames());
     }
 
-    /** Reads from the session what the program may use. */
+    /** Reads from the Java session the definitions that the program may use. */
     List<ParsedInput> availableHelpers() {
         List<String> predefined = Predefined.importsFor(
                 Connections.ofShape(starter.book().lab(lesson).orElseThrow().cluster()));
@@ -205,7 +208,7 @@ public final class LearnerProgram {
         return available;
     }
 
-    /** The definitions from outside that these inputs use. */
+    /** The definitions from outside the file that these inputs use. */
     List<ParsedInput> helpersOf(List<ParsedInput> inputs) {
         return ParsedInput.neededBy(
                 inputs,
@@ -224,7 +227,7 @@ public final class LearnerProgram {
         return checked;
     }
 
-    /** Whether the last result is about another text. Any thread may call it. */
+    /** Whether the file differs from the text that the last check ran. Any thread may call it. */
     public boolean wasEditedSinceCheck() {
         return checked.filter(last -> differsFrom(last.text())).isPresent();
     }
@@ -237,7 +240,7 @@ public final class LearnerProgram {
         }
     }
 
-    /** A job gets what a worker gets, and the helpers of the call. */
+    /** The code for a background job: the same code that a worker gets, and the helpers that the call uses. */
     public ProgramCall asJob(ProgramSource program, String call, JobVariables variables) {
         ProgramLayout layout = layout(program);
         List<String> used = ParsedInput.texts(variables.helpers());
@@ -253,7 +256,7 @@ public final class LearnerProgram {
                 () -> differsFrom(program.text()));
     }
 
-    /** For a command that shows the last result again. Empty if that is about the present text. */
+    /** A warning for a command that shows the last result again. Empty if the program has not been edited since that check. */
     public Page editedNote() {
         return wasEditedSinceCheck()
                 ? Page.of(Span.warning("You have edited your program since this check."))
@@ -271,7 +274,7 @@ public final class LearnerProgram {
         return otherFiles;
     }
 
-    /** Empty unless the built-in editor was ended with unsaved changes. */
+    /** Empty unless the built-in editor exited with unsaved changes. */
     public Page unsavedNote() {
         return Files.exists(SavedText.recoveryFile(file.path()))
                 ? Page.of(Span.warning(
@@ -291,7 +294,7 @@ public final class LearnerProgram {
         return compiler().snippetWarnings(file.name(), text, helpersFor(text));
     }
 
-    /** What an editor shows for a text without errors: its warnings, and each other line that no worker runs. Any thread may call it. */
+    /** The marks that an editor shows for a text without errors: warnings, and other lines that no worker runs. Any thread may call it. */
     public List<CompileProblem> marks(String text) {
         List<CompileProblem> marks = new ArrayList<>(warnings(text));
         List<String> usable = helpersFor(text);
@@ -319,7 +322,7 @@ public final class LearnerProgram {
                 own, helpers.stream().filter(each -> !each.isHiddenBy(own)).toList()));
     }
 
-    /** The same, with the session's present helpers. */
+    /** Like {@link #errors(String)}, but reads the current helpers from the Java session. */
     public List<CompileProblem> errors(ProgramSource program) {
         host.screen().busy("compiling your program");
         try {
@@ -350,7 +353,9 @@ public final class LearnerProgram {
         return compiler().errors(name, program.text(), ParsedInput.texts(usable));
     }
 
-    /** Gives the session this program in place of its earlier version. Returns false if it has shown why it cannot. */
+    /**
+     * Loads this program into the Java session, replacing its earlier version. Returns false if that failed; the errors were then shown.
+     */
     public boolean load(AttemptSession session, ProgramSource program) throws InterruptedException {
         session.awaitReady();
         return loadNow(session, program);
@@ -379,7 +384,7 @@ public final class LearnerProgram {
         announceReset(version);
         List<Evaluation> failed = loader.load(lesson, version, this::hasRequiredName);
         failed.forEach(host.interpreters()::show);
-        // A grader goes on after a trial line that throws, and so does the prompt.
+        // A grader continues after a trial line that throws, and so does the prompt.
         return failed.stream().allMatch(ProgramLoader::hasOnlyThrown);
     }
 
@@ -389,7 +394,7 @@ public final class LearnerProgram {
         return new ProgramLoader.Version(session, file.name(), layout(program), helpersOf(program.inputs()));
     }
 
-    /** What an earlier version had, and nothing declares now. Typed lines may have used it. */
+    /** The declarations that an earlier version of the program had, and that no longer exist. Typed lines may have used them. */
     List<ParsedInput> removedFrom(ProgramSource program) {
         Set<String> present = new HashSet<>();
         Stream.concat(program.declarations().stream(), availableHelpers().stream())

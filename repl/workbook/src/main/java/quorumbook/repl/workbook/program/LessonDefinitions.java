@@ -23,9 +23,9 @@ import quorumbook.repl.page.Span;
 
 /**
  * The imports, methods, types and variables that the learner has defined in each lesson, outside of a program's file. They are stored as
- * {@code TRACK/NAME.jsh}, and defined again when the lesson is next used, also after a restart. A stage of a
- * project has those of the stage before, until the learner changes one. If another workbook has changed the file, only this one's
- * changes are applied to it.
+ * {@code TRACK/NAME.jsh}, and defined again when the lesson is next used, even after a restart. A stage of a project inherits the
+ * definitions of the previous stage, until the learner changes one. If another workbook has changed the file, this workbook's changes are
+ * merged into it.
  */
 public final class LessonDefinitions {
     private final Optional<Path> data;
@@ -37,15 +37,15 @@ public final class LessonDefinitions {
     /** The lesson whose definitions are known to be in the Java session. */
     private Optional<LessonId> restored = Optional.empty();
 
-    /** That lesson's definitions in the session. Its file may also have those of another workbook. */
+    /** The restored lesson's definitions in the session. Its file may also have definitions from another workbook. */
     private List<String> inSession = List.of();
 
-    /** What a failed write did not store. It is merged again with the next input. */
+    /** The definitions that a failed write did not store. They are merged again with the next input. */
     private List<String> unwritten = List.of();
 
     private boolean hasWarned;
 
-    /** A lesson's definitions, for as long as its file has that text. After a failed write they are newer than the text. */
+    /** A lesson's cached definitions, valid while its file has that text. After a failed write they are newer than the text. */
     private record Known(Optional<String> text, List<String> definitions) {}
 
     /** @param data the data folder; empty if nothing is to be stored */
@@ -56,12 +56,12 @@ public final class LessonDefinitions {
         this.screen = screen;
     }
 
-    /** Whether the lesson has definitions that {@link #restore} has yet to look at. */
+    /** Whether the lesson has stored definitions that {@link #restore} has not yet processed. */
     public boolean areWaiting(LessonId lesson) {
         return !restored.equals(Optional.of(lesson)) && origin(lesson).isPresent();
     }
 
-    /** The lesson itself if it has definitions, or else the nearest earlier stage that has. */
+    /** The lesson itself if it has definitions, or else the nearest earlier stage with definitions. */
     private Optional<LessonId> origin(LessonId lesson) {
         return byLesson.containsKey(lesson)
                         || file(lesson).filter(Files::exists).isPresent()
@@ -69,7 +69,7 @@ public final class LessonDefinitions {
                 : book.stageBefore(lesson).flatMap(this::origin);
     }
 
-    /** Defines those that the session lacks, or that another lesson has replaced. */
+    /** Defines the lesson's stored definitions that the session lacks, or that another lesson has replaced. */
     public void restore(LessonId lesson) {
         if (restored.equals(Optional.of(lesson))) {
             return;
@@ -110,7 +110,7 @@ public final class LessonDefinitions {
     }
 
     /**
-     * Takes note of what an input has defined, and forgets what it has replaced.
+     * Records the definitions that an input has added, and drops those that it has replaced.
      *
      * @param inProgram the definitions that the program's file stores
      */
@@ -128,7 +128,7 @@ public final class LessonDefinitions {
         }
     }
 
-    /** @param typed those that were entered just now, even if the session had them already */
+    /** @param typed the definitions that were just entered, even if the session had them already */
     private void change(LessonId lesson, List<String> now, List<String> typed) {
         List<String> before = of(lesson);
         inSession = now;
@@ -181,7 +181,7 @@ public final class LessonDefinitions {
                 .toList();
     }
 
-    /** The compiler adds a missing semicolon to a definition's source. */
+    /** Whether the Java text contains the definition. A final semicolon is ignored, because the compiler adds one if it is missing. */
     public static boolean isWrittenIn(String java, String definition) {
         return java.contains(definition.endsWith(";") ? definition.substring(0, definition.length() - 1) : definition);
     }
@@ -193,7 +193,7 @@ public final class LessonDefinitions {
         }
     }
 
-    /** For a programming exercise, {@code definitions} has an earlier release's whole program, which is now in the program's file. */
+    /** A programming exercise uses the folder {@code helpers}, because earlier releases stored its whole program in {@code definitions}. */
     private Optional<LessonFiles> files(LessonId lesson) {
         return data.map(
                 folder -> new LessonFiles(folder.resolve(book.asksForProgram(lesson) ? "helpers" : "definitions")));

@@ -10,14 +10,14 @@ import quorumbook.repl.engine.advice.Effects;
 import quorumbook.repl.input.Dependencies;
 import quorumbook.repl.input.ParsedInput;
 
-/** Chooses among typed lines so that no line lacks a declaration. Their order never changes. */
+/** Selects typed lines so that every selected line has the declarations that it needs. The order of the lines never changes. */
 final class LineSelection {
     private LineSelection() {}
 
     /**
-     * A variable that gets its value from such a line is not available to the later ones either.
+     * Removes the lines that use one of these names. A variable that a removed line declares or changes becomes unavailable too.
      *
-     * @param given the names of the attempt's values, which a tool's line can always use
+     * @param given the names of the attempt's given values, which a tool's line can always use
      */
     static List<ParsedInput> withoutUsersOf(Set<String> names, List<ParsedInput> lines, Set<String> given) {
         Set<String> unavailable = new HashSet<>(names);
@@ -39,7 +39,7 @@ final class LineSelection {
         return kept;
     }
 
-    /** The selected lines, and the declarations that they use, each in its own place. */
+    /** The selected lines and the declarations that they use, in their original order. */
     static List<ParsedInput> withTheirDeclarations(List<ParsedInput> lines, Predicate<ParsedInput> selected) {
         Set<ParsedInput> needed = Dependencies.reachedFrom(
                 lines.stream().filter(selected).toList(),
@@ -48,7 +48,7 @@ final class LineSelection {
         return lines.stream().filter(needed::contains).toList();
     }
 
-    /** A line of a tool uses a variable as {@code $name}. */
+    /** Whether the line uses the variable, either in Java or as {@code $name} in a tool's line. */
     static boolean uses(ParsedInput line, String name) {
         return line.uses().contains(name)
                 || Pattern.compile("\\$\\{?" + Pattern.quote(name) + "\\b")

@@ -17,7 +17,7 @@ import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ProgramSource;
 import quorumbook.repl.input.SubmittedProgram;
 
-/** Decides what becomes of a program when the learner opens another file. */
+/** Decides how the learner's program changes when they open another file with {@code /open}. */
 public final class OtherFiles {
     private final LearnerProgram program;
 
@@ -25,8 +25,10 @@ public final class OtherFiles {
     private final Map<Path, Version> versions = new HashMap<>();
 
     /**
-     * @param copy the program that it becomes, with its line numbers; empty if it is only a part of one
-     * @param deleted the declarations that only its previous version had
+     * One version of an opened file.
+     *
+     * @param copy the program that replaces the current one, with the file's line numbers; empty if the file is only a part of a program
+     * @param deleted the declarations that the file's previous version had, and this one lacks
      */
     record Version(ProgramSource source, Optional<ProgramSource> copy, List<ParsedInput> deleted) {}
 
@@ -58,12 +60,15 @@ public final class OtherFiles {
         return version;
     }
 
-    /** Commands and experiments run once, and are left out. Skipped Java above the methods stays, so that a failure can name it. */
+    /**
+     * The program that an opened file becomes. Commands and experiments run only once, and are left out. Java above the methods stays even
+     * if workers skip it, so that a failure can point to it.
+     */
     private ProgramSource copyOf(ProgramSource opened) {
         ProgramLayout layout = program.layout(opened);
-        // After a syntax error, what looks like a statement may be part of a method.
-        // A statement that the check leaves out stays, so that the learner can move it.
-        // The calls around it stay too, because they are what marks it as test data.
+        // After a syntax error, what looks like a statement may be part of a method, so all Java stays. It also stays
+        // if the check skips a statement: the learner may want to move that statement, and only the calls around it
+        // mark it as test data.
         boolean keepsAllJava = isBroken(opened) || opened.placed().stream().anyMatch(layout::isLeftOut);
         Predicate<ProgramSource.Placed> stays = each -> layout.isLoaded(each)
                 || each.input().isInitializerBlock()
@@ -72,7 +77,7 @@ public final class OtherFiles {
         return opened.map(each -> stays.test(each) ? each.input().text() : "");
     }
 
-    /** The program that a pasted text becomes, if it has set-up, and replaces all of the saved program's methods and types. */
+    /** The program that a pasted text becomes, if the text has set-up statements and redefines all of the learner's methods and types. */
     Optional<ProgramSource> copyOfScript(ProgramSource pasted) {
         boolean mayBeAScript = pasted.declarations().stream().anyMatch(program::hasRequiredName)
                 && !pasted.inputs().equals(pasted.declarations());

@@ -29,7 +29,7 @@ public record PlainFile(Path path) implements EditedFile {
     /** Keeps the file's encoding and line ends. */
     static void write(Path file, String text) throws IOException {
         boolean exists = Files.exists(file);
-        // The learner may have made it a link into a repository.
+        // Resolve symbolic links, because the learner may have linked the file into a repository.
         Path target = exists ? file.toRealPath() : file;
         Optional<byte[]> encoded = exists ? SavedText.encodeLike(Files.readAllBytes(target), text) : Optional.empty();
         AtomicFiles.writeDurably(

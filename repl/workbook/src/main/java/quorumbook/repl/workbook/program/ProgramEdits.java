@@ -38,7 +38,7 @@ public final class ProgramEdits {
     /** The file's statements and commands that this attempt has run. */
     private final Set<ParsedInput> run = new HashSet<>();
 
-    /** Of the text that the current inputs come from. */
+    /** The class members in the typed or pasted text that the current inputs come from. */
     private TypedMembers typedMembers;
 
     private boolean hasBegunJava;
@@ -69,12 +69,12 @@ public final class ProgramEdits {
         program.loader().endOpening();
     }
 
-    /** Only now are problems shown, because a later input of a pasted text may supply what an earlier one lacks. */
+    /** Shows the problems of the whole text. They are not shown earlier, because a later input may supply what an earlier one lacks. */
     public void endText() {
         Optional.of(notices.afterTyping()).filter(page -> !page.isEmpty()).ifPresent(session.screen()::show);
     }
 
-    /** The actions that have not run. One that has left the file and come back runs again. */
+    /** The file's actions that have not run. An action that was removed from the file and added again runs again. */
     public List<ParsedInput> dueActions(ProgramSource saved) {
         List<ParsedInput> actions = program.layout(saved).actions();
         run.retainAll(actions);
@@ -85,7 +85,7 @@ public final class ProgramEdits {
         run.add(action);
     }
 
-    /** Without those that the file holds, or held. Running them again would undo the learner's edits. */
+    /** Drops the inputs that belong in the program's file, because running them again would undo the learner's edits. */
     public List<String> restorable(List<String> inputs) {
         ProgramSource saved = program.readable().orElseGet(() -> program.parse(""));
         return inputs.stream()
@@ -94,7 +94,7 @@ public final class ProgramEdits {
                 .toList();
     }
 
-    /** Most typed variables are experiments. See {@link #addUsedVariables}. */
+    /** Whether a typed input belongs in the file. A new variable does not, because most are experiments; see {@link #addUsedVariables}. */
     private boolean belongsTo(ProgramSource saved, ParsedInput input) {
         if (input.isInitializerBlock()) {
             return TrialLines.isAlwaysAMember(input) || saved.inputs().contains(input);
@@ -132,8 +132,9 @@ public final class ProgramEdits {
                 .filter(each -> !input.redefines(each) && users.stream().anyMatch(user -> user.needs(each)))
                 .filter(each -> !examples.contain(source) || !(each.isImport() || examples.declare(each)))
                 .toList();
-        // A declaration may be the repair of the errors, and an import with a star may not be needed at all.
-        // A variable that was just typed can be set up while a method still waits for the next one.
+        // Some inputs run even if the program has errors. A declaration may fix the errors, and a wildcard import may
+        // not be needed at all. A variable that was just typed can be set up while a method still uses another one that
+        // is not declared yet.
         boolean runsDespiteErrors = belongsTo(saved, input)
                 || used.stream().allMatch(each -> each.isImport() || script.hasJustDeclared(each));
         if (used.isEmpty()
@@ -171,7 +172,7 @@ public final class ProgramEdits {
         } else if (evaluation.succeeded()) {
             program.loader().noteReplaced(lesson, input);
             script.forget(input.names());
-            // The learner's own set-up may have the same line as an example.
+            // The learner's own set-up may contain the same line as an example.
             if (!input.isDeclaration() && !run.contains(input) && script.isUsedBy(input)) {
                 afterTyped(input, true);
             }
@@ -199,7 +200,7 @@ public final class ProgramEdits {
         Map<ParsedInput, Boolean> snippets = new LinkedHashMap<>();
         for (Result result : evaluation.results()) {
             String snippet = Shell.written(result.source()).strip();
-            // The other results are about earlier declarations, which have waited for this one.
+            // Skip the other results. They belong to earlier declarations that were unresolved until this one was made.
             if (!snippet.isEmpty() && LessonDefinitions.isWrittenIn(input.text(), snippet)) {
                 snippets.put(ParsedInput.of(snippet), result.succeeded());
             }
@@ -250,13 +251,13 @@ public final class ProgramEdits {
         notices.noteChanged();
     }
 
-    /** An editor may have added the first use of a typed variable. */
+    /** Called after an editor has saved the file, because the edit may have added the first use of a typed variable. */
     public void afterEditor() {
         script.noteTask();
         addUsedVariables();
     }
 
-    /** A typed variable joins the file when the program uses it, and brings its set-up. */
+    /** Adds each typed variable that the program uses to the file, together with its set-up statements. */
     private void addUsedVariables() {
         List<TypedScript.Addition> additions = script.additions();
         if (additions.stream().anyMatch(each -> !each.setsUp().isEmpty())) {
@@ -275,7 +276,10 @@ public final class ProgramEdits {
                 .anyMatch(typed -> LessonDefinitions.isWrittenIn(typed, variable.text()) && !examples.contain(typed));
     }
 
-    /** A class with all of the task's methods replaces them. A method of the starter, or one with errors, also gives way to an overload. */
+    /**
+     * The saved methods that this input makes obsolete. A class with all of the task's methods supersedes those methods. An overload
+     * supersedes a method that is from the starter or has errors.
+     */
     private List<ParsedInput> supersededBy(ParsedInput typed) {
         ProgramSource saved = program.saved();
         Set<String> methods = new HashSet<>(typed.methods());
@@ -293,7 +297,7 @@ public final class ProgramEdits {
                 .toList();
     }
 
-    /** Removes the declarations of that name or signature from the file, and tells whether it had any. */
+    /** Removes the declarations of that name or signature from the file, and returns whether it had any. */
     public boolean drop(String name) {
         List<Declaration> named = ProgramWriter.declared(program.saved())
                 .filter(each -> each.isCalled(name))
@@ -322,7 +326,7 @@ public final class ProgramEdits {
         hasBegunJava = true;
         OtherFiles.Version opened = program.otherFiles().open(file, text);
         if (opened.copy().isEmpty()) {
-            // What was deleted from that file must not be checked.
+            // Remove what was deleted from the opened file, so that it is not checked.
             List<ParsedInput> deleted = opened.deleted().stream()
                     .filter(program.saved().declarations()::contains)
                     .toList();
@@ -341,7 +345,7 @@ public final class ProgramEdits {
         session.interpreters().files().add(program.file().name(), copy.text());
     }
 
-    /** Makes the file exactly that earlier text. */
+    /** Replaces the file's content with exactly this earlier text. */
     public void restore(String text) {
         writer.replaceAll(program.parse(ProgramFile.Saved.of(text).text()));
     }
@@ -351,7 +355,7 @@ public final class ProgramEdits {
         restore(program.starter().withTask(code));
     }
 
-    /** In a later stage of a project, that is the program of the stage before. */
+    /** Resets the program to the starter. In a later stage of a project, the starter is the program of the previous stage. */
     public void replaceWithStarter() throws IOException {
         replaceWith(program.file().renewStart());
     }

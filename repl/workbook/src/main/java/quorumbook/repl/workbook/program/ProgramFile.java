@@ -26,10 +26,14 @@ public final class ProgramFile implements EditedFile {
     private final LessonId lesson;
     private final Origin origin;
 
-    /** What the disk has refused, with the version that it was to replace. */
+    /** The text that could not be written, with the version that it was to replace. */
     private @Nullable Saved unwritten;
 
-    /** @param version equal for equal texts */
+    /**
+     * A text of the file.
+     *
+     * @param version a hash of the text
+     */
     public record Saved(String text, String version) {
         static Saved of(String text) {
             String withLineFeeds = text.replace("\r\n", "\n").replace('\r', '\n');
@@ -57,7 +61,7 @@ public final class ProgramFile implements EditedFile {
         return files.file(lesson);
     }
 
-    /** Has the text that the file began with. If the two are equal, the file has no work of the learner's. */
+    /** The file with the program's initial text. While the two are equal, the learner has not changed the program. */
     private Path startCopy() {
         return path().resolveSibling("." + name() + ".start");
     }
@@ -81,9 +85,9 @@ public final class ProgramFile implements EditedFile {
         return Files.exists(startCopy()) ? Optional.empty() : origin.migrated();
     }
 
-    /** Whether the text is still the one that Quorumbook began the file with. */
+    /** Whether the text is still the initial one that Quorumbook wrote. */
     synchronized boolean isUntouched() throws IOException {
-        // /submit asks this for every exercise, and building a starter with its task is slow.
+        // A shortcut: /submit calls this for every exercise, and building a starter with its task is slow.
         boolean hasNoTextYet =
                 unwritten == null && !Files.exists(path()) && migrated().isEmpty();
         if (hasNoTextYet) {
@@ -105,12 +109,12 @@ public final class ProgramFile implements EditedFile {
         return start;
     }
 
-    /** An untouched file may be older than the learner's changes to the stage before it. */
+    /** The text with which the next stage starts. An untouched file is not used, because the previous stage may have changed since. */
     synchronized String forNextStage() throws IOException {
         return isUntouched() ? origin.start() : read().text();
     }
 
-    /** Makes sure that an editor finds the file. An untouched file follows the language, the lesson and the stage before. */
+    /** Creates the file for an editor. An untouched file is regenerated if the language, the lesson or the previous stage has changed. */
     public synchronized void create() throws IOException {
         Saved before = read();
         boolean isUntouched = isUntouched();
@@ -127,7 +131,8 @@ public final class ProgramFile implements EditedFile {
         if (text.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
             throw new IOException(Texts.of("a program may have at most {0} KiB", MAX_BYTES / 1024));
         }
-        // The origin reads other files, which must not happen under the folder's lock.
+        // Read before taking the folder's lock, because the origin reads other files, which must not happen under that
+        // lock.
         Saved stored = stored();
         if (!read().version().equals(baseVersion)) {
             return Optional.empty();
@@ -146,8 +151,8 @@ public final class ProgramFile implements EditedFile {
             return false;
         }
         if (unwritten != null) {
-            // Either the text on the disk has had no copy yet, or another editor's save has superseded the one in
-            // memory.
+            // Back up the text that would be lost: the one on the disk, or the one in memory if another editor has
+            // saved since.
             files.keepCopy(lesson, unwritten.version().equals(expected.version()) ? expected.text() : unwritten.text());
         }
         PlainFile.write(path(), text);
@@ -161,7 +166,7 @@ public final class ProgramFile implements EditedFile {
         unwritten = new Saved(text, (continues ? Objects.requireNonNull(unwritten) : Saved.of(replaced)).version());
     }
 
-    /** Writes what is only in memory. */
+    /** Writes the text that is only in memory, if there is one. */
     synchronized void flush() throws IOException {
         if (unwritten != null) {
             create();
@@ -173,7 +178,7 @@ public final class ProgramFile implements EditedFile {
         return files.lockAndKeepCopy(lesson, text);
     }
 
-    /** The screen names this file and its copies without their folder. A file of that name in the current folder comes first. */
+    /** Resolves the bare name of this file or of a copy, as messages show it. A file of that name in the current folder has priority. */
     public Path resolve(Path typed) {
         boolean isOurs = typed.toString().equals(name()) || isNameOfCopy(typed.toString());
         return isOurs && !Files.exists(typed) ? path().resolveSibling(typed) : typed;

@@ -13,12 +13,13 @@ import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ProgramSource;
 
 /**
- * A program's inputs, by when they run.
+ * Classifies a program's inputs into declarations, which run when the program is loaded, and actions, which run afterwards.
  *
- * <p>The compiler has decided which are trial lines, and which are set-up.
+ * @param trialLines the lines that only try the program out, and that no worker runs, as the compiler has determined them
+ * @param setUpLines the lines that initialize the program's variables, as the compiler has determined them
  */
 public record ProgramLayout(ProgramSource source, List<TrialLine> trialLines, List<SetUpLine> setUpLines) {
-    /** Those that loading the program defines, with their set-up. */
+    /** The inputs that run when the program is loaded: its declarations and their set-up statements. */
     List<ParsedInput> declarations() {
         return select(this::isLoaded);
     }
@@ -39,18 +40,18 @@ public record ProgramLayout(ProgramSource source, List<TrialLine> trialLines, Li
         return setUpIn(input).findAny().isPresent() || (input.input().isDeclaration() && !runsWithStatements(input));
     }
 
-    /** Whether it changes a variable of the task, although no worker runs it. */
+    /** Whether the input changes a variable of the program, although no worker runs it. */
     boolean isLeftOut(ProgramSource.Placed input) {
         return trialLinesIn(input).anyMatch(TrialLine::changesProgram);
     }
 
-    /** Whether the learner may take it for set-up, although no worker runs it. */
+    /** Whether the learner may mistake the input for set-up, although no worker runs it. */
     boolean looksLikeSetUp(ProgramSource.Placed input) {
         return trialLinesIn(input)
                 .anyMatch(each -> each.isAboveTask() && each.reason().kind() != SkipReason.Kind.CALLS_TASK);
     }
 
-    /** The names of the variables that it sets up. */
+    /** The names of the variables that the input sets up. */
     Set<String> setUpBy(ProgramSource.Placed input) {
         return setUpIn(input).flatMap(each -> each.variables().stream()).collect(Collectors.toSet());
     }
@@ -62,14 +63,14 @@ public record ProgramLayout(ProgramSource source, List<TrialLine> trialLines, Li
                 .toList();
     }
 
-    /** Those of them that set up no other variable. */
+    /** The statements that set up only these variables. */
     List<ProgramSource.Placed> setUpOnlyOf(Set<String> variables) {
         return setUpOf(variables).stream()
                 .filter(each -> variables.containsAll(setUpBy(each)))
                 .toList();
     }
 
-    /** Whether it has set-up in that line or below. An initializer block does not count. */
+    /** Whether the program has a set-up statement in that line or below. An initializer block does not count. */
     boolean hasSetUpFrom(long line) {
         return setUpLines.stream()
                 .anyMatch(each -> each.line() >= line && !each.variables().isEmpty());

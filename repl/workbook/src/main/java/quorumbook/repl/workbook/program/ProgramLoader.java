@@ -27,8 +27,8 @@ import quorumbook.repl.input.SealedOrder;
 import quorumbook.repl.input.SubmittedProgram;
 
 /**
- * Makes the Java session agree with a program's file. The session also has helpers: the lesson's examples, variables that were typed,
- * and the code of other lessons. Only the prompt's thread uses it.
+ * Synchronizes the Java session with a program's file. The session also has helpers: the lesson's examples, variables that were typed, and
+ * the code of other lessons. Only the prompt's thread uses this class.
  */
 final class ProgramLoader {
     private static final Set<String> IMMUTABLE_TYPES = Set.of("String", "Duration");
@@ -54,13 +54,13 @@ final class ProgramLoader {
     private boolean wasUsed;
 
     /**
-     * A program as the session is to have it.
+     * A version of the program to load.
      *
-     * @param attempt a new one has a new JVM, in which variables must be initialized again
+     * @param attempt a new attempt has a new JVM, in which variables must be initialized again
      * @param helpers the definitions from outside the file that the program uses
      */
     record Version(AttemptSession attempt, String fileName, ProgramLayout layout, List<ParsedInput> helpers) {
-        /** The order of the helpers changes when they move into the program's class. */
+        /** Ignores the order of the helpers, which changes when they move into the program's class. */
         boolean isSameAs(Version other) {
             return attempt.equals(other.attempt)
                     && layout.source().text().equals(other.layout.source().text())
@@ -97,7 +97,7 @@ final class ProgramLoader {
         return fromFile.computeIfAbsent(book.firstStage(lesson), any -> new HashSet<>());
     }
 
-    /** What the lesson's program may use. Variables come last, because their initializers need the rest. */
+    /** The definitions that the lesson's program may use. Variables come last, because their initializers need the others. */
     List<ParsedInput> helpers(LessonId lesson) {
         List<ParsedInput> stored = declarationsAmong(definitions.of(lesson));
         return Stream.concat(
@@ -121,7 +121,7 @@ final class ProgramLoader {
         wasUsed = true;
     }
 
-    /** Whether loading that version would take values from fields that the learner has worked with. */
+    /** Whether loading that version would reset fields whose values the learner may have changed. */
     boolean wouldResetFields(LessonId lesson, Version version) {
         return wasUsed
                 && lastAttempt.equals(Optional.of(version.attempt()))
@@ -142,7 +142,7 @@ final class ProgramLoader {
     }
 
     /**
-     * Defines the whole program anew, as a grader would.
+     * Defines the whole program from scratch, as a grader would.
      *
      * @param obsolete selects further definitions to remove from the session
      * @return the evaluations that failed
@@ -168,7 +168,7 @@ final class ProgramLoader {
         return failed;
     }
 
-    /** JShell splits a line into its snippets, and may add a semicolon. */
+    /** Whether the snippets cover the input. They need not equal it, because JShell splits a line and may add a semicolon. */
     private static boolean isAmong(List<ParsedInput> snippets, ParsedInput input) {
         return input.declarations().stream()
                 .allMatch(declared -> snippets.stream()
@@ -195,7 +195,7 @@ final class ProgramLoader {
                         version.fileName(),
                         new SubmittedProgram(version.layout().source().text(), helpers, "").code())
                 .members();
-        // Dropping a name drops all of its overloads.
+        // Read the session again, because dropping a name has dropped all of its overloads, which may include helpers.
         List<ParsedInput> present = inSession();
         version.helpers().stream()
                 .filter(each -> members.contains(each.text()) || !present.contains(each))
@@ -204,8 +204,8 @@ final class ProgramLoader {
     }
 
     /**
-     * Removes what came from the file, and what the next declarations replace. Imports that stay are kept, because each one recompiles all
-     * snippets. So are the trial lines that have run.
+     * Removes the snippets that came from the file, and those that the next declarations replace. Imports that are still needed are kept,
+     * because each change of an import recompiles all snippets. Trial lines that have already run are kept too.
      */
     private void unload(
             LessonId lesson, List<ParsedInput> next, List<ParsedInput> trialLines, Predicate<ParsedInput> obsolete) {
@@ -218,7 +218,8 @@ final class ProgramLoader {
                 .filter(each -> !(each.isImport() && (next.contains(each) || predefined.contains(each.text()))))
                 .filter(each -> trialLines.stream().noneMatch(each::redefines))
                 .toList();
-        // JShell can crash when it recompiles a method whose parameter's type is gone, so such methods go first.
+        // JShell can crash when it recompiles a method whose parameter type was dropped, so such methods are dropped
+        // first.
         Stream<ParsedInput> dependent = inSession().stream()
                 .filter(each -> each.isMethod()
                         && removed.stream()
@@ -233,15 +234,17 @@ final class ProgramLoader {
         fromFile(lesson).clear();
     }
 
-    /** The file has that declaration now. A snippet may have taken the place of its member. */
+    /**
+     * Records a typed declaration that was written to the file. It forces a reload, because the snippet may have replaced a class member.
+     */
     void noteTyped(LessonId lesson, ParsedInput typed) {
         noteDefined(lesson, List.of(typed));
         loaded = Optional.empty();
     }
 
-    /** These declarations are in the file, so the session's versions of them are no helpers. */
+    /** Records that these declarations are in the file, so that the session's versions of them are not treated as helpers. */
     private void noteDefined(LessonId lesson, List<ParsedInput> declarations) {
-        // A line may have a variable together with its set-up, and then counts as no declaration.
+        // A line with both a variable and its set-up is not classified as a declaration, so compare its text.
         Predicate<ParsedInput> isAmong = each -> declarations.stream()
                 .anyMatch(input -> input.isDeclaration()
                         ? each.redefines(input)
@@ -256,14 +259,14 @@ final class ProgramLoader {
                 .forEach(fromFile(lesson)::add);
     }
 
-    /** What this input has declared in the session does not come from the file. */
+    /** Records that the input has redefined names in the session, so that they no longer come from the file. */
     void noteReplaced(LessonId lesson, ParsedInput input) {
         if (fromFile(lesson).removeIf(input::redefines)) {
             loaded = Optional.empty();
         }
     }
 
-    /** The session refuses to check a name whose last declaration it has rejected, until the next load. */
+    /** Forces a reload if the rejected input redefines a name of the program, because the session refuses to check it until then. */
     void noteRejected(LessonId lesson, ParsedInput input) {
         boolean mayBeChecked = Stream.concat(
                         fromFile(lesson).stream(), loaded.stream().flatMap(each -> each.helpers().stream()))
@@ -282,7 +285,7 @@ final class ProgramLoader {
         return !pending.isEmpty();
     }
 
-    /** Returns false if the input is none of the pending ones. */
+    /** Records that a pending declaration has run. Returns false if the input is not a pending one. */
     boolean noteOpened(LessonId lesson, ParsedInput input, Evaluation evaluation) {
         boolean wasPending = pending.remove(input);
         if (wasPending) {
@@ -292,7 +295,7 @@ final class ProgramLoader {
         return wasPending;
     }
 
-    /** Ctrl-C may have kept the prompt from running all declarations. */
+    /** Forces a reload if declarations are still pending, for example after Ctrl-C. */
     void endOpening() {
         loaded = loaded.filter(any -> pending.isEmpty());
         pending.clear();

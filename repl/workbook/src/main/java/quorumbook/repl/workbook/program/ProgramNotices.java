@@ -15,7 +15,7 @@ import quorumbook.repl.input.ProgramSource;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Tells the learner that typed code has left the program with an error, and shows its warnings. */
+/** Builds the notices about the learner's program: compile errors that typed code has caused, and warnings. */
 public final class ProgramNotices {
     private final LearnerProgram program;
 
@@ -35,7 +35,7 @@ public final class ProgramNotices {
         hasChanged = true;
     }
 
-    /** What is new since the last call. */
+    /** The errors or warnings that are new since the last call. */
     Page afterTyping() {
         Optional<ProgramSource> saved =
                 program.readable().filter(each -> hasChanged || !warnedLines.containsAll(script.leftOut(each)));
@@ -51,19 +51,19 @@ public final class ProgramNotices {
                 Texts.of("{0} does not compile now. Line {1}: {2}", first.file(), first.line(), first.summary())));
     }
 
-    /** A failure may be due to a variable that the learner takes for a field. */
+    /** Notes on the lines that no worker runs, because a failure may be due to a variable that the learner mistakes for a field. */
     public Page trialVariables(ProgramSource saved) {
         return page(TrialLine.notes(program.layout(saved).trialLines()));
     }
 
-    /** All warnings about the program, also those that were shown before. */
+    /** All warnings about the program, including those that were shown before. */
     public Page warnings(ProgramSource saved) {
         warnedLines.clear();
 
         return newWarnings(saved);
     }
 
-    /** The same for the beginning of this verdict. */
+    /** All warnings about the program, in the form that is shown above this report's verdict. */
     public Page warningsBefore(Report report, ProgramSource saved) {
         warnedLines.clear();
         newLeftOutCode(saved);
@@ -76,7 +76,7 @@ public final class ProgramNotices {
         return page(newLeftOutCode(saved)).then(newCompilerWarnings(saved));
     }
 
-    /** Notes these lines as shown. */
+    /** The warnings about skipped code that have not been shown yet. Records them as shown. */
     private List<String> newLeftOutCode(ProgramSource saved) {
         List<TrialLine> inFile = program.layout(saved).trialLines().stream()
                 .filter(each -> each.changesProgram()

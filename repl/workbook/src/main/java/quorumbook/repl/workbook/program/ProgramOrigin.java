@@ -52,7 +52,7 @@ public record ProgramOrigin(
         return Optional.of(starter.withTask((code + rest).stripTrailing() + "\n"));
     }
 
-    /** The copies of opened files have the comments between the definitions. */
+    /** The text of the stored copies of opened files. Only they have the comments between the definitions. */
     private String openedFiles() throws IOException {
         Path folder = Path.of(definitions.file(starter.lesson()) + ".opened");
         StringBuilder texts = new StringBuilder();

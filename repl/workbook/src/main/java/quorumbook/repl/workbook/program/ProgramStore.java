@@ -49,7 +49,7 @@ public final class ProgramStore {
         return Optional.ofNullable(programs.get(lesson));
     }
 
-    /** Tries once more to write the programs that the disk has refused. */
+    /** Tries again to write the programs whose last write failed. */
     public synchronized void flush() {
         for (LearnerProgram each : programs.values()) {
             try {
@@ -65,7 +65,7 @@ public final class ProgramStore {
         return data.resolve("programs").resolve(location + ".jsh");
     }
 
-    /** Returns the numbered file beside the scratch file that has the text. */
+    /** Writes the text to a new numbered file beside the scratch file, and returns that file. */
     public Path keepScratchCopy(LabId location, String text) throws IOException {
         return new LessonFiles(data.resolve("programs")).lockAndKeepCopy(LessonId.of(location.toString()), text);
     }

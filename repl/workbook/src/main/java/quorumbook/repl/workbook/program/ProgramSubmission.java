@@ -22,20 +22,21 @@ import quorumbook.repl.input.SubmittedProgram;
 import quorumbook.repl.workbook.handin.HandInLines;
 
 /**
- * Writes the submission of a programming exercise: the program with its line numbers, what it uses, and the attempt's set-up.
+ * Builds the submission of a programming exercise: the program with its line numbers preserved, the helpers that it uses, and the typed
+ * inputs that prepared the cluster.
  *
- * @param inputs those of the attempt, in their order
+ * @param inputs the attempt's inputs, in their order
  */
 public record ProgramSubmission(
         LearnerProgram program, AttemptSession session, Examples examples, List<String> inputs) {
-    /** Java reaches the cluster only through these, or through a client. */
+    /** Java can reach the cluster only through these methods, or through a predefined client. */
     private static final Set<String> ADDRESSES = Set.of("connectString(", "bootstrapServers(");
 
     private static final Pattern ONLY_READS =
             Pattern.compile("zk\\s+(?:ls|get|stat|getAcl)\\b|kafka-.*--(?:describe|list)\\b");
 
     /**
-     * @param header two lines; they replace the file's first two if those are free, and otherwise go to the end
+     * @param header two lines; they replace the file's first two if those are empty comments, and are appended otherwise
      * @param leftOut see {@link TypedScript#leftOut}
      */
     public String text(ProgramSource code, String header, List<String> leftOut) {
@@ -61,17 +62,17 @@ public record ProgramSubmission(
         return all.startsWith(free) ? header + all.substring(free.length()) : all + "\n" + header;
     }
 
-    /** Set-up stays in its place. An earlier version of a static block is not handed in. */
+    /** Such inputs are not handed in as typed lines: set-up is already in the file, and a typed static block may be an earlier version. */
     private boolean isInitializer(ParsedInput input, ProgramSource code) {
         return program.layout(code).isSetUp(input) || TrialLines.isAlwaysAMember(input);
     }
 
-    /** The grader could take the statement for set-up, because the calls around it become comments. */
+    /** Comments the statement out with a mark. Otherwise the grader could mistake it for set-up, once the calls around it are comments. */
     private static String asLeftOut(String statement) {
         return LeftOutCode.MARK + statement.replace("\n", "\n// ");
     }
 
-    /** An action that has run becomes a comment. It is among the typed inputs, in the order in which it ran. */
+    /** The text to hand in for an input of the file. An action that has run is commented out, because the typed inputs already have it. */
     private String written(ProgramSource.Placed placed, ProgramLayout layout, List<String> everything) {
         ParsedInput input = placed.input();
         boolean isAction = !layout.isLoaded(placed);
@@ -92,8 +93,8 @@ public record ProgramSubmission(
     }
 
     /**
-     * The inputs that a check or the program may depend on. Calls of the program are left out, because they ran earlier versions.
-     * So are the examples, except in a teacher's exercise, whose check may need what they created.
+     * The typed inputs that a check or the program may depend on. Calls of the program are left out, because they ran earlier versions. So
+     * are the examples, except in a teacher's exercise, whose check may need what they created.
      */
     private List<ParsedInput> typed(ProgramSource code) {
         boolean keepsExamples = program.starter()
@@ -103,7 +104,7 @@ public record ProgramSubmission(
                 .isPresent();
         List<ParsedInput> helpers = program.helpersOf(code.inputs());
         Set<String> unavailable = new HashSet<>();
-        // A helper that has left the file may have created the topic that the check needs.
+        // Keep helpers that were removed from the file, because one may have created the topic that the check needs.
         List<ParsedInput> removedHelpers = new ArrayList<>();
         for (ParsedInput removed : program.removedFrom(code)) {
             boolean wouldChangeProgram = !Collections.disjoint(

@@ -20,7 +20,7 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 
-/** Every change that the prompt makes to a program's file. Each is announced in one line, with the command that takes it back. */
+/** Makes all changes of the prompt to a program's file. It reports each change in one line, with the command that undoes it. */
 record ProgramWriter(
         ProgramFile file, Supplier<ProgramSource> saved, Function<ProgramSource, ProgramLayout> layout, Screen screen) {
     /** Adds typed statements and the variables between them as one change. */
@@ -97,7 +97,7 @@ record ProgramWriter(
         return typed.isVariable() && program.declarations().stream().anyMatch(typed::redefines);
     }
 
-    /** A variable takes its set-up with it. */
+    /** Removes declarations. A variable's set-up statements are removed with it. */
     void remove(Predicate<Declaration> removed) {
         write(
                 before -> {
@@ -124,7 +124,7 @@ record ProgramWriter(
         return declarations.map(Declaration::label).distinct().collect(Collectors.joining(", "));
     }
 
-    /** Only an overloaded method gets its parameters, so that the line fits one row. */
+    /** The names for a message. Parameters are shown only for an overloaded method, so that the message fits on one line. */
     private static String names(ProgramSource program, Stream<Declaration> declarations) {
         Predicate<Declaration> isOverloaded =
                 one -> declared(program).anyMatch(each -> each.name().equals(one.name()) && !each.replaces(one));
@@ -149,7 +149,7 @@ record ProgramWriter(
         String about(ProgramSource before) throws IOException;
     }
 
-    /** Applies the edit to the latest text, again if another editor saves meanwhile. */
+    /** Applies the edit to the latest text, and retries if another editor saves meanwhile. */
     private ProgramSource write(UnaryOperator<ProgramSource> edit, Announcement announcement) {
         while (true) {
             ProgramSource before = saved.get();
@@ -158,7 +158,7 @@ record ProgramWriter(
                 return after;
             }
             try {
-                // This makes the copy, which must exist before the file changes.
+                // Building the announcement also saves the copy for undo, which must exist before the file changes.
                 String line = announcement.about(before);
                 if (file.save(after.text(), ProgramFile.Saved.of(before.text()).version())
                         .isPresent()) {

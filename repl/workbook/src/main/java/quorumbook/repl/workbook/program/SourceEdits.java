@@ -17,14 +17,14 @@ import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ProgramSource;
 import quorumbook.repl.input.ProgramSource.Placed;
 
-/** The edits that the prompt makes to a program, as pure functions. All other declarations and all comments survive them. */
+/** The edits that the prompt makes to a program, as pure functions. They preserve all other declarations and all comments. */
 public final class SourceEdits {
     private SourceEdits() {}
 
     /**
-     * The program with that declaration in place of its earlier versions, or else added.
+     * The program with the typed declaration, which replaces its earlier versions or is added.
      *
-     * @param comments the lines to put above it, below those of the earlier version
+     * @param comments the comment lines to put above it, after those of the earlier version
      * @param superseded selects further inputs that it replaces
      */
     public static ProgramSource with(
@@ -65,7 +65,7 @@ public final class SourceEdits {
     }
 
     /**
-     * A statement goes below the variables that it uses, their other set-up, and what was made from them before it.
+     * Inserts a statement below the variables that it uses, their earlier set-up, and the inputs that have used their earlier values.
      *
      * @param setUp by the text of an input, the variables that it sets up
      */
@@ -96,7 +96,10 @@ public final class SourceEdits {
         return result;
     }
 
-    /** A variable that is typed again loses its set-up, as in JShell. It also loses its place if what it uses is set up further down. */
+    /**
+     * Prepares for a variable that is typed again. Its set-up is removed, as in JShell. Its old declaration is removed too if the new one
+     * uses a variable that is set up further down, so that it is inserted lower.
+     */
     static ProgramSource preparedFor(ProgramLayout layout, ParsedInput variable) {
         boolean isTooHigh = matching(layout.source(), variable::redefines)
                 .anyMatch(old -> layout.setUpOf(variable.uses()).stream().anyMatch(each -> each.start() > old.start()));
@@ -115,7 +118,7 @@ public final class SourceEdits {
         return Stream.concat(comments, Stream.of(code)).toList();
     }
 
-    /** The earlier input with the typed code in place of what that declares again. */
+    /** The earlier input, with the typed code replacing the part that it redeclares. */
     private static String merged(ParsedInput earlier, ParsedInput typed) {
         List<Declaration> replaced = earlier.declarations().stream()
                 .filter(each -> typed.replaces(each) || !typed.redefines(earlier))
@@ -129,7 +132,10 @@ public final class SourceEdits {
                         .strip();
     }
 
-    /** Imports go to the top. Fields and their set-up go below the earlier ones, but above what runs with them. The rest goes last. */
+    /**
+     * The line at which a new input is inserted. Imports go to the top. Fields and their set-up go below the earlier fields, but above any
+     * statement or field that uses them. Methods and types go last.
+     */
     private static int usualPlace(ProgramSource program, ParsedInput typed) {
         if (typed.isImport() && !program.placed().isEmpty()) {
             return program.placed().stream()
@@ -169,8 +175,8 @@ public final class SourceEdits {
     }
 
     /**
-     * Members may stand in any order, except that fields are initialized from the top down. So this moves up the variables that an
-     * initializer now needs. Nothing moves down, so no use loses its declaration.
+     * Moves up the variables that an initializer needs after this edit, because fields are initialized from the top down. Other members may
+     * be in any order. Nothing moves down, so no use ends up above its declaration.
      */
     private static ProgramSource inOrder(ProgramSource program, ParsedInput typed) {
         List<ParsedInput> all = program.declarations();
@@ -202,7 +208,7 @@ public final class SourceEdits {
                         .noneMatch(each -> upper.start() < each.start() && each.start() < lower.start());
     }
 
-    /** What must stand above it. If two variables need each other, no order helps. */
+    /** The inputs that must be above {@code user}. Variables that need each other are ignored, because no order would help. */
     private static List<ParsedInput> prerequisites(ParsedInput user, List<ParsedInput> all) {
         List<ParsedInput> needed = user.isVariable() ? ParsedInput.neededBy(List.of(user), all) : List.of();
         return all.stream()
@@ -211,7 +217,7 @@ public final class SourceEdits {
                 .toList();
     }
 
-    /** Whether a check could call the same method in both. It takes the lower one, and never a class that other code uses. */
+    /** Whether both inputs have a method that a check could call. A check uses the lower one, and never a class that other code uses. */
     private static boolean areRivals(ParsedInput one, ParsedInput other, List<ParsedInput> all) {
         Predicate<ParsedInput> isCallable =
                 input -> input.isMethod() || all.stream().noneMatch(each -> !each.equals(input) && each.needs(input));

@@ -28,7 +28,7 @@ public record Starter(Book book, LessonId lesson, Tasks tasks) {
     private static final String END_OF_TASK = "// " + "-".repeat(WIDTH - 3);
     private static final Pattern TASK_COMMENT = Pattern.compile("\\A(?://.*\n)+?" + END_OF_TASK + "\n+");
 
-    /** Cuts the task out of a lesson: all of it as plain text, and its rules as Markdown. */
+    /** Functions that extract the task from a lesson: {@code whole} as plain text, and only its {@code rules} as Markdown. */
     public record Tasks(Function<Lesson, String> whole, Function<Lesson, String> rules) {}
 
     String code() {
@@ -58,7 +58,9 @@ public record Starter(Book book, LessonId lesson, Tasks tasks) {
                 .toList();
     }
 
-    /** The code below this lesson's task, in place of another stage's. A submission has its header in the first two lines. */
+    /**
+     * The code below this lesson's task, which replaces another stage's task. The first two lines are reserved for a submission's header.
+     */
     String withTask(String code) {
         String rules = tasks.rules().apply(Translator.current().lesson(book.lesson(lesson)));
         Page task = Page.writing()
@@ -74,7 +76,9 @@ public record Starter(Book book, LessonId lesson, Tasks tasks) {
         return "// " + lesson + "\n//\n" + comment + END_OF_TASK + "\n\n" + withoutTask(code);
     }
 
-    /** The file outlives an attempt's values. A command names one as {@code $app}, and Java as {@code given("app")}. */
+    /**
+     * Replaces placeholders by references, because the file outlives an attempt: {@code $app} in commands, {@code given("app")} in Java.
+     */
     private static String withoutValues(String task) {
         return task.replaceAll("\"\\$\\{(\\w+)}\"", "given(\"$1\")")
                 .replaceAll("\"\\$\\{(\\w+)}", "given(\"$1\") + \"")
@@ -85,7 +89,7 @@ public record Starter(Book book, LessonId lesson, Tasks tasks) {
         return TASK_COMMENT.matcher(program).replaceFirst("");
     }
 
-    /** Where an editor begins: at the first TODO, or else below the task. The first line is 1. */
+    /** The line at which an editor opens, counted from 1: the first TODO, or else the line below the task. */
     public static int lineToEdit(String program) {
         int code = program.length() - withoutTask(program).length();
         return program.substring(0, Math.max(code, program.indexOf("TODO", code)))

@@ -16,8 +16,8 @@ import quorumbook.repl.input.ParsedMembers;
 import quorumbook.repl.input.ProgramSource;
 
 /**
- * The members of the program's class in one text that was typed or pasted. JShell does not get them, because it would refuse valid
- * Java. They are compiled where they will stand: in the program.
+ * The members of the program's class in one typed or pasted text. They are compiled inside the program instead of by JShell, which would
+ * reject some valid Java.
  */
 final class TypedMembers {
 
@@ -27,11 +27,11 @@ final class TypedMembers {
     private @Nullable List<ParsedInput> inputs;
     private @Nullable ProgramLayout layout;
 
-    /** The program with all members of the text. One compilation then judges them all. */
+    /** The program with all members of the text added, so that one compilation finds the errors of all. */
     private @Nullable Compiled together;
 
     private record Compiled(String text, List<CompileProblem> errors) {
-        /** With their positions in the member. Empty if a later version has replaced it. */
+        /** The member's errors, with positions relative to it. Empty if a later version has replaced the member. */
         Optional<List<CompileProblem>> errorsOf(ParsedInput member) {
             String code = member.terminated();
             int start = text.lastIndexOf(code);
@@ -50,7 +50,7 @@ final class TypedMembers {
         this.text = text;
     }
 
-    /** It has the comments between the inputs. */
+    /** The whole text, including the comments between the inputs. */
     String text() {
         return text;
     }
@@ -62,7 +62,7 @@ final class TypedMembers {
         return inputs;
     }
 
-    /** A variable or a block may also be an experiment, which JShell runs at once. */
+    /** Whether the input is a member. A variable or a block may instead be an experiment, which JShell runs at once. */
     boolean contains(ParsedInput input) {
         boolean isCandidate = input.isDeclaration() || input.isInitializerBlock();
         if (!isCandidate
@@ -77,13 +77,15 @@ final class TypedMembers {
                         && !isScript());
     }
 
-    /** The variables of a script must exist when its statements run, so JShell gets them. See {@link TypedScript}. */
+    /**
+     * Whether the text has set-up statements. JShell then gets its variables, as they must exist when those run. See {@link TypedScript}.
+     */
     private boolean isScript() {
         return layout().hasSetUpFrom(
                         layout().source().text().lines().count() - text.lines().count() + 1);
     }
 
-    /** That of the program with the whole text below its declarations. */
+    /** The layout of the program's declarations followed by the whole text. */
     private ProgramLayout layout() {
         if (layout == null) {
             String saved = InputReader.write(
@@ -103,7 +105,7 @@ final class TypedMembers {
                 .noneMatch(this::contains);
     }
 
-    /** Judges a member. Nothing runs, and the file stays as it is. */
+    /** Compiles a member within the program. No code runs, and the file is not changed. */
     Evaluation compile(ParsedInput member) {
         if (together == null) {
             together = compileWith(inputs().stream()
@@ -126,7 +128,10 @@ final class TypedMembers {
         return new Compiled(edited.text(), program.compiler().allErrors(edited.text(), helpers));
     }
 
-    /** A block has no name. It replaces the same block, and one from another text that sets up one of the same fields. */
+    /**
+     * Selects the blocks that a typed initializer block replaces, since blocks have no names: an equal block, and any block from another
+     * text that uses one of the same fields.
+     */
     Predicate<ParsedInput> earlierVersionsOfBlock(ParsedInput typed) {
         if (!typed.isInitializerBlock()) {
             return any -> false;

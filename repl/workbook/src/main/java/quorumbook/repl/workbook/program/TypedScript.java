@@ -20,8 +20,8 @@ import quorumbook.repl.input.ProgramSource;
 import quorumbook.repl.input.ProgramSource.Placed;
 
 /**
- * The variables and statements that were typed in an attempt, in their order. It asks the compiler which of them are the program's set-up,
- * so that the rule is the same as in the file.
+ * The variables and statements that were typed in an attempt, in their order. The compiler decides which of them set up the program's
+ * variables, so that the same rule applies as in the file.
  */
 final class TypedScript {
     private static final Pattern CALLBACK = Pattern.compile("->|::|\\bnew\\b[^;]*\\{");
@@ -33,7 +33,7 @@ final class TypedScript {
     /** The text of the program whose variables the statements in {@link #leftOut} have changed. */
     private String changedProgram = "";
 
-    /** Present if the task's methods were called since they last changed. */
+    /** The last call of one of the task's methods; empty if there was none since those methods last changed. */
     private Optional<ParsedInput> lastCall = Optional.empty();
 
     private static final class Line {
@@ -41,7 +41,7 @@ final class TypedScript {
         private final boolean isRecreation;
         private boolean isInFile;
 
-        /** Whether no method of the task has been typed or called since. */
+        /** True until a method of the task is typed or called after this line. */
         private boolean isRecent = true;
 
         Line(ParsedInput input, boolean isRecreation) {
@@ -55,7 +55,7 @@ final class TypedScript {
     }
 
     /**
-     * A variable or a statement that the file needs now.
+     * A typed variable or statement that has to be added to the file.
      *
      * @param setsUp the names of the variables that it sets up
      * @param typedBefore selects the inputs of the file that must not see its effect
@@ -66,7 +66,10 @@ final class TypedScript {
         this.program = program;
     }
 
-    /** Returns whether the caller is to write it to the file. A {@link Recreation} comes with the {@link #additions} instead. */
+    /**
+     * Records a typed variable, and returns whether the caller must write it to the file. A {@link Recreation} is returned by
+     * {@link #additions} instead.
+     */
     boolean addVariable(ParsedInput variable, boolean isForFile) {
         List<ParsedInput> earlier = new ArrayList<>(program.saved().inputs());
         lines.stream().filter(each -> !each.isInFile).forEach(each -> earlier.add(each.forFile()));
@@ -83,7 +86,7 @@ final class TypedScript {
         return line.isInFile;
     }
 
-    /** These variables are gone, and with them what was done to them alone. */
+    /** Forgets these variables, and the statements that changed only them. */
     void forget(Set<String> variables) {
         lines.removeIf(each -> each.input.isVariable()
                 ? !Collections.disjoint(variables, each.input.names())
@@ -95,7 +98,7 @@ final class TypedScript {
         return !changed.isEmpty() && variables.containsAll(changed);
     }
 
-    /** Whether it uses a variable that the learner has typed. */
+    /** Whether the statement uses a variable that the learner has typed. */
     boolean isUsedBy(ParsedInput statement) {
         return lines.stream().anyMatch(each -> statement.needs(each.input));
     }
@@ -127,7 +130,7 @@ final class TypedScript {
         }
     }
 
-    /** A lambda or an anonymous class may only store the call. */
+    /** Whether the input calls a method of the task. False if it has a lambda or an anonymous class, which may not run the call yet. */
     private boolean callsTask(ParsedInput input) {
         boolean hasCallback = CALLBACK.matcher(input.text()).find();
         return !hasCallback
@@ -135,7 +138,9 @@ final class TypedScript {
                         .anyMatch(name -> input.uses().contains(name + "("));
     }
 
-    /** A method of the task was typed, edited or called. Later statements are no longer directly below the earlier variables. */
+    /**
+     * Records that a method of the task was typed, edited or called. Later statements then do not directly follow the earlier variables.
+     */
     void noteTask() {
         lines.forEach(each -> each.isRecent = false);
         lastCall = Optional.empty();
@@ -146,12 +151,15 @@ final class TypedScript {
         lastCall = Optional.of(call);
     }
 
-    /** The statements that have changed a variable of that program at the prompt only. An edit initializes the variables again. */
+    /**
+     * The typed statements that have changed a variable of the program, but are not in its file. Empty after an edit, which initializes the
+     * variables again.
+     */
     List<String> leftOut(ProgramSource saved) {
         return saved.text().equals(changedProgram) ? List.copyOf(leftOut) : List.of();
     }
 
-    /** The set-up that the file lacks, and the variables around it, in the order in which they were typed. Each is returned once. */
+    /** The set-up statements that the file lacks, and the variables that they need, in the order of typing. Each is returned only once. */
     List<Addition> additions() {
         List<Line> related = related();
         if (related.stream().allMatch(each -> each.isInFile)) {
@@ -187,7 +195,10 @@ final class TypedScript {
         return additions;
     }
 
-    /** Only the first use of one of its variables can make a statement set-up. Keeping the others would slow down every later input. */
+    /**
+     * Whether the statement can no longer become set-up, because the program already uses all of its variables. Such statements are
+     * dropped, since they would slow down every later input.
+     */
     private boolean staysAnExperiment(Line line) {
         if (line.isInFile || line.input.isDeclaration()) {
             return false;
@@ -202,12 +213,12 @@ final class TypedScript {
                 .allMatch(inUse::contains);
     }
 
-    /** The lines that share names with the program, also through each other. The others need not be compiled. */
+    /** The lines that share names with the program, directly or through other lines. The others need not be compiled. */
     private List<Line> related() {
         List<ParsedInput> declared = program.saved().declarations().stream()
                 .filter(each -> !each.isImport())
                 .toList();
-        // An editor may have declared a typed variable anew.
+        // Forget typed variables that the file declares meanwhile, for example after an edit.
         lines.stream()
                 .filter(each -> !each.isInFile
                         && !each.isRecreation
@@ -226,7 +237,7 @@ final class TypedScript {
         return open.stream().filter(each -> reached.contains(each.input)).toList();
     }
 
-    /** With their set-up, except for the statements among those lines, which would stand there twice. */
+    /** The file's fields and their set-up, without the statements that are also among the typed lines and would otherwise appear twice. */
     private List<ParsedInput> savedFieldsBefore(List<Line> typed) {
         List<String> repeated = typed.stream()
                 .filter(each -> each.isInFile && !each.input.isDeclaration())
