@@ -18,11 +18,11 @@ import quorumbook.repl.proof.Answer;
  */
 public record OtherSolution(String name, String advice, Optional<String> code) {
     /**
-     * Those that the lesson describes come first, in its order. A drill's other causes are still to be solved, so their repairs are
-     * left out.
+     * The other solutions, first those that the lesson describes, in its order. For a drill, the repairs of other causes are left out,
+     * because the learner has yet to solve them.
      *
      * @param right the answers whose code may be shown
-     * @param seed that of the attempt that passed
+     * @param seed the seed of the attempt that passed
      */
     public static List<OtherSolution> of(Lesson lesson, Lab lab, List<Answer> right, long seed) {
         Map<String, OtherSolution> all = new LinkedHashMap<>();

@@ -10,12 +10,14 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Trial;
 
-/** What a passing program went through, phase by phase, with its requests beside the model answer's. */
+/** Compares a passing program with the model answer: for each phase of the trial, the cases passed and the number of requests. */
 public record ProgramComparison(List<Phase> phases) {
     /**
-     * @param cases how many it passed; 1 in a phase without a search
-     * @param requests in the undisturbed cases; empty if the history has no count
-     * @param modelRequests empty also if the model answer was recorded with another revision of the trial
+     * One phase of the trial.
+     *
+     * @param cases how many cases the program passed; 1 in a phase without a fault search
+     * @param requests the number of requests in the cases without a fault; empty if the history has no count
+     * @param modelRequests the same for the model answer; also empty if that was recorded with another revision of the trial
      */
     public record Phase(String name, long cases, Optional<Long> requests, Optional<Long> modelRequests) {}
 

@@ -21,7 +21,7 @@ public record QuizAnswer(Instant at, LessonId lesson, String question, int optio
         return lesson + " " + question + " " + option + (isRight ? " right" : " wrong");
     }
 
-    /** Empty if the words are not those of an answer. */
+    /** Parses the details of a journal entry. Empty if they are not a quiz answer. */
     public static Optional<QuizAnswer> parse(Instant at, String words) {
         Matcher found = WORDS.matcher(words);
         return found.matches()

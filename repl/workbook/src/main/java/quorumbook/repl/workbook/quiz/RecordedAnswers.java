@@ -48,7 +48,7 @@ public record RecordedAnswers(List<Answer> all) {
                                 report.lab(), report.seed(), List.of(withoutAdvice(judged)), report.history())));
     }
 
-    /** The commands that a failure suggests would look at the reader's own cluster. */
+    /** Removes the suggested command, because it would inspect the reader's own cluster instead of the recorded one. */
     private static Report.Judged withoutAdvice(Report.Judged judged) {
         return judged.verdict() instanceof Verdict.Fail fail
                 ? new Report.Judged(judged.check(), new Verdict.Fail(fail.expected(), fail.actual(), "", fail.events()))

@@ -25,7 +25,8 @@ public final class ReviewSchedule {
             String key = answer.lesson() + " " + answer.question();
             LocalDate day = LocalDate.ofInstant(answer.at(), zone);
             Entry before = entries.getOrDefault(key, new Entry(answer.lesson(), answer.question(), 0, day));
-            // Repeating a quiz directly after reading its explanations shows nothing about memory.
+            // Ignore a right answer before the due day. Repeating a quiz right after its explanations shows nothing
+            // about memory.
             if (!answer.isRight() || !day.isBefore(before.due())) {
                 int streak = answer.isRight() ? before.streak() + 1 : 0;
                 int days = INTERVAL_DAYS.get(Math.min(streak, INTERVAL_DAYS.size() - 1));

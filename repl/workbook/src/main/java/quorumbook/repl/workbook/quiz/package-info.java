@@ -1,4 +1,4 @@
-/** What follows a pass: questions, their review schedule and the recordings that they show. It knows no prompt and no terminal. */
+/** The quiz questions, review schedule and other solutions that follow a pass. This package does not depend on the prompt or a terminal. */
 @NullMarked
 package quorumbook.repl.workbook.quiz;
 
