@@ -30,7 +30,7 @@ public final class LessonSearch {
     /** @param isUnknownError whether the query looks like an error, and the glossary has no entry for it */
     public record Results(List<Glossary.Entry> entries, List<Hit> hits, boolean isUnknownError) {}
 
-    /** @param passage the first one with the most terms */
+    /** @param passage the first of the passages that contain the most terms */
     public record Hit(LessonId lesson, String title, SearchIndex.Passage passage, String excerpt) {}
 
     /** A lesson with its normalized texts. */
@@ -69,7 +69,9 @@ public final class LessonSearch {
                         .collect(joining("\n")));
     }
 
-    /** The lessons with all the terms, best first. If nothing else is found, those with the most terms, and more than half. */
+    /**
+     * Finds the lessons with all the terms, best first. If nothing else is found, it takes those with the most terms, if that is over half.
+     */
     public Results find(String typed) {
         // A Chinese input method types full-width letters and punctuation.
         String query = Normalizer.normalize(typed, Normalizer.Form.NFKC)
@@ -80,7 +82,8 @@ public final class LessonSearch {
         List<Glossary.Entry> known = Glossary.search(query);
         List<Glossary.Entry> entries = (known.isEmpty() && !isPasted ? entriesOfSubjects(terms) : known)
                 .stream().limit(MAX_ENTRIES).toList();
-        // Many lessons have each word of an error message somewhere.
+        // For an error message, require all terms in one passage, because many lessons contain each of its words
+        // somewhere.
         boolean needsOnePassage = isPasted || (!known.isEmpty() && terms.size() > 1);
         String phrase = Term.normalized(query).strip();
         List<Match> matches = texts.stream()

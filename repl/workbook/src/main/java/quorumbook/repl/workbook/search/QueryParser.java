@@ -18,14 +18,14 @@ final class QueryParser {
     static final Pattern ERROR_NAME = Pattern.compile("[A-Z]\\w*(?:Exception|Error)\\b|[A-Z]+(?:_[A-Z]+)+");
     private static final String WORD = "[a-z0-9_]+(?:[.$-][a-z0-9_]+){0,20}";
 
-    /** A pasted stack trace has hundreds. */
+    /** Limits the work for a pasted stack trace, which has hundreds of terms. */
     private static final int MAX_TERMS = 20;
 
     private final Map<String, SearchIndex.Subject> subjects = new HashMap<>();
     private final Pattern tokens;
     private final String allText;
 
-    /** @param allText normalized */
+    /** @param allText the normalized text of all lessons */
     QueryParser(List<SearchIndex.Subject> known, String allText) {
         this.allText = allText;
         known.forEach(subject -> subject.names().forEach(name -> subjects.putIfAbsent(name.replace(" ", ""), subject)));
@@ -37,14 +37,14 @@ final class QueryParser {
         tokens = Pattern.compile("(%1$s)|(%2$s)|(?:(?!%1$s)[^\\P{L}a-z]){1,40}".formatted(names, WORD));
     }
 
-    /** A name may be in the plural, but not the start of a longer word or of a setting. */
+    /** The pattern for the end of a subject's name. It allows a plural, but not the start of a longer word or of a setting's name. */
     private static String ending(String name) {
         return (name.length() > 4 ? "(?:e?s)?" : "") + "(?![.$-]?[a-z0-9_])";
     }
 
     List<Term> terms(String query) {
-        // A question is about the error that it names. A pasted line needs all its words, since many errors share an
-        // exception.
+        // In a question, search only for the error's name. A pasted error needs all its words, because many errors
+        // share an exception.
         List<Term> errors = ERROR_NAME
                 .matcher(query)
                 .results()
@@ -81,7 +81,9 @@ final class QueryParser {
                 : Stream.of(whole);
     }
 
-    /** The longest pieces that the lessons contain. A single character among others says too little. */
+    /**
+     * Splits text without spaces, such as Chinese, into the longest pieces that occur in the lessons. Single characters are too unspecific.
+     */
     private Stream<Term> unspaced(String text) {
         List<Term> pieces = new ArrayList<>();
         int start = 0;

@@ -23,7 +23,7 @@ import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.input.ErrorText;
 import quorumbook.repl.workbook.Step;
 
-/** All that can be found in one language. Hints and quiz questions are left out, so that a result gives nothing away. */
+/** The searchable text of a course in one language. Hints and quiz questions are left out, so that a result cannot reveal a solution. */
 public record SearchIndex(List<Document> lessons, List<Subject> subjects, List<Entry> entries, Patterns patterns) {
     private static final Parser PARSER =
             Parser.builder().extensions(List.of(TablesExtension.create())).build();
@@ -42,7 +42,11 @@ public record SearchIndex(List<Document> lessons, List<Subject> subjects, List<E
      */
     public record Passage(int part, int section, String text) {}
 
-    /** @param names normalized */
+    /**
+     * A subject of the course with its synonyms.
+     *
+     * @param names the normalized names
+     */
     public record Subject(List<String> names, List<String> lessons, String entry, boolean ignored) {}
 
     /** An entry of the {@link Glossary}, for the browser. */
@@ -151,7 +155,7 @@ public record SearchIndex(List<Document> lessons, List<Subject> subjects, List<E
         return text + (isSeparate ? " " : "");
     }
 
-    /** The values of an attempt differ between readers. */
+    /** Replaces placeholders by an ellipsis, because given values differ between readers, and collapses whitespace. */
     private static String plain(String text) {
         return text.replaceAll("\\$\\{[\\w.-]+}", "…").replaceAll("\\s+", " ").strip();
     }

@@ -5,10 +5,10 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * One thing that a query asks for.
+ * One search term of a query.
  *
- * @param spellings normalized; a text has the term if it has one of them
- * @param lessons the ids of those that teach it, best first
+ * @param spellings normalized; a text contains the term if it contains one of them
+ * @param lessons the ids of the lessons that teach the term, best first
  */
 record Term(List<String> spellings, List<String> lessons) {
     private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]");
