@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 import quorumbook.labs.text.Texts;
 
-/** Says how old an observation was at the time that is drawn. It says nothing of a fresh one. */
+/** Describes how old an observation was at the moment that the page shows. The text is empty for a fresh observation. */
 record Ages(Instant drawn, StageView.Mode mode) {
     private static final long STALE_SECONDS = 3;
 

@@ -23,7 +23,7 @@ import quorumbook.labs.observe.ServerSight;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.course.PracticeCluster;
 
-/** The recording of one attempt, and its sources. Each {@code poll} method is called by one thread only. */
+/** Polls one attempt's cluster and history, and feeds its {@link Recording}. Each {@code poll} method is called by one thread only. */
 final class AttemptMonitor {
     private static final Duration FOUR_LETTER_TIMEOUT = Duration.ofMillis(500);
     private static final Set<LabId> BEFORE_ZXIDS = Set.of(PracticeCluster.WELCOME, LabId.of("zookeeper/introduction"));
@@ -74,12 +74,12 @@ final class AttemptMonitor {
         return learnerSessions;
     }
 
-    /** Whether the session is still at this attempt. */
+    /** Whether this is still the session's current attempt. */
     boolean isCurrent() {
         return session.attemptNow().equals(Optional.of(attempt));
     }
 
-    /** Takes what the workbook has observed anyway, for the status line and for checks. */
+    /** Records what the workbook has already observed for the status line and for checks. */
     void pollWorkbook() {
         Optional<Observation> observation = observation();
         if (!observation.equals(lastObserved)) {
@@ -90,7 +90,7 @@ final class AttemptMonitor {
         History history = attempt.history();
         List<Event> events = history.events();
         if (events.size() > eventsRead) {
-            // A check's own observations and votes repeat ours, later.
+            // Skip a check's own observations and votes, because they duplicate those that were recorded earlier.
             events.subList(eventsRead, events.size()).stream()
                     .filter(event -> !(event instanceof Event.Observed || event instanceof Event.Voted))
                     .forEachOrdered(recording::happened);
@@ -136,7 +136,7 @@ final class AttemptMonitor {
         }
     }
 
-    /** Empty once the session has moved on, since its observations may then be of another cluster. */
+    /** Empty once the session has started another attempt, because its observations may then be of another cluster. */
     private Optional<Observation> observation() {
         return session.observation().filter(any -> isCurrent());
     }

@@ -61,7 +61,10 @@ public final class BrowserLauncher {
         redirect = redirect.filter(file -> !file.toFile().delete());
     }
 
-    /** A browser from Snap, as on Ubuntu, has its own /tmp and cannot read hidden folders. */
+    /**
+     * The folder for the redirect file. On Linux it is the home folder, because a Snap browser, as on Ubuntu, has its own /tmp and cannot
+     * read hidden folders.
+     */
     private Path folder() {
         Path home = Path.of(environment.getOrDefault("HOME", ""));
         return system.equals("Linux") && home.isAbsolute() && Files.isWritable(home)
@@ -103,7 +106,7 @@ public final class BrowserLauncher {
     }
 
     private List<List<String>> programs() {
-        // A remote editor hands its argument to another computer, which cannot read the file.
+        // In a remote editor, the browser command runs on another computer, which cannot read the file.
         boolean isRemote = Stream.of("VSCODE_IPC_HOOK_CLI", "REMOTE_CONTAINERS", "CODESPACES")
                 .anyMatch(this::isSet);
         if (isRemote && !isSet(WSL)) {

@@ -2,7 +2,7 @@ package quorumbook.repl.workbook.web;
 
 import java.util.Locale;
 
-/** One line in the list of what happened, and how many times in a row. */
+/** One line in the live page's list of events, with the number of times that the event occurred in a row. */
 public record Caption(Kind kind, String text, int times) {
     private static final int MAX_LENGTH = 160;
 
