@@ -69,7 +69,7 @@ final class ResolvedCode {
         /** Calls a functional interface, or passes one to a library that may call it. */
         RUNS_CALLBACK,
         CALLS,
-        /** Has a loop other than a {@code for} with a condition, and so may continue for as long as the program runs. */
+        /** Has a {@code while} or {@code do} loop, or a {@code for (;;)}, and so may continue for as long as the program runs. */
         LOOPS,
         /** Declares a field for a mutable object other than a client or an executor. */
         HOLDS_OBJECT;
