@@ -194,7 +194,7 @@ public sealed interface Event {
     /** A client reported that it is about to release the resource. */
     record Released(Instant at, String client, String resource) implements Event {}
 
-    /** A client can no longer hold any resource, because it has lost its process, its session or its claim to the resource. */
+    /** A client can no longer hold any resource: its process, its session, or the means by which it held the resource is gone. */
     record Gone(Instant at, String client, String why) implements Event {}
 
     /**
