@@ -13,7 +13,7 @@ import quorumbook.labs.history.invariant.SentRecords.Content;
 import quorumbook.labs.text.Texts;
 
 /**
- * No record is in the topic more often than it was sent. A send that was refused does not count.
+ * No record is in the topic more often than it was sent. A record whose send was refused must not be there at all.
  *
  * @param least how many different records must have been acknowledged and found
  */
