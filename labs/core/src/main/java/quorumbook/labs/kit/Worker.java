@@ -238,7 +238,7 @@ public final class Worker implements AutoCloseable {
         return driver.end();
     }
 
-    /** How the current call ended, if it threw or its JVM exited. A normal return is no failure, since watchers may still be running. */
+    /** How the current call ended, if it threw or its JVM exited. A normal return is not a failure, since watchers may still run. */
     public Optional<Program.End> failure() {
         return driver.failure();
     }
