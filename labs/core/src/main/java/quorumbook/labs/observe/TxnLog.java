@@ -24,8 +24,9 @@ import org.apache.zookeeper.txn.SetDataTxn;
 import quorumbook.labs.observe.TreeChange.Kind;
 
 /**
- * ZooKeeper's transaction log, as far as we need it: a header of 16 bytes; then for each transaction a checksum, a length, so
- * many bytes, and a {@code B}. Behind the last one there are zeros (org.apache.zookeeper.server.persistence.FileTxnLog).
+ * Parses the parts of a ZooKeeper transaction log that Quorumbook needs. The file has a header of 16 bytes. Each transaction then has a
+ * checksum, a length, that many bytes, and the byte {@code B}. Zeros follow the last transaction (see
+ * org.apache.zookeeper.server.persistence.FileTxnLog).
  */
 final class TxnLog {
     private static final int MAGIC = 0x5a4b4c47; // ZKLG
@@ -35,17 +36,17 @@ final class TxnLog {
     private static final int TIME = 20;
     private static final int TYPE = 28;
     private static final int BODY = 32;
-    /** What the servers do on their own has no number of a client's request (ZooKeeperServer.close). */
+    /** The client request number (cxid) of a transaction that a server began by itself, as in ZooKeeperServer.close. */
     static final int NO_REQUEST = 0;
 
     private static final byte END = 'B';
 
     private TxnLog() {}
 
-    /** One transaction: the fields of its header, and what it did. */
+    /** One transaction: the fields of its header, and its serialized body. */
     record Txn(long session, int request, Zxid zxid, Instant at, int type, byte[] body) {}
 
-    /** The last transaction that was written completely. */
+    /** The zxid of the last transaction that was written completely. */
     static Optional<Zxid> last(byte[] file) {
         List<Txn> all = all(file);
         return all.isEmpty()
@@ -61,7 +62,7 @@ final class TxnLog {
                 .toList();
     }
 
-    /** Every write of a value, oldest first; those of one transaction in its order. */
+    /** Every {@code setData}, oldest first, including those inside a multi. */
     static List<ValueWritten> valuesWritten(byte[] file) {
         return operations(file)
                 .filter(txn -> txn.type() == ZooDefs.OpCode.setData)
@@ -76,7 +77,7 @@ final class TxnLog {
                 .map(txn -> new String(read(txn.body(), new SetDataTxn()).getData(), UTF_8));
     }
 
-    /** Every creation and deletion, oldest first. Znodes that end with their session are not listed as deleted. */
+    /** Every creation and deletion, oldest first. Ephemeral znodes that are removed with their session are not listed as deleted. */
     static List<TreeChange> treeChanges(byte[] file) {
         return operations(file).flatMap(txn -> treeChange(txn).stream()).toList();
     }
@@ -147,7 +148,7 @@ final class TxnLog {
                 next = next(buffer);
             }
         } catch (BufferUnderflowException | IndexOutOfBoundsException | IllegalArgumentException torn) {
-            // A transaction that was being written when the server died does not count; its server drops it too.
+            // The server died while it wrote the last transaction. Ignore that transaction, as the server does.
             return all;
         }
         return all;

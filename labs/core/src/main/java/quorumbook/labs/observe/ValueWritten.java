@@ -4,11 +4,11 @@ import java.nio.charset.StandardCharsets;
 import org.apache.zookeeper.txn.SetDataTxn;
 
 /**
- * A value that a znode was given after its creation, as the transaction logs on a ZooKeeper server's disk say. Clients see
- * the last one at most, and whoever writes it can make up for all that was wrong before.
+ * A value that was written to a znode after its creation, from the transaction logs on a ZooKeeper server's disk. A client sees only the
+ * latest value, so a correct last write could hide earlier wrong ones.
  *
- * @param version the znode's dataVersion from then on
- * @param value its bytes as UTF-8; empty text for none
+ * @param version the znode's dataVersion after this write
+ * @param value the data decoded as UTF-8; an empty string if there is none
  */
 public record ValueWritten(Zxid zxid, String path, int version, String value) {
     static ValueWritten of(Zxid zxid, SetDataTxn write) {

@@ -12,17 +12,17 @@ import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.NodeId;
 
 /**
- * Who watches what, as one server says: watches on children are not among them, those it only counts.
+ * The data watches that one ZooKeeper server reports. Child watches are not included, because a server reports only their number.
  *
- * @param sessions for each watched path the sessions that watch it; each once, however often it asked
+ * @param sessions for each watched path, the sessions that watch it. A session is listed once, however often it set the watch.
  */
 public record Watches(Map<String, List<Long>> sessions) {
     private static final Pattern TOTAL = Pattern.compile("(?m)^zk_watch_count\\s+(\\d+)");
     private static final Pattern WATCHER = Pattern.compile("\\s+0x(\\p{XDigit}{1,16})");
 
     /**
-     * Reads the answer to {@code wchp}: a line for the path, then one for each session, indented. Where nobody watches
-     * anything, it is a line end.
+     * Parses the reply to {@code wchp}: a line for each path, followed by an indented line for each session. If there are no watches, the
+     * reply is only a line break.
      *
      * @see <a href="https://zookeeper.apache.org/doc/r3.9.5/zookeeperAdmin.html#sc_4lw">The four-letter words</a>
      */
@@ -41,9 +41,9 @@ public record Watches(Map<String, List<Long>> sessions) {
     }
 
     /**
-     * How many watches on children those servers have; one that does not tell, or may not, has none to show.
+     * The total number of child watches on those servers. A server that does not answer, or has these commands disabled, counts as 0.
      *
-     * @param watchers what the servers answer to {@code wchp}
+     * @param watchers each server's reply to {@code wchp}
      */
     public static long onChildren(Map<NodeId, Endpoint> servers, Map<NodeId, String> watchers, Duration patience) {
         Map<NodeId, String> counts = FourLetterWords.ask("mntr", servers, patience);
@@ -55,7 +55,7 @@ public record Watches(Map<String, List<Long>> sessions) {
                 .sum();
     }
 
-    /** What is left of the count of all watches, which the server's answer to {@code mntr} has; empty if it lacks it. */
+    /** The number of child watches: the total in the server's reply to {@code mntr}, minus the data watches. Empty without a total. */
     public OptionalLong onChildren(String mntr) {
         long listed = sessions.values().stream().mapToLong(List::size).sum();
         Matcher total = TOTAL.matcher(mntr);
@@ -69,7 +69,7 @@ public record Watches(Map<String, List<Long>> sessions) {
         return sessions.getOrDefault(path, List.of()).size();
     }
 
-    /** The paths that session watches, in their order. */
+    /** The paths that this session watches, sorted. */
     public List<String> by(long session) {
         return sessions.entrySet().stream()
                 .filter(entry -> entry.getValue().contains(session))

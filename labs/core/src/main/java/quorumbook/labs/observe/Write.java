@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 import quorumbook.labs.text.Bytes;
 
 /**
- * One change of a znode, a partition or a committed offset, as a server's log has it.
+ * One change of a znode, a partition or a committed offset, as recorded in a server's log.
  *
- * @param client the worker whose ZooKeeper session it was; empty for any other session, and for Kafka
+ * @param client the worker whose ZooKeeper session made the change; empty for any other session, and for Kafka
  * @param target a path, or a partition such as {@code orders-0}
  * @param number a znode's version, or an offset
  * @param key a record's key, or the group that committed
@@ -21,10 +21,10 @@ public record Write(Instant at, Kind kind, String client, String target, long nu
         CREATE_EPHEMERAL,
         SET_DATA,
         DELETE,
-        /** It has no target. The deletions of the session's ephemeral znodes follow it. */
+        /** The end of a session. It has no target, and the deletions of the session's ephemeral znodes follow it. */
         END_SESSION,
         DELETE_WITH_SESSION,
-        /** A record outside a transaction, or one whose transaction is committed now. */
+        /** A record outside a transaction, or a record whose transaction is committed at this time. */
         RECORD,
         RECORD_IN_OPEN_TRANSACTION,
         RECORD_ABORTED,

@@ -9,7 +9,7 @@ public record Zxid(int epoch, int counter) implements Comparable<Zxid> {
         return new Zxid((int) (bits >>> 32), (int) bits);
     }
 
-    /** @param hex as {@link #toString} writes it, or without the 0x, as some of ZooKeeper's logs and files have it */
+    /** Parses a zxid in hexadecimal. The prefix {@code 0x} is optional, because some of ZooKeeper's logs and file names omit it. */
     public static Zxid parse(String hex) {
         return of(Long.parseUnsignedLong(hex.replaceFirst("^0x", ""), 16));
     }

@@ -1,6 +1,6 @@
 /**
- * One look at the cluster for everybody: the status line, the checks, the pictures. Knows nothing of labs, verdicts or
- * who is looking.
+ * Observes the state of a running cluster, for the status line, the checks and the diagrams. It does not depend on exercises, verdicts or
+ * any user interface.
  */
 @NullMarked
 package quorumbook.labs.observe;
