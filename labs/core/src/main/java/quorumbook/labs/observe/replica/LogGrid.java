@@ -12,15 +12,17 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.text.Texts;
 
 /**
- * The logs of a partition's replicas, aligned by offset.
+ * The logs of a partition's replicas as a table, with one row per replica and one column per offset.
  *
- * @param offsets those that are shown, ascending
- * @param highWatermark the leader's, if it answers
+ * @param offsets the offsets that are shown, ascending
+ * @param highWatermark the leader's high watermark, if the leader answers
  */
 public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWatermark) {
     /**
-     * @param value its start and end, or the name of a tombstone or a transaction marker
-     * @param keyAndValue for a drawing that has room for both
+     * One record in a replica's row.
+     *
+     * @param value the start and end of its value, or the name of a tombstone or a transaction marker
+     * @param keyAndValue the text for a diagram that has room for both
      */
     public record Cell(String value, String keyAndValue, int epoch, boolean isMissingOnLeader) {
         private static final int MAX_SHORT_VALUE = 7;
@@ -45,7 +47,7 @@ public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWater
         NOT_IN_SYNC("✕ not in ISR"),
         PAUSED("‖ paused"),
         DOWN("✕ down"),
-        /** A broker's second row, with what it no longer has. */
+        /** A broker's second row, with the records that it has truncated. */
         DISCARDED("✕ discarded");
 
         private final String words;
@@ -75,7 +77,7 @@ public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWater
         }
     }
 
-    /** With each record's key and value in place of the shortened value. */
+    /** The same grid with each record's key and value in place of the shortened value. */
     public LogGrid inFull() {
         return new LogGrid(
                 offsets,
@@ -90,7 +92,7 @@ public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWater
                 <= width;
     }
 
-    /** Keeps each row's last record and first difference. The other columns go to the newest records. */
+    /** Limits the columns. Keeps each row's last record and first difference from the leader, and then the newest records. */
     public LogGrid narrowedTo(int columns) {
         List<Long> wanted = new ArrayList<>();
         for (Row row : rows) {
@@ -115,7 +117,7 @@ public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWater
         return new LogGrid(kept, narrow, highWatermark);
     }
 
-    /** Keeps as many columns as fit into that width. Where the replicas differ, the columns matter more than long values. */
+    /** Keeps as many columns as fit into that width. If the replicas differ, long values are dropped before columns are. */
     public LogGrid narrowedTo(int width, ToIntBiFunction<LogGrid, Long> widthAtOffset) {
         if (fits(width, widthAtOffset)) {
             return this;
@@ -128,7 +130,7 @@ public record LogGrid(List<Long> offsets, List<Row> rows, OptionalLong highWater
         return next.narrowedTo(width, widthAtOffset);
     }
 
-    /** An ellipsis says that earlier offsets are left out. */
+    /** The column heading for an offset. It begins with an ellipsis if the offsets before it are left out. */
     public String heading(long offset) {
         return (offset == 0 || offsets.contains(offset - 1) ? "" : "…") + offset;
     }

@@ -19,7 +19,10 @@ import quorumbook.labs.observe.PartitionSight;
 import quorumbook.labs.observe.ReplicaSight;
 import quorumbook.labs.observe.replica.ReplicaLog.LogRecord;
 
-/** Compares the readings of one partition's replicas, because a truncation leaves no trace in the files. Not thread-safe. */
+/**
+ * Detects truncations by comparing successive reads of one partition's replicas, because a truncation leaves no trace in the files. Not
+ * thread-safe.
+ */
 final class PartitionLogs {
     private static final int COLUMNS = 13;
 
@@ -28,16 +31,16 @@ final class PartitionLogs {
     private static final class Replica {
         ReplicaLog log = ReplicaLog.NONE;
 
-        /** Deleted records stay in the files until their whole segment is deleted. */
+        /** The log start offset. Deleted records before it stay in the files until their whole segment is deleted. */
         long logStart;
-        /** Gone from the files, and not yet compared with a leader's log. */
+        /** Records that have disappeared from the files, and were not yet compared with a leader's log. */
         final Set<LogRecord> removed = new HashSet<>();
 
         final Set<LogRecord> readable = new HashSet<>();
         final Map<Long, LogRecord> discarded = new HashMap<>();
     }
 
-    /** Takes a new reading of each replica, and returns what has been discarded since the last one. */
+    /** Stores the new log of each replica, and returns the records that were discarded since the last update. */
     List<Discard> update(PartitionSight sight, Map<Integer, ReplicaLog> logs, Predicate<LogRecord> wasAcknowledged) {
         replicas.keySet().retainAll(logs.keySet());
         logs.forEach(this::take);
@@ -56,7 +59,7 @@ final class PartitionLogs {
         leader.removed.clear();
         List<Discard> discards = new ArrayList<>();
         for (ReplicaSight each : sight.replicas()) {
-            // Only the broker's answer confirms that we have found its last segment.
+            // Without the broker's log end, there is no proof that its last segment was read.
             if (each.logEnd().isEmpty()) {
                 continue;
             }

@@ -24,9 +24,9 @@ import quorumbook.labs.text.Bytes;
 import quorumbook.labs.text.Texts;
 
 /**
- * One reading of a replica's segment files.
+ * The content of a replica's segment files at one moment.
  *
- * @param topicId tells a topic from an earlier one of its name; empty if the broker has no folder for the partition
+ * @param topicId distinguishes a topic from an earlier one with the same name; empty if the broker has no folder for the partition
  */
 record ReplicaLog(String topicId, NavigableMap<Long, LogRecord> records, long end) {
     static final int MAX_BYTES = 256 << 10;
@@ -34,22 +34,26 @@ record ReplicaLog(String topicId, NavigableMap<Long, LogRecord> records, long en
     static final ReplicaLog NONE = new ReplicaLog("", new TreeMap<>(), 0);
     private static final int MAX_SEGMENTS = 32;
     private static final int MAX_VALUE = 40;
-    /** Numbered values differ at their ends, so a long value loses its middle. */
+    /** A long value is shortened in the middle, because numbered values differ at their ends. */
     private static final Pattern LONG_VALUE = Pattern.compile("(?s)^(.{4}).{3,}(.{3})$");
 
     /**
+     * One record of the log.
+     *
      * @param label the shortened value, or else the name of a tombstone or a transaction marker
-     * @param keyAndValue for a drawing that has room for both
+     * @param keyAndValue the text for a diagram that has room for both
      * @param checksum of the whole value
      */
     record LogRecord(
             long offset, int epoch, long timestamp, String value, String label, String keyAndValue, long checksum) {}
 
     /**
-     * @param folder the first {@link #MAX_BYTES} of a file in the partition's folder
-     * @param listing is needed only for a log with several segments, because listing a container's folder copies its large index files
-     * @param reportedEnd what the broker has said, if it answers
-     * @param earlier the reading before, which saves reading the topic's id while both have the same first record
+     * Reads a replica's segments.
+     *
+     * @param folder returns the first {@link #MAX_BYTES} of a file in the partition's folder
+     * @param listing is called only for a log with several segments, because listing a container's folder copies its large index files
+     * @param reportedEnd the log end that the broker reported, if it answers
+     * @param earlier the previous result, whose topic id is reused if both have the same first record
      * @return empty if the log is too large
      */
     static Optional<ReplicaLog> read(
@@ -116,7 +120,7 @@ record ReplicaLog(String topicId, NavigableMap<Long, LogRecord> records, long en
                 checksum.getValue());
     }
 
-    /** The brackets tell these names from values. */
+    /** The short text for a record. Markers and tombstones are in brackets, to distinguish them from values. */
     private static String label(RecordBatch batch, Record record) {
         if (batch.isControlBatch()) {
             return "[" + ControlRecordType.parse(record.key()) + "]";
@@ -150,7 +154,10 @@ record ReplicaLog(String topicId, NavigableMap<Long, LogRecord> records, long en
         return new String(file.orElse(new byte[0]), UTF_8);
     }
 
-    /** A gap before the log's end does not count, because that is what retention and compaction leave. */
+    /**
+     * Whether this log ends before the record, or has one of another epoch at its offset. A gap before the log's end does not count,
+     * because retention and compaction leave gaps.
+     */
     boolean lacks(LogRecord record) {
         LogRecord own = records.get(record.offset());
         return own == null ? record.offset() >= end : own.epoch() != record.epoch();

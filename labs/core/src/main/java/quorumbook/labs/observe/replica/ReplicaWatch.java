@@ -21,15 +21,18 @@ import quorumbook.labs.observe.PartitionLook;
 import quorumbook.labs.observe.PartitionSight;
 import quorumbook.labs.observe.ReplicaSight;
 
-/** Reads the replicas' files of one attempt whenever it is asked to, within limits of time and size. Thread-safe. */
+/** Reads the replicas' files of one attempt on request, within limits of time and size. Thread-safe. */
 public final class ReplicaWatch {
     public static final int MAX_PARTITIONS = 48;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
-    /** Compaction changes the files, but no offset that we poll. */
+    /** Files are read again after this time, because compaction changes them without changing any polled offset. */
     private static final Duration MAX_AGE = Duration.ofSeconds(15);
 
-    /** Compaction may leave few records of so many. With more, listing a container's files could copy gigabytes. */
+    /**
+     * A log that spans more offsets is not read, because listing its files in a container could copy gigabytes. The limit is high because
+     * compaction may leave few records in a large range.
+     */
     private static final int MAX_OFFSETS = 20_000;
 
     private static final int MAX_DISCARDS = 100;
@@ -39,10 +42,18 @@ public final class ReplicaWatch {
         boolean include(PartitionSight partition, long offset, String value);
     }
 
-    /** @param grids by the partition's name; none for a log that is too large, or cannot be read */
+    /**
+     * The result of one poll.
+     *
+     * @param grids by the partition's name; none for a log that is too large, or cannot be read
+     */
     public record Look(List<PartitionSight> partitions, Map<String, LogGrid> grids, boolean hasAnswer) {}
 
-    /** @param state what was known of the replica then; its files are read again when that changes */
+    /**
+     * The cached log of one replica.
+     *
+     * @param state what was known of the replica when it was read; its files are read again when that changes
+     */
     private record Reading(ReplicaLog log, List<Object> state, Instant at) {
         static final Reading NONE = new Reading(ReplicaLog.NONE, List.of(), Instant.EPOCH);
     }
@@ -55,7 +66,7 @@ public final class ReplicaWatch {
         Instant readAt = Instant.EPOCH;
         Instant tooLargeAt = Instant.EPOCH;
 
-        /** From the log's start to its end, when a broker last reported them. */
+        /** The number of offsets from the log's start to its end, when a broker last reported them. */
         long offsets;
     }
 
@@ -71,7 +82,11 @@ public final class ReplicaWatch {
         this.acknowledgements = acknowledgements;
     }
 
-    /** @param budget after this time no further partition is read; the next look begins with those */
+    /**
+     * Queries the brokers, and reads the files of the wanted partitions that have changed or were read too long ago.
+     *
+     * @param budget after this time no further partition is read; the next poll begins with the remaining ones
+     */
     public synchronized Look look(Observation observation, Predicate<PartitionSight> wanted, Duration budget) {
         boolean hasAnswer = askBrokers(observation);
         Instant now = Instant.now();
@@ -98,7 +113,7 @@ public final class ReplicaWatch {
                     partition.grid = Optional.empty();
                 }
                 if (partition.grid.isEmpty()) {
-                    // A reading that stopped halfway may have left a follower newer than its leader.
+                    // Drop the cache: after a partial read, a follower's cached log may be newer than its leader's.
                     partition.readings.clear();
                 }
             }
@@ -109,7 +124,7 @@ public final class ReplicaWatch {
         return new Look(partitions, grids, hasAnswer);
     }
 
-    /** The next look reads all files again, and so sees at once what compaction has done. */
+    /** Makes the next poll read all files again, so that it shows the effect of a compaction at once. */
     public synchronized void forgetReadings() {
         for (Tracked each : tracked.values()) {
             each.readings.replaceAll((broker, last) -> new Reading(last.log(), List.of(), Instant.EPOCH));
@@ -122,7 +137,10 @@ public final class ReplicaWatch {
         return reading.isBefore(Instant.now().minus(MAX_AGE));
     }
 
-    /** Without an answer, the partitions that we know still have their files. */
+    /**
+     * Refreshes the partitions, and returns whether a broker answered. If none does, the known partitions are kept, because their files can
+     * still be read.
+     */
     private boolean askBrokers(Observation observation) {
         try {
             partitions = PartitionLook.withoutRecords(PartitionLook.runningBrokers(cluster, observation), TIMEOUT);
@@ -159,7 +177,7 @@ public final class ReplicaWatch {
             List<Object> state = List.of(replica.logEnd(), replica.inSync(), sight.leader(), cluster.condition(broker));
             boolean mayHaveTruncated = hasDiverged && replica.logEnd().isPresent();
             boolean mayBeOvertaken = hasRead && sight.isLedBy(replica);
-            // Docker starts a process for each file that it copies out of a container.
+            // Reuse the cached log if possible, because Docker starts a process for each file that it copies.
             if (state.equals(last.state()) && !isOld(last.at()) && !mayHaveTruncated && !mayBeOvertaken) {
                 logs.put(replica.broker(), last.log());
                 continue;
@@ -185,12 +203,12 @@ public final class ReplicaWatch {
         return Optional.of(partition.logs.grid(sight, cluster::condition));
     }
 
-    /** Oldest first. */
+    /** The truncations that were detected, oldest first. */
     public List<Discard> discards() {
         return List.copyOf(discards);
     }
 
-    /** Whether a truncation is to be expected. */
+    /** Whether a replica has records that its leader lacks, so that a truncation is to be expected. */
     public boolean hasDiverged() {
         return hasDiverged;
     }

@@ -1,4 +1,4 @@
-/** The records in each Kafka replica's files, and those that it has discarded. They are shown, and never judged. */
+/** Reads the records in each Kafka replica's files, and detects those that it has discarded. They are only shown, and never judged. */
 @NullMarked
 package quorumbook.labs.observe.replica;
 
