@@ -1,4 +1,4 @@
-/** Kafka's wire protocol. Not part of the API for course authors. */
+/** Sends requests in Kafka's wire protocol directly to one broker. Not part of the API for course authors. */
 @NullMarked
 package quorumbook.labs.observe.wire;
 
