@@ -1,9 +1,9 @@
 package quorumbook.labs.output;
 
 /**
- * What only the client knows of a ZooKeeper request.
+ * The facts about a ZooKeeper request that only the client knows.
  *
- * @param thread the name of the one that made the call; empty if that was not the learner's code
+ * @param thread the name of the thread that made the call; empty if the learner's code did not make it
  * @param usesDefaultWatcher whether the request sets a watch for the client's default watcher, as {@code watch=true} does
  */
 public record Caller(String thread, boolean usesDefaultWatcher) {}

@@ -5,16 +5,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A call between the learner's program and a Kafka client, a {@code report}, or a sleep of a second or more. Consecutive polls
- * without records are one call, whose operation is {@link #EMPTY_POLL}.
+ * A call between the learner's program and a Kafka client, a {@code report}, or a sleep of a second or more. Consecutive polls without
+ * records are one call, whose operation is {@link #EMPTY_POLL}.
  *
  * @param operation the method: {@code send}, {@code poll}, {@code commitSync}, {@code consumer.close}, {@code onPartitionsRevoked}
- * @param details its arguments in short; for a poll, the number of records
+ * @param details a summary of the arguments; for a poll, the number of records
  * @param times how many calls this stands for, all from one line; the details are those of the first
- * @param micros until it returned, or until its callback ran
- * @param error the exception that it threw or that its callback got; empty unless it failed
- * @param records those that it sent or received, up to 40
- * @param thread the name of the one that made it; empty in older histories
+ * @param micros the time until the call returned, or until its callback ran
+ * @param error the exception that the call threw or that its callback got; empty unless it failed
+ * @param records up to 40 of the records that it sent or received
+ * @param thread the name of the calling thread; empty in older histories
  */
 public record ClientCall(
         String operation,
@@ -48,23 +48,23 @@ public record ClientCall(
 
     /** The names are stored in histories. */
     public enum State {
-        /** It had not ended when the worker was killed or the trial ended. */
+        /** The call had not ended when the worker was killed or the trial ended. */
         PENDING,
         OK,
         FAILED
     }
 
-    /** A Kafka record. Its offset is -1 if the broker has not told one. */
+    /** A Kafka record. Its offset is -1 if the broker has not reported one. */
     public record Item(String topic, int partition, long offset, String value) {}
 
-    /** Equal for calls of one method from one line that ended in the same way. */
+    /** Groups similar calls: it is equal for calls of one method from one line that ended in the same way. */
     public record Key(String operation, State state, String errorType, Optional<SourceLine> source) {}
 
     public Key similarity() {
         return new Key(operation, state, errorType(), source);
     }
 
-    /** One entry for both calls, of which the next began so much later. */
+    /** Merges this call with the next, which began {@code microsLater} microseconds after it. */
     public ClientCall followedBy(ClientCall next, long microsLater) {
         return new ClientCall(
                 operation,

@@ -25,7 +25,7 @@ public record ClientSettings(Type type, List<Setting> settings, Optional<SourceL
     /** Why a setting has its value. The names are stored in histories. */
     public enum Origin {
         DEFAULT,
-        /** The program has set it, or Kafka has derived it from another one that the program has set. */
+        /** The program has set it, or Kafka has derived it from another setting that the program has set. */
         PROGRAM,
         /** The trial has imposed it, or a predefined method such as {@code consumer(group)} has chosen it. */
         LAB

@@ -3,7 +3,7 @@ package quorumbook.labs.output;
 import java.util.List;
 
 /**
- * A printed line or an exception.
+ * A line that the learner's program printed, or an exception that it threw.
  *
  * @param text the line, or the number of entries that are left out
  * @param exception the exception followed by its causes; empty for the other kinds
@@ -18,15 +18,15 @@ public record OutputEntry(Kind kind, String text, List<ExceptionTrace> exception
         LINE,
         /** Stands for earlier entries that exceeded the limit. */
         OMITTED,
-        /** The method that the lab called threw it, or a variable's initializer did. */
+        /** An exception from the method that the exercise called, or from a variable's initializer. */
         CALL,
-        /** A client library caught it from a watcher or callback. */
+        /** An exception from a watcher or callback, which a client library caught. */
         CALLBACK,
-        /** It ended a thread. */
+        /** An uncaught exception that ended a thread. */
         THREAD,
-        /** It ended an executor's task, whose future has it. */
+        /** An exception that ended an executor's task, and is stored in the task's future. */
         TASK,
-        /** The program caught it, and printed or logged it. */
+        /** An exception that the program caught, and printed or logged. */
         CAUGHT
     }
 }

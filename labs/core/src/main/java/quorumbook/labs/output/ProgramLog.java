@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What one program has written so far, and where it has sent its requests from.
+ * The output of one worker so far, and the source lines from which it sent its requests.
  *
- * @param requests all that its ZooKeeper clients have queued, in order; empty if they are not all known
+ * @param requests all requests that its ZooKeeper clients have queued, in order; empty if they are not all known
  */
 public record ProgramLog(List<Timed> output, List<Request> requests, Activity activity) {
     public static final ProgramLog EMPTY = new ProgramLog(List.of(), List.of());
@@ -22,7 +22,7 @@ public record ProgramLog(List<Timed> output, List<Request> requests, Activity ac
         this(output, requests, new Activity(List.of(), List.of(), List.of()));
     }
 
-    /** Its Kafka clients and its calls, each with the moment at which it began, and where its threads are now. */
+    /** The worker's Kafka clients and its calls, each with its start time, and the current state of its threads. */
     public record Activity(
             List<Map.Entry<Instant, ClientSettings>> clients,
             List<Map.Entry<Instant, ClientCall>> calls,
@@ -31,6 +31,8 @@ public record ProgramLog(List<Timed> output, List<Request> requests, Activity ac
     public record Timed(Instant at, OutputEntry entry) {}
 
     /**
+     * A ZooKeeper request, as the client queued it.
+     *
      * @param type one of ZooKeeper's {@code OpCode}s
      * @param path empty for a transaction
      * @param xid its number among the requests of its client; 0 if it was never sent

@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * Where a thread of the learner's program was when its trial or case ended.
  *
- * @param method the library's method that it was in, such as {@code Object.wait}; empty if it was in the learner's own code
- * @param frames those of the learner's code, innermost first
+ * @param method the library method that it was in, such as {@code Object.wait}; empty if it was in the learner's own code
+ * @param frames the stack frames in the learner's code, innermost first
  */
 public record ThreadState(String method, List<SourceLine> frames) {
     public ThreadState {

@@ -1,4 +1,7 @@
-/** What the learner's program printed and threw, and where in its code. It explains a verdict, and no check sees it. */
+/**
+ * Diagnostics of the learner's program: its output, exceptions and client calls, with their source lines. They explain a verdict, and no
+ * check sees them.
+ */
 @NullMarked
 package quorumbook.labs.output;
 
