@@ -36,7 +36,7 @@ public final class EnsembleProbe {
     /** The server's log no longer goes back to its start. */
     public static final Note<Boolean> LOG_TRUNCATED = Note.flag("server log cut of ");
 
-    /** The last zxid that the current leader found on such a server. */
+    /** For a server with a truncated log, its last zxid when it connected to the current leader, from that leader's log. */
     public static final Note<Zxid> FOUND_BY_LEADER = Note.zxid("zxid that the leader found on ");
 
     /** In the situation of a prediction: a server's {@link #state}. */
@@ -66,7 +66,7 @@ public final class EnsembleProbe {
 
     private record Settled(Observation observation, boolean inTime) {}
 
-    /** A server says that it is looking a moment before it logs its vote, so this waits for the vote too. */
+    /** Also waits for the votes of looking servers, because a server reports that it is looking shortly before it logs its vote. */
     private static Settled settle(Bench bench) throws InterruptedException {
         Eventually.Sight<Observation> sight = Settling.await(bench.cluster(), TIMEOUT);
         List<NodeSpec> looking = bench.cluster().spec().nodes().stream()
@@ -124,7 +124,7 @@ public final class EnsembleProbe {
         return events;
     }
 
-    /** Who led before its process was last started. */
+    /** The leader terms from the servers' earlier processes, before each server was last started. */
     public static List<Event> earlierLeaders(Bench bench) {
         return bench.cluster().spec().nodes().stream()
                 .flatMap(server -> log(bench, server).earlierReigns().stream().map(term -> led(server.id(), term)))

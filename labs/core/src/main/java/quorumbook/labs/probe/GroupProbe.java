@@ -56,7 +56,7 @@ public final class GroupProbe {
     }
 
     private List<String> ids() throws ExecutionException, InterruptedException, TimeoutException {
-        // Listing groups asks every broker, and waits for one that is paused. Without this topic there are none.
+        // Listing groups queries every broker, and waits for a paused one. Without this topic, there are no groups.
         if (!get(admin.listTopics(new ListTopicsOptions().listInternal(true)).names())
                 .contains(OFFSETS_TOPIC)) {
             return List.of();

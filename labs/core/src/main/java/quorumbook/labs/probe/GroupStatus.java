@@ -10,7 +10,7 @@ import org.apache.kafka.common.TopicPartition;
  *
  * @param protocol {@code classic} or {@code consumer}, as in the setting {@code group.protocol}
  * @param state as Kafka's tools print it: {@code Stable}, {@code Empty}; {@code Dead} if there is no such group
- * @param partitions those that have an owner or a committed offset, sorted
+ * @param partitions the partitions that have an owner or a committed offset, sorted
  */
 public record GroupStatus(String id, String protocol, String state, List<Member> members, List<Progress> partitions) {
     public GroupStatus {

@@ -17,7 +17,7 @@ import quorumbook.labs.observe.Settling;
 
 /** Reads the members of a reconfigurable ensemble, once each running server has taken its role. */
 public final class MembersProbe {
-    /** The members at a check. */
+    /** The members at the time of a check. */
     public static final Note<Members> MEMBERS = note("voters and observers");
     /** The members after each {@code zk reconfig}, as the servers reported them. */
     public static final Note<Members> RECONFIGURED = note("voters and observers after reconfig");
@@ -30,7 +30,11 @@ public final class MembersProbe {
     /** @param observation has no leader if too few voters run */
     public record Settled(Members members, Observation observation) {}
 
-    /** @throws Trouble if the servers do not settle */
+    /**
+     * Waits up to 45 s until the servers have settled in the roles that the configuration gives them.
+     *
+     * @throws Trouble if they do not
+     */
     public static Settled await(Cluster cluster) throws InterruptedException {
         try (ClusterWatch watch = ClusterWatch.over(cluster)) {
             Eventually.Sight<Settled> sight = Eventually.look(

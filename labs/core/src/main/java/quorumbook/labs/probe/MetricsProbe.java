@@ -7,7 +7,7 @@ import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.config.MetricsAgent;
 
-/** Reads the JMX metrics that a lab has asked for with {@code ServerSettings.withMetrics}. They are up to 0.2 s old. */
+/** Reads the JMX metrics that an exercise has requested with {@code ServerSettings.withMetrics}. They are up to 0.2 s old. */
 public final class MetricsProbe {
     private MetricsProbe() {}
 

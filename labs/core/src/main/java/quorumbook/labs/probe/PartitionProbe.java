@@ -33,9 +33,9 @@ public record PartitionProbe(Bench bench, String topic) {
     private static final Duration INTERVAL = Duration.ofMillis(150);
 
     /**
-     * Empty if there is no such topic.
+     * The partition's current state, or empty if there is no such topic.
      *
-     * @throws ClusterException if no broker runs, or the running ones do not come to agree
+     * @throws ClusterException if no broker runs, or if the running brokers still disagree after 45 s
      */
     public Optional<Event.PartitionSeen> current() throws InterruptedException {
         return poll("look the same on all running brokers", any -> true);
@@ -114,7 +114,7 @@ public record PartitionProbe(Bench bench, String topic) {
         return sight.value();
     }
 
-    /** A broker that was just resumed or restarted describes the past, so all running brokers have to agree. */
+    /** A broker that was just resumed or restarted reports outdated metadata, so all running brokers have to agree. */
     private Optional<Event.PartitionSeen> read() throws IOException {
         Map<Integer, Endpoint> brokers = runningBrokers();
         Set<BrokerMetadata> views = new HashSet<>();

@@ -14,7 +14,7 @@ import quorumbook.labs.observe.FourLetterWords;
 import quorumbook.labs.observe.Watches;
 import quorumbook.labs.text.Texts;
 
-/** Reads sessions and watches by four-letter words. */
+/** Reads ZooKeeper's sessions and watches with four-letter commands. */
 public final class SessionProbe {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final Pattern ID = Pattern.compile("\\b0x([0-9a-f]+)\\b");
@@ -33,14 +33,14 @@ public final class SessionProbe {
         return Watches.of(ask(cluster, "wchp"));
     }
 
-    /** The number of child watches on zk1, which it only counts. */
+    /** The number of child watches on zk1. A server reports only their number, and not their paths. */
     public static long childWatches(Cluster cluster, Watches dataWatches) {
         return dataWatches
                 .onChildren(ask(cluster, "mntr"))
                 .orElseThrow(() -> new ClusterException("The server's answer to mntr lacks the number of watches."));
     }
 
-    /** A whole number of zk1's {@code mntr}. */
+    /** The integer metric with that name from zk1's reply to {@code mntr}. */
     public static long metric(Cluster cluster, String name) {
         return Pattern.compile("(?m)^" + Pattern.quote(name) + "\\s+(\\d+)")
                 .matcher(ask(cluster, "mntr"))

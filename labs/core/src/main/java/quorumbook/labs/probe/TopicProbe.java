@@ -40,9 +40,9 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Room;
 import quorumbook.labs.text.Texts;
 
-/** Reads a topic through clients of ours: what the brokers say of it, and all that is in its partitions. */
+/** Reads a topic's description, settings, offsets and records with Quorumbook's own clients. */
 public final class TopicProbe {
-    /** More than an exercise asks for, and little enough to be read in a second. */
+    /** The most records that are read from a topic. It is more than any exercise needs, and few enough to read in a second. */
     public static final int MOST_ENTRIES = 10_000;
 
     private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -68,7 +68,7 @@ public final class TopicProbe {
         }
     }
 
-    /** The topic, once the broker that answers has caught up with the controller. */
+    /** Describes the topic, once the broker that answers has caught up with the controller. */
     public static Event.TopicSeen current(Bench bench, String topic) throws InterruptedException {
         return Eventually.look(PATIENCE, () -> topicAsOfNow(bench.admin(), topic, bench.clock()), Optional::isPresent)
                 .last()
@@ -87,14 +87,17 @@ public final class TopicProbe {
                 bench.clock());
     }
 
-    /** Like {@link #topic}; empty if the broker that answered has not heard yet of what the controller knows. */
+    /** Like {@link #topic}, but empty if the broker that answered has not caught up with the controller. */
     private static Optional<Event.TopicSeen> topicAsOfNow(Admin admin, String topic, Clock clock)
             throws ExecutionException, InterruptedException {
         Event.TopicSeen seen = topic(admin, topic, clock);
         return isOutdated(admin, seen) ? Optional.empty() : Optional.of(seen);
     }
 
-    /** Asks the controller to try one partition more than was seen, and to add none: it refuses what would be no increase. */
+    /**
+     * Tests the broker's partition count against the controller's, with a validate-only request for one more partition. The controller
+     * rejects the request if the topic already has that many.
+     */
     private static boolean isOutdated(Admin admin, Event.TopicSeen seen)
             throws ExecutionException, InterruptedException {
         NewPartitions oneMore = NewPartitions.increaseTo(seen.partitions().size() + 1);
@@ -114,7 +117,7 @@ public final class TopicProbe {
         }
     }
 
-    /** How many in-sync replicas the topic asks for, by a setting of its own or of the brokers'. */
+    /** The topic's effective {@code min.insync.replicas}: its own setting, or the brokers' default. */
     public static String minimum(Admin admin, String topic) throws ExecutionException, InterruptedException {
         return setting(admin, topic, TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG);
     }
@@ -128,13 +131,13 @@ public final class TopicProbe {
         return config.get(name).value();
     }
 
-    /** The offset of the first entry that each partition still has. */
+    /** The offset of the first record that each partition still has. */
     public static Map<TopicPartition, Long> starts(Admin admin, Event.TopicSeen topic)
             throws ExecutionException, InterruptedException {
         return offsets(admin, topic, OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED);
     }
 
-    /** The offset after the last entry of each partition. */
+    /** The offset after the last record of each partition. */
     public static Map<TopicPartition, Long> ends(Admin admin, Event.TopicSeen topic)
             throws ExecutionException, InterruptedException {
         return offsets(admin, topic, OffsetSpec.latest(), READ_UNCOMMITTED);
@@ -151,7 +154,11 @@ public final class TopicProbe {
                         Map.Entry::getKey, entry -> entry.getValue().offset()));
     }
 
-    /** @throws ClusterException if there is too much to read, or the brokers do not hand it out in time */
+    /**
+     * Reads all records of the topic.
+     *
+     * @throws ClusterException if there is too much to read, or the brokers do not deliver it in time
+     */
     public static Event.LogSeen log(Admin admin, String bootstrapServers, Event.TopicSeen topic, Clock clock)
             throws ExecutionException, InterruptedException {
         List<Event.LogEntry> entries = entries(records(admin, bootstrapServers, topic, READ_UNCOMMITTED));
@@ -205,7 +212,7 @@ public final class TopicProbe {
         return Objects.requireNonNull(ends.get(partition));
     }
 
-    /** What lies between those offsets. */
+    /** Reads each partition from its offset in {@code begins} to its offset in {@code ends}. */
     public static List<Event.LogEntry> logFrom(
             Map<TopicPartition, Long> begins, String bootstrapServers, Map<TopicPartition, Long> ends)
             throws InterruptedException {
@@ -221,7 +228,7 @@ public final class TopicProbe {
             IsolationLevel isolation)
             throws InterruptedException {
         List<TopicRecord> entries = new ArrayList<>();
-        // What was compressed may be a thousand times as long as its topic.
+        // Limit the total size, because compressed records may expand to a thousand times the topic's size.
         Room room = new Room();
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         KafkaConsumer<ByteBuffer, ByteBuffer> consumer = consumer(bootstrapServers, isolation);
@@ -242,12 +249,12 @@ public final class TopicProbe {
                 }
             }
         } catch (OutOfMemoryError e) {
-            // Of one entry, which is unpacked as a whole: nothing else was lost.
+            // One record was too large to decompress. Only that allocation failed, so the JVM can continue.
             throw tooLong(begins);
         } catch (org.apache.kafka.common.errors.InterruptException e) {
             throw new InterruptedException("interrupted while reading a topic");
         } finally {
-            // Without a group there is nothing to leave, and nothing to wait for.
+            // The consumer has no group to leave, so there is nothing to wait for.
             consumer.close(CloseOptions.timeout(Duration.ZERO));
         }
         entries.sort(Comparator.comparingInt(TopicRecord::partition).thenComparingLong(TopicRecord::offset));
@@ -263,7 +270,7 @@ public final class TopicProbe {
         Map<String, Object> settings = Map.of(
                 "bootstrap.servers",
                 bootstrapServers,
-                // Each may be far longer than it was on its way.
+                // One record at a time, because each may be far larger after decompression.
                 "max.poll.records",
                 1,
                 "isolation.level",

@@ -1,4 +1,4 @@
-/** Probes: they read the state of a cluster through the lab's own clients and return it as events. */
+/** Probes read the state of a cluster with the exercise's own clients, and return it as events. */
 @NullMarked
 package quorumbook.labs.probe;
 
