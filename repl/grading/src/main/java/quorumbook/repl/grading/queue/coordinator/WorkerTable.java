@@ -14,12 +14,9 @@ import quorumbook.repl.grading.queue.JobResult;
 import quorumbook.repl.grading.queue.WorkerStatus;
 import quorumbook.repl.grading.result.Engine;
 
-/**
- * The workers that the coordinator has heard from. It decides nothing about jobs, which the share group assigns. For one
- * thread.
- */
+/** The workers that have contacted the coordinator. This table does not assign jobs: the share group does. Not thread-safe. */
 public final class WorkerTable {
-    /** After so long without a status, a worker counts as gone. */
+    /** A worker that sends no status for this long counts as absent. */
     static final Duration SILENCE = WorkerStatus.INTERVAL.multipliedBy(4);
 
     private static final int LONGEST_NAME = 64;
@@ -31,8 +28,8 @@ public final class WorkerTable {
     private Instant lastTick;
 
     /**
-     * @param judged how many of its results were recorded
-     * @param withoutSandbox how many of those
+     * @param judged how many of the worker's results were recorded
+     * @param withoutSandbox how many of those results were judged without a sandbox
      * @param jobs the labels of the jobs that it holds
      */
     public record Row(String name, boolean present, int judged, int withoutSandbox, List<String> jobs) {}
@@ -77,7 +74,7 @@ public final class WorkerTable {
         }
     }
 
-    /** Notices workers that have gone silent. */
+    /** Updates the time with workers present, and marks a worker as absent if its status is overdue. */
     void tick() {
         Instant now = clock.instant();
         if (anyPresent()) {
@@ -98,17 +95,17 @@ public final class WorkerTable {
         return workers.values().stream().anyMatch(worker -> worker.present);
     }
 
-    /** The ids of the jobs that workers say they hold. */
+    /** The ids of the jobs that the workers report they are judging. */
     Set<String> held() {
         return workers.values().stream().flatMap(worker -> worker.jobs.stream()).collect(Collectors.toSet());
     }
 
-    /** For how long there was at least one worker. */
+    /** The total time during which at least one worker was present. */
     Duration staffed() {
         return staffed;
     }
 
-    /** @param label of a job that is still pending */
+    /** @param label gives the label for a job's id, if the job is still pending */
     List<Row> rows(Function<String, Optional<String>> label) {
         return workers.entrySet().stream()
                 .map(each -> new Row(
@@ -126,7 +123,7 @@ public final class WorkerTable {
         return workers.computeIfAbsent(name, any -> new Entry());
     }
 
-    /** The name comes from another machine, and goes into a line that is repainted. */
+    /** Sanitises the name, because it comes from another machine and is shown in a progress line that is redrawn. */
     private static String printable(String name) {
         String clean = name.replaceAll("[^\\p{L}\\p{N}._-]", "?");
         return clean.substring(0, Math.min(clean.length(), LONGEST_NAME));
