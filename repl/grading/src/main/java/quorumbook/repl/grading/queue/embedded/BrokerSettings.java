@@ -5,14 +5,13 @@ import java.util.Map;
 import quorumbook.labs.cluster.config.StandaloneFiles;
 
 /**
- * The embedded broker's configuration. All listeners need TLS and a password, those on loopback too, since a machine may
- * have other users.
+ * The embedded broker's configuration. Even its loopback listeners need TLS and a password, since a machine may have other users.
  *
- * @param listen where workers connect, as {@code host:port}
- * @param advertised what they are told to connect to
+ * @param listen the address that the workers' listener binds to, as {@code host:port}
+ * @param advertised the address that the broker advertises to workers
  * @param localPort on loopback, for the coordinator and the broker itself
  * @param controllerPort on loopback
- * @param adminPassword of the only user that may change anything; it is not stored outside the broker's folder
+ * @param adminPassword the password of the only user that may change anything; it is not stored outside the broker's folder
  */
 record BrokerSettings(String listen, String advertised, int localPort, int controllerPort, String adminPassword) {
     static final String ADMIN = "coordinator";
@@ -24,7 +23,7 @@ record BrokerSettings(String listen, String advertised, int localPort, int contr
     Map<String, String> with(Credentials credentials) {
         Map<String, String> all = new HashMap<>(listeners());
         all.putAll(security(credentials));
-        // A worker gets its first job after a heartbeat or two.
+        // Heartbeats are frequent, because a worker gets its first job only after one or two of them.
         all.put("group.share.min.heartbeat.interval.ms", "1000");
         all.put("group.share.heartbeat.interval.ms", "1000");
         all.put("group.share.max.size", "1000");

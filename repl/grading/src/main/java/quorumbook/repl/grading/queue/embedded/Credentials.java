@@ -14,15 +14,14 @@ import quorumbook.repl.net.http.Secrets;
 import quorumbook.repl.net.tls.ServerIdentity;
 
 /**
- * The embedded broker's certificate and the workers' password. They are kept between runs, so that a worker's file has to be
- * copied only once.
+ * The embedded broker's certificate and the workers' password. They persist, so that a worker's file has to be copied only once.
  *
- * @param folder only its owner can read it
+ * @param folder the folder that stores them, which only its owner can read
  */
 record Credentials(Path folder, String keyStorePassword, String workerPassword, String certificate) {
     static final String WORKER = "worker";
 
-    /** Generates what the folder does not have yet. */
+    /** Loads the credentials from the folder, and generates those that are missing. */
     static Credentials in(Path folder) throws IOException, InterruptedException {
         PrivateFiles.folder(folder);
         String keyStorePassword = secret(folder.resolve("keystore.password"));
@@ -59,7 +58,7 @@ record Credentials(Path folder, String keyStorePassword, String workerPassword, 
         return folder.resolve("worker.properties");
     }
 
-    /** A client trusts this one certificate, which replaces the check of the host name. */
+    /** A client trusts only this certificate, so it does not need to verify the host name. */
     Map<String, String> clientSettings(String user, String password) {
         return Map.of(
                 "security.protocol", "SASL_SSL",

@@ -28,7 +28,7 @@ import quorumbook.repl.net.ListenOptions;
 import quorumbook.repl.net.http.Secrets;
 import quorumbook.repl.runtime.Program;
 
-/** A Kafka broker for one run of {@code grade}. Its data is deleted when it ends. */
+/** A Kafka broker for one run of {@code grade}. Its data is deleted when it stops. */
 public final class EmbeddedBroker implements AutoCloseable {
     public static final int DEFAULT_PORT = 7492;
 
@@ -85,7 +85,7 @@ public final class EmbeddedBroker implements AutoCloseable {
         }
     }
 
-    /** Binds the port once, because the broker would report a port in use only in its log. */
+    /** Binds the port once as a test, because the broker would report a port in use only in its log. */
     private static BrokerSettings settings(ListenOptions listen, List<PortClaim> claims) {
         int wanted = listen.port().orElse(DEFAULT_PORT);
         try (ServerSocket probe = new ServerSocket()) {
@@ -142,10 +142,9 @@ public final class EmbeddedBroker implements AutoCloseable {
     }
 
     /**
-     * Starts the process again, with its data, if it has died.
+     * Restarts the process with its data if it has died, and returns whether it had died.
      *
-     * @return whether it had
-     * @throws QueueException if it keeps dying
+     * @throws QueueException if it has died too often
      */
     public boolean restartIfDead() {
         if (process.isAlive()) {
@@ -164,18 +163,18 @@ public final class EmbeddedBroker implements AutoCloseable {
                 + String.join("\n", process.errors()));
     }
 
-    /** For the coordinator. */
+    /** The coordinator's connection, with administrator rights. */
     public QueueConnection connection() {
         return new QueueConnection(
                 settings.local(), credentials.clientSettings(BrokerSettings.ADMIN, settings.adminPassword()));
     }
 
-    /** What workers give to {@code --queue}. */
+    /** The address that workers pass to {@code --queue}. */
     public String address() {
         return settings.advertised();
     }
 
-    /** What workers give to {@code --command-config}. */
+    /** The file that workers pass to {@code --command-config}. */
     public Path workerFile() {
         return credentials.workerFile();
     }
