@@ -16,8 +16,8 @@ import quorumbook.repl.grading.queue.QueueConnection;
 import quorumbook.repl.grading.queue.RunTopics;
 
 /**
- * One member of the share group, which holds at most one job. After any {@link KafkaException} the job belongs to the group
- * again, and this consumer must be closed. For one thread.
+ * One member of the share group, which holds at most one job. After any {@link KafkaException} the job belongs to the group again, and this
+ * consumer must be closed. Not thread-safe.
  */
 final class JobConsumer implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(500);
@@ -29,7 +29,7 @@ final class JobConsumer implements AutoCloseable {
     private @Nullable ConsumerRecord<String, byte[]> held;
     private Duration lock = DEFAULT_LOCK;
 
-    /** By the wall clock, because {@code System.nanoTime} stands still while a machine is suspended. */
+    /** The time of the last renewal. It uses the wall clock, because {@code System.nanoTime} stops while a machine is suspended. */
     private Instant renewed = Instant.EPOCH;
 
     private boolean answered;
@@ -72,22 +72,24 @@ final class JobConsumer implements AutoCloseable {
         }
     }
 
-    /** Returns only if the broker confirms that the job is still ours. */
+    /** Renews the lock, and throws unless the broker confirms that this consumer still holds the job. */
     void renew() throws InterruptedException {
-        // The broker also confirms the renewal of a job that the group has finished since.
+        // Check the lock's age here, because the broker also confirms a renewal for a job that the group has finished
+        // in the meantime.
         if (sinceRenewal().compareTo(lock) >= 0) {
             throw new KafkaException(
                     "this worker was stalled for " + sinceRenewal().toSeconds() + " s");
         }
         renewed = Instant.now();
         acknowledge(AcknowledgeType.RENEW);
-        // Returns the renewed record. Before the confirmation, a poll would ask the broker for another job.
+        // This poll returns the renewed record. It must follow the confirmation, because an earlier poll would fetch
+        // another job.
         if (consumer.poll(Duration.ZERO).count() != 1) {
             throw new KafkaException("the broker did not renew the lock");
         }
     }
 
-    /** Positive also if the clock was set back. */
+    /** The absolute value, so that it is positive even if the clock was set back. */
     private Duration sinceRenewal() {
         return Duration.between(renewed, Instant.now()).abs();
     }
@@ -97,7 +99,7 @@ final class JobConsumer implements AutoCloseable {
         held = null;
     }
 
-    /** {@code commitSync} can outlast its timeout (KAFKA-21485). The client runs the callback inside {@code commitAsync}. */
+    /** Avoids {@code commitSync}, which can outlast its timeout (KAFKA-21485). The client runs the callback inside {@code commitAsync}. */
     private void acknowledge(AcknowledgeType how) throws InterruptedException {
         consumer.acknowledge(held(), how);
         answered = false;

@@ -15,7 +15,7 @@ import quorumbook.repl.grading.run.GradedRun;
 import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.RetryingGrader;
 
-/** Runs the long steps of one slot on a thread of their own, so that the slot can renew its lock meanwhile. */
+/** Runs the slow steps of one {@link Slot} on a separate thread, so that the slot can renew its job's lock meanwhile. */
 final class JobRunner implements AutoCloseable {
     private static final Duration CLOSE_TIMEOUT = Duration.ofMinutes(1);
 
@@ -23,16 +23,16 @@ final class JobRunner implements AutoCloseable {
     private final Lock fixedPorts;
     private final ExecutorService thread = Executors.newSingleThreadExecutor(DaemonThreads.factory("quorumbook-job"));
 
-    // Used on that thread only.
+    // Accessed only on the executor's thread.
     private @Nullable RetryingGrader judge;
 
-    /** @param fixedPorts held while an exercise runs whose submission chooses the ports, which another slot's may choose too */
+    /** @param fixedPorts held during an exercise in which the submission chooses the ports, since two submissions may choose the same */
     JobRunner(WorkerSetup setup, Lock fixedPorts) {
         this.setup = setup;
         this.fixedPorts = fixedPorts;
     }
 
-    /** Cancelling the future stops the submission and ends its servers. */
+    /** Starts judging the job. Cancelling the future stops the submission and its servers. */
     Future<GradedRun> judge(Job job) {
         return submit(() -> {
             Paper paper = job.paper();
@@ -48,7 +48,7 @@ final class JobRunner implements AutoCloseable {
         });
     }
 
-    /** All jobs of a run have the same limit. */
+    /** The grader is created once, with the first job's limit, because all jobs of a run have the same limit. */
     private GradedRun judge(Paper paper, Duration limit) throws InterruptedException {
         if (judge == null) {
             judge = new RetryingGrader(

@@ -6,11 +6,11 @@ import quorumbook.repl.grading.queue.Job;
 import quorumbook.repl.grading.queue.QueueException;
 import quorumbook.repl.grading.run.GradedRun;
 
-/** Tells a broken machine from a job that fails everywhere: only the former fails different jobs in a row. */
+/** Distinguishes a broken machine from a job that fails everywhere: only a broken machine fails several different jobs in a row. */
 final class MachineFaults {
     private static final int MOST_JOBS_IN_A_ROW = 3;
 
-    /** After so many deliveries a fault is reported as the job's result, so that its reason reaches the teacher. */
+    /** From this delivery on, an infrastructure failure is reported as the job's result, so that its reason reaches the teacher. */
     private static final int LAST_DELIVERY = 3;
 
     private final Set<String> failed = new HashSet<>();

@@ -23,7 +23,7 @@ import quorumbook.repl.grading.queue.QueueException;
 import quorumbook.repl.grading.queue.RunTopics;
 import quorumbook.repl.grading.queue.WorkerStatus;
 
-/** Serves the runs of a queue, the oldest first, and waits while there is none or the broker is away. */
+/** Judges the jobs of a queue's runs, the oldest run first. It waits while there is no run or the broker is unreachable. */
 public final class QueueWorker {
     private static final Logger LOG = LoggerFactory.getLogger(QueueWorker.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -50,9 +50,9 @@ public final class QueueWorker {
     }
 
     /**
-     * Returns after {@link #stop}, when its servers have ended.
+     * Returns after {@link #stop}, when this worker's servers have stopped.
      *
-     * @throws QueueException if the broker refuses it, or this machine cannot judge
+     * @throws QueueException if the broker refuses this worker, or this machine cannot judge
      */
     public void run() throws InterruptedException {
         try {
@@ -75,7 +75,7 @@ public final class QueueWorker {
         return stopping.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** The admin client is new after each outage, since the broker may then be another one. */
+    /** Creates a new admin client after each outage, because a different broker may then be at the same address. */
     private void serveWhileReachable() throws InterruptedException {
         try (QueueAdmin admin = new QueueAdmin(connection)) {
             do {
@@ -119,7 +119,7 @@ public final class QueueWorker {
         session.report();
     }
 
-    /** A killed coordinator leaves its topics behind, so a run without jobs gives way to any other. */
+    /** Prefers a run that has unfinished jobs, because a killed coordinator leaves the topics of its run behind. */
     private Optional<RunTopics> choose(List<RunTopics> runs, QueueAdmin admin) throws InterruptedException {
         List<RunTopics> inOrder = new ArrayList<>(runs);
         if (session != null && inOrder.remove(session.topics())) {
@@ -135,7 +135,7 @@ public final class QueueWorker {
         return inOrder.stream().findFirst();
     }
 
-    /** None if the run has just been deleted. */
+    /** The number of unfinished jobs; 0 if the run has just been deleted. */
     private static long unfinished(RunTopics run, QueueAdmin admin) throws InterruptedException {
         try {
             return admin.unfinished(run);

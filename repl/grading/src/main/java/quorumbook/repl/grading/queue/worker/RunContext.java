@@ -9,7 +9,7 @@ import quorumbook.repl.grading.queue.QueueConnection;
 import quorumbook.repl.grading.queue.RunTopics;
 
 /**
- * What the slots of one worker share while they serve one run.
+ * The objects that the slots of one worker share while they serve one run.
  *
  * @param end counted down when the worker leaves the run
  */
@@ -26,7 +26,7 @@ record RunContext(
         return end.getCount() == 0;
     }
 
-    /** Returns whether it has ended. */
+    /** Waits until the worker leaves the run or the time has passed, and returns whether it has left. */
     boolean awaitEnd(Duration longest) throws InterruptedException {
         return end.await(longest.toMillis(), TimeUnit.MILLISECONDS);
     }

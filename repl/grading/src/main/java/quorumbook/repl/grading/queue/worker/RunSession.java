@@ -18,7 +18,7 @@ import quorumbook.repl.grading.queue.QueueException;
 import quorumbook.repl.grading.queue.RunTopics;
 import quorumbook.repl.grading.queue.WorkerStatus;
 
-/** A worker's part in one run: the threads of its slots, and its heartbeat. For one thread. */
+/** A worker's participation in one run: the threads of its slots, and its heartbeat. Not thread-safe. */
 final class RunSession implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RunSession.class);
     private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(1);
@@ -64,7 +64,7 @@ final class RunSession implements AutoCloseable {
         }
     }
 
-    /** Tells the coordinator what the slots hold, if that has changed or is due. Throws what a slot has failed with. */
+    /** Sends the worker's status to the coordinator if it has changed or a heartbeat is due. Throws if a slot has failed. */
     void report() {
         Throwable failed = failure.get();
         if (failed != null) {
@@ -93,7 +93,7 @@ final class RunSession implements AutoCloseable {
         });
     }
 
-    /** As {@link #close}, and tells the coordinator, whose run goes on. */
+    /** Like {@link #close}, but also notifies the coordinator, whose run continues without this worker. */
     void leave() {
         stopSlots();
         if (reported != null) {
@@ -102,7 +102,7 @@ final class RunSession implements AutoCloseable {
         run.producer().close(FLUSH_TIMEOUT);
     }
 
-    /** Stops the jobs, which go back to the queue, and ends their servers. */
+    /** Cancels the running jobs, which return to the queue, and stops their servers. */
     @Override
     public void close() {
         stopSlots();

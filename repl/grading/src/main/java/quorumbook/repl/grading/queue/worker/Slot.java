@@ -22,10 +22,7 @@ import quorumbook.repl.grading.queue.QueueException;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.run.GradedRun;
 
-/**
- * Takes one job after the other from one run. Each slot has its own consumer, since one that renews a job fetches no other
- * (KAFKA-21760).
- */
+/** Judges one job at a time. Each slot has its own consumer, since a consumer that renews a job fetches no other (KAFKA-21760). */
 final class Slot {
     private static final Logger LOG = LoggerFactory.getLogger(Slot.class);
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
@@ -40,7 +37,7 @@ final class Slot {
         runner = new JobRunner(run.setup(), run.fixedPorts());
     }
 
-    /** The id of the job that it holds. */
+    /** The id of the job that this slot is judging. */
     Optional<String> current() {
         return current;
     }
@@ -97,7 +94,7 @@ final class Slot {
         }
         consumer.finish(released ? AcknowledgeType.RELEASE : AcknowledgeType.ACCEPT);
         if (released) {
-            // The broker would deliver it to this slot again at once.
+            // Pause, or the broker would deliver the released job to this slot again at once.
             run.awaitEnd(consumer.lock());
         }
     }
@@ -105,7 +102,8 @@ final class Slot {
     /** Returns whether the job is to be released; if not, its result is stored. */
     private boolean judge(Job job, JobConsumer consumer) throws InterruptedException {
         GradedRun graded = await(runner.judge(job), consumer);
-        // Fails if this worker was suspended, and so may have seen timeouts that are not the learner's fault.
+        // The renewal throws if this worker was suspended. The result is then dropped, as its timeouts may not be the
+        // learner's fault.
         consumer.renew();
         if (run.faults().shouldRelease(job, graded, consumer.deliveries())) {
             run.listener()
@@ -149,7 +147,7 @@ final class Slot {
             throw new CancellationException();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof InterruptedException) {
-                // The JVM is ending.
+                // The JVM is shutting down.
                 throw new InterruptedException();
             }
             throw e.getCause() instanceof KafkaException failure ? failure : new IllegalStateException(Cause.of(e));

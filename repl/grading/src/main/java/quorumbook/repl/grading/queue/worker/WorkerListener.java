@@ -3,17 +3,17 @@ package quorumbook.repl.grading.queue.worker;
 import quorumbook.repl.grading.queue.Job;
 import quorumbook.repl.grading.result.AttemptResult;
 
-/** Told what a worker does, from several threads. */
+/** Receives the events of a queue worker. It is called from several threads. */
 public interface WorkerListener {
-    /** The worker begins to take the jobs of a run, of which so many are unfinished. */
+    /** Called when the worker joins a run, with the number of the run's unfinished jobs. */
     void joined(long jobs);
 
-    /** The broker has stored this result. */
+    /** Called when the broker has stored this result. */
     void judged(Job job, AttemptResult result);
 
-    /** Something ordinary, as a sentence. */
+    /** Reports a normal event. */
     void info(String sentence);
 
-    /** Something that may need a person, as a sentence. */
+    /** Reports a problem that may need the attention of the worker's operator. */
     void warn(String sentence);
 }

@@ -8,11 +8,11 @@ import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.run.Runner;
 
 /**
- * What a worker judges with.
+ * The configuration of a queue worker, and the objects that it needs to judge jobs.
  *
  * @param name unique among the workers of a queue
  * @param slots how many jobs it judges at once
- * @param runners creates a runner, with clusters of its own, for a time limit of submissions
+ * @param runners creates a runner with its own clusters, given the time limit for a submission
  */
 public record WorkerSetup(
         String name,
